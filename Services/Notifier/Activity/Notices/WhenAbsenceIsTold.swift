@@ -15,12 +15,15 @@ enum WhenAbsenceIsTold {
             try tx.execute(
                 """
                 insert into absence_note as known
-                    (id, child_id, from_on, until_on, ended, is_confirmed, first_lesson, last_lesson, away_from, away_until, version)
+                    (id, child_id, from_on, until_on, ended, is_confirmed, first_lesson, last_lesson, away_from, away_until, version,
+                    class_id, school_id)
                 values (\(note.noteID), \(note.personID), \(note.from), \(note.until), \(note.ended), \(note.state == .confirmed),
-                    \(note.firstLesson), \(note.lastLesson), \(note.awayFrom), \(note.awayUntil), \(one.version))
+                    \(note.firstLesson), \(note.lastLesson), \(note.awayFrom), \(note.awayUntil), \(one.version),
+                    \(note.classID), \(note.schoolID))
                 on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, ended = excluded.ended,
                     is_confirmed = excluded.is_confirmed, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
-                    away_from = excluded.away_from, away_until = excluded.away_until, version = excluded.version
+                    away_from = excluded.away_from, away_until = excluded.away_until, version = excluded.version,
+                    class_id = excluded.class_id, school_id = excluded.school_id
                 where excluded.version > known.version or excluded.version = known.version and known.is_confirmed is null
                 """)
         }
@@ -29,7 +32,7 @@ enum WhenAbsenceIsTold {
 
     /// The lessons of a day that a note covers; nil at an end that is open.
     struct Lessons: Sendable, Codable {
-        /// The note's hours on the day of a move, and the lessons of both classes, those of the new one first.
+        /// The note's hours, and the lessons of the class that the pupil has on its day; on the day of a move, the former class's follow.
         struct Move: Sendable, Codable {
             let from: TimeOfDay?
             let until: TimeOfDay?
@@ -38,18 +41,25 @@ enum WhenAbsenceIsTold {
 
         let first: Int?
         let last: Int?
-        /// Nil on other days, and for a whole day.
+        /// Set for a part of the day of a move, or of a day on which the pupil has another class of the school than the note names.
         let move: Move?
 
         /// The JSON of the row `note` of `absence_note`.
         static let json: SQL = """
             jsonb_build_object('first', note.first_lesson, 'last', note.last_lesson, 'move',
-                case when note.away_from is not null or note.away_until is not null then (
+                case when note.away_from is not null or note.away_until is not null then coalesce((
                     select jsonb_build_object(
                         'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
                         coalesce((select d.lessons from class_day d where d.class_id = m.next_id and d.day = m.day), '[]')
                             || coalesce((select d.lessons from class_day d where d.class_id = m.former_id and d.day = m.day), '[]'))
-                    from \(Directory.daysOfMoves) m where m.person_id = note.child_id and m.day = note.from_on limit 1) end)
+                    from \(Directory.daysOfMoves) m where m.person_id = note.child_id and m.day = note.from_on limit 1), (
+                    select jsonb_build_object(
+                        'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
+                        coalesce((select d.lessons from class_day d where d.class_id = s.class_id and d.day = note.from_on), '[]'))
+                    from \(Directory.allStays) s
+                    where s.person_id = note.child_id and s.school_id = note.school_id and s.class_id <> note.class_id
+                        and (s.from_on <= note.from_on) is not false and (note.from_on <= s.until_on) is not false
+                    limit 1)) end)
             """
 
         /// - Parameter lesson: its ID. Without one, the note must cover both classes' lessons of that number on the day of a move.

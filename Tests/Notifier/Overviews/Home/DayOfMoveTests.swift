@@ -124,6 +124,37 @@ import Testing
         #expect(covered == (isUntil ? ["Английский"] : ["Английский", "Химия"]))
     }
 
+    @Test("JR-17: a note keeps its hours when an order changes the class of its day", arguments: [Move.datedBack, Move.cancelled])
+    func otherClass(move: Move) async throws {
+        try await open(move)
+        // Chemistry is her seventh lesson, at 15:00. Each note is for one lesson.
+        let cases: [(schoolID: UUID, classID: UUID, number: Int, hour: Int)] = [
+            (school.school, school.schoolClass, 7, 13), (school.school, school.schoolClass, 2, 15),
+            (school.school, next, 7, 13), (UUID.v7(), UUID.v7(), 7, 13),
+        ]
+        let id: UUID = .v7()
+        var covered: [Bool] = []
+        for (index, one) in cases.enumerated() {
+            let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: one.hour * 60)
+            let note: AbsenceNoteChanged = AbsenceNoteChanged(
+                noteID: id, version: Int64(index + 1), personID: school.masha, schoolID: one.schoolID, classID: one.classID,
+                from: school.day, until: school.day, firstLesson: one.number, lastLesson: one.number, awayFrom: starts,
+                awayUntil: starts.adding(minutes: 45), reason: .doctor, state: .sent, at: school.at(8))
+            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+            covered.append(try await isExcused())
+        }
+        // A note of her own class, or of another school, goes by its number.
+        #expect(covered == [false, true, true, true])
+    }
+
+    private func isExcused() async throws -> Bool {
+        try await school.database.read { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            let home: LessonMaterial = try LessonMaterial(of: [child], on: school.day, in: tx)
+            return home.isExcused(child, on: school.day)
+        }
+    }
+
     @Test("BY-08: a note for one shift does not settle an absence that may be the other shift's") func sameNumber() {
         let slots: [LessonSlot] = [14, 9].map { (hour: Int) -> LessonSlot in
             let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: hour * 60)
