@@ -166,9 +166,10 @@ import Testing
                 begunDays: [BegunDay(day: school.today, schoolID: school.school, classID: school.schoolClass)])
             // The new class's second lesson begins with the former class's fourth.
             let note: AbsenceNoteChanged = AbsenceNoteChanged(
-                noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: next.classID, from: school.today,
-                until: school.today, firstLesson: 2, awayFrom: SchoolWithOnlineGate.time("12:00"), reason: .doctor, state: .sent,
-                at: school.now)
+                noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school,
+                classID: isMoved ? next.classID : school.schoolClass,
+                from: school.today, until: school.today, firstLesson: 2, awayFrom: SchoolWithOnlineGate.time("12:00"), reason: .doctor,
+                state: .sent, at: school.now)
             try await site.database.transaction { tx in
                 try Directory.apply([Told(next)], in: tx)
                 if isMoved { try Directory.apply([Told(moved)], in: tx) }
@@ -180,6 +181,42 @@ import Testing
             let keeper = try await school.browser(client, school.gateGuard)
             let list: String = try await keeper.get("\(here)/early-leave").body
             #expect(list.contains(isMoved ? "сегодня с 12:00" : "сегодня с 2-го урока"))
+        }
+    }
+
+    @Test("JR-17: a note that names another class's lessons lets her out by its hours")
+    func noteOfOtherClass() async throws {
+        try await school.story { [self] client in
+            try await open()
+            try await site.setRule(lastGrade: 7)
+            try await site.publish([1: (1...4).map { SchoolWithOnlineGate.lesson($0) }])
+            let keeper = try await school.browser(client, school.gateGuard)
+            let (id, cancelled): (UUID, UUID) = (.v7(), .v7())
+            func tell(_ version: Int64, of schoolClass: UUID) async throws {
+                let note: AbsenceNoteChanged = AbsenceNoteChanged(
+                    noteID: id, version: version, personID: school.masha, schoolID: school.school, classID: schoolClass, from: school.today,
+                    until: school.today, firstLesson: 2, awayFrom: SchoolWithOnlineGate.time("12:00"), reason: .doctor, state: .sent,
+                    at: school.now)
+                try await site.database.transaction { try WhenHoursChange.store([Received(note, ownersVersion: version)], in: $0) }
+            }
+            // The order is cancelled. That class's second lesson begins with her own class's fourth.
+            try await tell(1, of: cancelled)
+            try await expectEqual(site.verdict("out", at: "10:30"), .refused(.earlyLeave))
+            try await expectEqual(site.verdict("out", at: "11:50"), .permitted)
+            try await expect(keeper.get("\(here)/early-leave").body.contains("сегодня с 12:00"))
+            let hours: [Range<Date>]? = try await site.database.read { tx in
+                try Directory.school(school.school, in: tx).flatMap {
+                    try ExpectedByLessons(at: $0, site.at("10:30"), in: tx).people[school.school]?[school.masha]?.hours
+                }
+            }
+            let expected: [Range<Date>] = [site.at("8:45")..<site.at("11:45")]
+            #expect(hours == expected)
+
+            // A note of her own class goes by its numbers, and so does one whose class is unknown.
+            try await tell(2, of: school.schoolClass)
+            try await expectEqual(site.verdict("out", at: "10:30"), .permitted)
+            try await site.database.execute("update noted_absence set class_id = null")
+            try await expectEqual(site.verdict("out", at: "10:30"), .permitted)
         }
     }
 

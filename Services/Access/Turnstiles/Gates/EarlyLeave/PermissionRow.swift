@@ -85,7 +85,7 @@ extension PermissionRow {
             guard let pupil = pupils.first(where: { $0.id == person }) else { return nil }
             var when = visit.tr("today from lesson %@ on", first)
             let absence: PupilsDay.Absence = note.value
-            // On the day of a move a lesson's number does not say which class's it is.
+            // Where two classes are concerned, a lesson's number does not say whose it is.
             if absence.hours != nil, let move = absence.move, let from = move.from {
                 when = visit.tr("today from %@", from.text)
                 if let until = move.until { when = visit.tr("today from %@ to %@", from.text, until.text) }

@@ -33,7 +33,8 @@ struct PupilsDay: Sendable, Equatable {
 
         var first: Int?
         var last: Int?
-        /// The note's hours on the day of a move; nil on other days, and for a whole day.
+        /// The note's hours on the day of a move, or if the pupil spends its day in another class of the school than it names.
+        /// Nil otherwise, and for a whole day.
         var move: Hours?
 
         /// The JSON of the row `n` of `noted_absence`.
@@ -41,7 +42,8 @@ struct PupilsDay: Sendable, Equatable {
             jsonb_build_object('first', n.first_lesson, 'last', n.last_lesson, 'move',
                 case when n.away_from is not null or n.away_until is not null then (
                     select jsonb_build_object('from', left(n.away_from::text, 5), 'until', left(n.away_until::text, 5))
-                    from \(Directory.daysOfMoves) m where m.person_id = n.person_id and m.day = n.from_on limit 1) end)
+                    where exists (select from \(Directory.daysOfMoves) m where m.person_id = n.person_id and m.day = n.from_on offset 0)
+                        or n.class_id <> \(Attending.classID(of: "n.person_id", at: "n.school_id", on: "n.from_on"))) end)
             """
 
         /// Nil where the numbers decide.

@@ -47,16 +47,17 @@ enum WhenHoursChange {
         try tx.execute(
             """
             insert into noted_absence as known
-                (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until)
+                (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id)
             select distinct on (id) * from unnest(
                 \(notes.map(\.noteID)), \(notes.map(\.personID)), \(notes.map(\.schoolID)), \(notes.map(\.from)), \(notes.map(\.until)),
                 \(notes.map(\.firstLesson)), \(notes.map(\.lastLesson)), \(notes.map { $0.ended || $0.state == .withdrawn }),
-                \(received.map(\.version)), \(notes.map(\.awayFrom)), \(notes.map(\.awayUntil))
-            ) as told (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until)
+                \(received.map(\.version)), \(notes.map(\.awayFrom)), \(notes.map(\.awayUntil)), \(notes.map(\.classID))
+            ) as told (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id)
             order by id, version desc
             on conflict (id) do update set person_id = excluded.person_id, school_id = excluded.school_id, from_on = excluded.from_on,
                 until_on = excluded.until_on, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
-                ended = excluded.ended, version = excluded.version, away_from = excluded.away_from, away_until = excluded.away_until
+                ended = excluded.ended, version = excluded.version, away_from = excluded.away_from, away_until = excluded.away_until,
+                class_id = excluded.class_id
             where excluded.version > known.version
             """)
     }
