@@ -52,7 +52,8 @@ enum WhenHoursChange {
                 \(notes.map(\.noteID)), \(notes.map(\.personID)), \(notes.map(\.schoolID)), \(notes.map(\.from)), \(notes.map(\.until)),
                 \(notes.map(\.firstLesson)), \(notes.map(\.lastLesson)), \(notes.map { $0.ended || $0.state == .withdrawn }),
                 \(received.map(\.version)), \(notes.map(\.awayFrom)), \(notes.map(\.awayUntil)), \(notes.map(\.classID))
-            ) as told (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id)
+            ) as told (
+                id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id)
             order by id, version desc
             on conflict (id) do update set person_id = excluded.person_id, school_id = excluded.school_id, from_on = excluded.from_on,
                 until_on = excluded.until_on, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
