@@ -77,6 +77,11 @@ def day(demo: Demo, ahead: int) -> str:
     return str(demo.today + datetime.timedelta(days=ahead))
 
 
+def bring_calendar(installation: Installation, demo: Demo, holidays: list[dict[str, str]]) -> None:
+    """A list replaces the whole calendar, so each one makes today a school day, also at a weekend."""
+    bring(installation, demo, "journal", "import-calendar", [{"date": day(demo, 0), "works_as": "mon", "name": "Учебный день"}, *holidays])
+
+
 def load_journal(installation: Installation, demo: Demo, teacher: str) -> None:
     """A term around today, which is a school day, and one lesson on each weekday."""
     week = [
@@ -84,7 +89,7 @@ def load_journal(installation: Installation, demo: Demo, teacher: str) -> None:
         for weekday in ("mon", "tue", "wed", "thu", "fri")]
     bring(installation, demo, "journal", "import-bells", rows(LISTS / "bells.csv"))
     bring(installation, demo, "journal", "import-terms", [{"name": "Четверть", "starts": day(demo, -20), "ends": day(demo, 20)}])
-    bring(installation, demo, "journal", "import-calendar", [{"date": day(demo, 0), "works_as": "mon", "name": "Учебный день"}])
+    bring_calendar(installation, demo, [])
     bring(installation, demo, "journal", "import-timetable", week)
 
 
@@ -95,7 +100,7 @@ def change(installation: Installation, demo: Demo, phase: Phase, step: int) -> N
     numbers = [line["pupil_number"] for line in pupils if line["class"] == CLASS]
     lesson = {"date": day(demo, 0), "number": "1"}
     bring(installation, demo, "identity", "import-roster", [newcomer])
-    bring(installation, demo, "journal", "import-calendar", [{"date": day(demo, step + 2), "works_as": "holiday", "name": "Карантин"}])
+    bring_calendar(installation, demo, [{"date": day(demo, step + 2), "works_as": "holiday", "name": "Карантин"}])
     bring(installation, demo, "journal", "import-marks", [lesson | {"pupil_number": numbers[step], "subject": "Математика", "value": "5"}])
     bring(installation, demo, "journal", "import-absences", [lesson | {"pupil_number": numbers[-1 - step], "state": "absent"}])
     phase.marked.append(numbers[step])
