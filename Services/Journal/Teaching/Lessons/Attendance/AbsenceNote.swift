@@ -107,7 +107,8 @@ extension AbsenceNote: Record {
         let term = try AbsenceTerm(
             from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
         let namesOtherClass: Bool = try row["names_other_class"]
-        let (own, ofMove): (UUID, UUID?) = try (row["class_id"], row["numbered_in"])
+        let own: UUID = try row["class_id"]
+        let ofMove: UUID? = try row["numbered_in"]
         let numberedIn: UUID? = namesOtherClass ? own : ofMove
         try self.init(
             id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
@@ -115,8 +116,8 @@ extension AbsenceNote: Record {
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
-            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: numberedIn, namesOtherClass: namesOtherClass
-        )
+            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: numberedIn,
+            namesOtherClass: namesOtherClass)
     }
 
     private static let columns: SQL = """
