@@ -291,16 +291,14 @@ extension AbsenceNote {
         (changed.writtenBy, changed.writtenAt) = (by, now)
         if text.reason != reason || !term.takesIn(text.term) || isOtherClass { (changed.confirmedBy, changed.confirmedAt) = (nil, nil) }
         changed.version += 1
-        var bells: SchoolTimetable = timetable
         if let named {
             changed.classID = named
-            bells = try SchoolTimetable.of(school: schoolID, only: named, in: transaction)
         } else {
             // A note that comes from another day names the new class's lessons once the order is entered.
             let keepsFormer: Bool = numberedIn != nil && text.term.from == term.from
             if let other = try changed.otherClass(keepsFormer: keepsFormer, in: transaction) { changed.classID = other }
         }
-        try changed.save(bells, in: transaction, outbox: outbox)
+        try changed.save(timetable, in: transaction, outbox: outbox)
         try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)
     }
 
