@@ -86,6 +86,18 @@ def test_fifteen_lessons_stay_in_sight_beside_a_long_name(visitor: Any) -> None:
         expect(tabs.filter(has_text=name)).to_have_attribute("aria-current", "true")
 
 
+def test_the_remarks_stand_whole_beside_the_last_lesson(visitor: Any) -> None:
+    page = open_lesson(visitor("class-teacher"))
+    book = page.locator("[data-lessons]")
+    later = book.locator("thead .open ~ th a")
+    if later.count():
+        page.goto(later.last.evaluate("link => link.href"))
+    page.add_init_script(CROWD)
+    page.reload()
+    assert book.evaluate("book => book.scrollWidth > book.clientWidth")
+    expect(book.get_by_role("columnheader", name="Замечания")).to_be_in_viewport(ratio=0.98)
+
+
 def test_a_telephone_shows_all_tabs_of_a_gradebook(visitor: Any) -> None:
     page = visitor("class-teacher", PHONE).go(open_lesson(visitor("class-teacher")).url)
     tabs = page.get_by_role("navigation", name="Журнал", exact=True).get_by_role("link")

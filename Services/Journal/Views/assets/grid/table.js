@@ -164,6 +164,12 @@ export function showOpenLesson() {
   const open = find(book, "thead .open");
   const before = /** @type {HTMLElement} */ (open.previousElementSibling);
   const end = before.offsetLeft - find(book, "table").offsetLeft + before.offsetWidth + open.offsetWidth;
-  const after = book.clientWidth / (book.querySelector(".brought") ? 3 : 6);
-  book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(book.scrollWidth - end, after)) - book.clientWidth;
+  const rest = book.scrollWidth - end;
+  // The last columns are shown whole if no lesson stands before them, or if fifteen earlier lessons stay in sight too.
+  const heads = [...find(book, "thead tr", HTMLTableRowElement).cells];
+  const earlier = heads.slice(1, heads.findIndex((head) => head === open)).slice(-15);
+  const kept = earlier.reduce((width, head) => width + head.offsetWidth, find(book, "thead .who").offsetWidth + open.offsetWidth);
+  const showsRest = open.nextElementSibling?.matches(".sum") || kept + rest <= book.clientWidth;
+  const after = showsRest ? rest : Math.min(rest, book.clientWidth / (book.querySelector(".brought") ? 3 : 6));
+  book.scrollLeft = end + (book.clientWidth < 700 ? 0 : after) - book.clientWidth;
 }
