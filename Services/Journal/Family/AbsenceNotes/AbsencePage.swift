@@ -79,6 +79,7 @@ extension AbsencePage {
         let noteForm = sent.ifSent(attached == nil)
         let asked = noteForm.reader?[AbsenceInputs.note] ?? visit.query(Self.query.corrected)
         let viewer = visit.viewer
+        let mayBePart: Bool = errors == nil && Self.explainsOneDay(visit)
         let read = try await database.read { tx -> Reading in
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
@@ -98,7 +99,12 @@ extension AbsencePage {
                 let typed: Day? = noteForm.reader?[AbsenceForms.inputs.days.first]
                 let lessons: NoteLessons = try NoteLessons(
                     of: record, in: schoolClass, on: typed ?? begins, corrected: corrected, places, snapshot, in: tx)
-                fields = AbsenceFields(of: child, begins: begins, lessons, corrected: corrected, isRunning: isRunning, noteForm)
+                var missed: MissedPart?
+                if mayBePart, corrected == nil {
+                    missed = try MissedPart.of(child, on: begins, lessons, notes: notes, snapshot, visit, in: tx)
+                }
+                fields = AbsenceFields(
+                    of: child, begins: begins, lessons, missed: missed, corrected: corrected, isRunning: isRunning, noteForm)
             }
             return Reading(
                 child: record, notes: try AbsenceNote.withHoursOfMoves(notes, known: timetable, in: tx),
@@ -125,6 +131,13 @@ extension AbsencePage {
 
     /// Returns whether the page was opened to explain lessons that are already missed.
     fileprivate static func explainsAbsence(_ visit: Visit) -> Bool { visit.query(query.day).map { $0 <= visit.today } ?? false }
+
+    /// Returns whether those lessons are of a single day, so that the note may be for a part of it.
+    private static func explainsOneDay(_ visit: Visit) -> Bool {
+        guard explainsAbsence(visit), let day = visit.query(query.day) else { return false }
+        let until: Day = visit.query(query.until) ?? day
+        return until <= day
+    }
 
     private struct Reading {
         let child: ChildRecord
@@ -219,7 +232,11 @@ package struct AbsenceFields: Encodable, Sendable, Equatable {
 }
 
 extension AbsenceFields {
-    init(of child: UUID, begins: Day, _ lessons: NoteLessons, corrected note: AbsenceNote?, isRunning: Bool, _ form: FormRenderer) {
+    /// - Parameter missed: the lessons that a new note proposes; nil for the whole day.
+    init(
+        of child: UUID, begins: Day, _ lessons: NoteLessons, missed: MissedPart?, corrected note: AbsenceNote?, isRunning: Bool,
+        _ form: FormRenderer
+    ) {
         let inputs = AbsenceForms.inputs
         let visit = form.visit
         address =
@@ -237,9 +254,10 @@ extension AbsenceFields {
         let ends = note.flatMap { isRunning || $0.term.until > $0.term.from ? $0.term.until : nil }
         let proposed: Day? = visit.query(AbsencePage.query.until).flatMap { $0 > begins ? $0 : nil }
         until = form.field(isRunning ? AbsenceInputs.lastDay : inputs.days.last, note == nil ? proposed : ends)
-        func lesson(_ input: Input<LessonPick?>, _ blank: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
+        func lesson(_ input: Input<LessonPick?>, _ blank: String, _ stored: LessonPick?, _ time: (SchoolTimetable.Bell) -> TimeOfDay)
+            -> Field
+        {
             var entries = lessons.picks.map { pick -> (value: LessonPick?, title: String) in (pick, lessons.title(of: pick, time, visit)) }
-            let stored: LessonPick? = now.map { lessons.usualPick($0) }
             var picked: LessonPick? = stored
             if let reader = form.reader, reader.has(input) { picked = reader[input] }
             // A lesson that this day lacks stays chosen, and is refused, until it is replaced. The blank entry would mean the whole day.
@@ -247,8 +265,12 @@ extension AbsenceFields {
             return form.field(input, stored, among: entries, blank: blank)
         }
         shown = lessons.shown
-        first = lesson(inputs.firstLesson, visit.tr("the first lesson"), note?.term.firstLesson, \.starts)
-        last = lesson(inputs.lastLesson, visit.tr("the last lesson"), note?.term.lastLesson, \.ends)
+        let firstNumber: Int? = note?.term.firstLesson
+        let lastNumber: Int? = note?.term.lastLesson
+        let firstPick: LessonPick? = firstNumber.map { lessons.usualPick($0) }
+        let lastPick: LessonPick? = lastNumber.map { lessons.usualPick($0) }
+        first = lesson(inputs.firstLesson, visit.tr("the first lesson"), firstPick ?? missed?.first, \.starts)
+        last = lesson(inputs.lastLesson, visit.tr("the last lesson"), lastPick ?? missed?.last, \.ends)
         words = form.field(inputs.words, note?.words)
         files = note == nil ? form.field(AbsenceInputs.files) : nil
         isPart = [first, last, words].contains { !$0.value.isEmpty || $0.wrong != nil } || files?.wrong != nil
