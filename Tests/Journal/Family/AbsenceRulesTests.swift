@@ -61,7 +61,11 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
             (pupilDay(".."), "8:35", .unknown), (pupilDay(".."), "9:05", .missing), (pupilDay("..", isGateInUse: false), "9:05", .unknown),
             (pupilDay("..", note: today), "8:35", .excused), (pupilDay("н."), "9:20", .missing), (pupilDay("б."), "9:20", .excused),
             (pupilDay("н.", note: today), "9:20", .excused), (pupilDay("н.", gate: ["+9:50"]), "9:55", .here(since: time("9:50"))),
-            (pupilDay("+.", gate: ["+8:50", "-9:50"]), "9:55", .left(time("9:50"))), (pupilDay("+н", gate: ["+8:50"]), "10:20", .missing),
+            (pupilDay("+.", gate: ["+8:50", "-9:50"]), "9:55", .left(time("9:50"))),
+            // A missed lesson does not take him out of the school while the gate has him inside.
+            (pupilDay("+н", gate: ["+8:50"]), "10:20", .here(since: time("8:50"))),
+            (pupilDay("б.", gate: ["+8:50"]), "9:20", .here(since: time("8:50"))),
+            (pupilDay("+н", gate: ["+8:50", "-9:50"]), "10:20", .missing), (pupilDay("+н", isGateInUse: false), "10:20", .missing),
             (pupilDay("+.", isGateInUse: false), "9:20", .here(since: nil)), (pupilDay("", gate: []), "9:20", .unknown),
         ]
         for (index, (pupil, at, place)) in cases.enumerated() { #expect(pupil.place(at: time(at)) == place, "case \(index)") }

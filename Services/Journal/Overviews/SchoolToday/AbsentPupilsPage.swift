@@ -14,6 +14,8 @@ struct AbsentPupilsPage: Page {
         let alarm: String?
         let missing: String
         let excused: String
+        /// The pupils who are not listed as absent, but whose day has a discrepancy; nil for none.
+        let unclear: String?
         /// The pupils at home; empty where the whole class is.
         let atHome: String
         let address: String
@@ -64,6 +66,7 @@ extension AbsentPupilsPage {
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
                 missing: one.missing.map(\.listedName).joined(separator: ", "),
                 excused: one.excused.map(\.listedName).joined(separator: ", "),
+                unclear: one.unclear.isEmpty ? nil : one.unclear.map(\.listedName).joined(separator: ", "),
                 atHome: one.atHome.count == one.size ? "" : one.atHome.map(\.listedName).joined(separator: ", "),
                 address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty)
         }

@@ -7,12 +7,14 @@ import Web
 /// Where the pupils of a class are at a time, counted as the page of the class counts them.
 struct ClassPresence: Sendable {
     let record: ClassRecord
-    /// The number of pupils present; once the day is over, it includes those who have gone home.
+    /// The number of pupils present; once the day is over, it includes everybody who came.
     private(set) var here = 0
     /// The number of pupils who left while lessons go on, or whose whereabouts are still unknown.
     private(set) var others = 0
     private(set) var excused: [ChildRecord] = []
     private(set) var missing: [ChildRecord] = []
+    /// The pupils who count as present or have gone out, and whose day has a discrepancy (BY-08).
+    private(set) var unclear: [ChildRecord] = []
     /// The pupils who are not expected at school and have not come. They are not among ``all``.
     private(set) var atHome: [ChildRecord] = []
     /// The number of pupils who are not there because their shift is over or still to come. They are not among ``all``.
@@ -41,15 +43,25 @@ struct ClassPresence: Sendable {
         gateDataMissingSince = pupils.compactMap { $0.day.gateDataMissingSince(at: time) }.min()
         isTaught = pupils.contains { !$0.day.lessons.isEmpty }
         for (child, day) in pupils {
-            switch day.place(at: time) {
+            let place: PupilDay.Place = day.place(at: time)
+            let countsAsCome: Bool = isDayOver && day.hasCome(by: time)
+            if countsAsCome || (place != .missing && place != .excused), day.discrepancy(at: time) != nil { unclear.append(child) }
+            switch place {
             case .atHome: atHome.append(child)
             case .here(since: nil) where isOtherShift, .left where isOtherShift, .unknown where isOtherShift: ofOtherShift += 1
             case .here: here += 1
             case .left where isDayOver: here += 1
             case .left, .unknown: others += 1
+            case .missing where countsAsCome: here += 1
             case .missing: missing.append(child)
             case .excused:
-                if isOtherShift { ofOtherShift += 1 } else { excused.append(child) }
+                if countsAsCome {
+                    here += 1
+                } else if isOtherShift {
+                    ofOtherShift += 1
+                } else {
+                    excused.append(child)
+                }
                 if day.notes.contains(where: { $0.reason == .illness }) || day.lessons.contains(where: { $0.reason == .illness }) {
                     ill += 1
                 }

@@ -148,6 +148,17 @@ import Web
             passages: [.init(time: time, isEntering: false)], lessons: [], notes: [], day: SchoolZone.moscow.day(of: School.noon),
             isGateInUse: true)
         #expect([false, true].map { ClassPresence(known, [(pupil, gone)], at: time, isDayOver: $0).here } == [0, 1])
+        // Who has missed only the last lesson did come, and his absence still needs checking.
+        let (first, second) = try (#require(TimeOfDay("9:00")), #require(TimeOfDay("10:00")))
+        let lessons: [PupilDay.Lesson] = [
+            PupilDay.Lesson(number: 1, starts: first, ends: first.adding(minutes: 45), state: .present, reason: nil),
+            PupilDay.Lesson(number: 2, starts: second, ends: second.adding(minutes: 45), state: .absent, reason: nil),
+        ]
+        let partly = PupilDay(passages: [], lessons: lessons, notes: [], day: SchoolZone.moscow.day(of: School.noon), isGateInUse: false)
+        let during: ClassPresence = ClassPresence(known, [(pupil, partly)], at: time)
+        let after: ClassPresence = ClassPresence(known, [(pupil, partly)], at: time, isDayOver: true)
+        #expect(during.here == 0 && during.missing.count == 1 && during.unclear.isEmpty)
+        #expect(after.here == 1 && after.missing.isEmpty && after.unclear.count == 1)
         try await school.serve(at: School.noon.addingTimeInterval(6 * 3600)) { [school, root] client in
             let page = try await Self.text(school.reader(school.director, client), root + "/today")
             #expect(page.contains("уроки закончились") && page.contains("Сегодня пришли 0 из 2") && page.contains("нет сведений: 2"))

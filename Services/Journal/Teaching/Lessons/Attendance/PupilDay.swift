@@ -109,7 +109,13 @@ package struct PupilDay: Sendable {
         return [.missing, .excused, .unknown].contains(told) ? .atHome : told
     }
 
+    /// Whether a gate or a teacher has seen him at school by a time, wherever he is then.
+    package func hasCome(by time: TimeOfDay) -> Bool {
+        seenAt != nil || passages.contains { $0.time <= time } || lessons.contains { $0.starts <= time && $0.isMissed == false }
+    }
+
     /// Returns the whereabouts by the latest gate passage or recorded lesson, or else by a note.
+    /// A pupil whom the gate has inside is at school even if he is marked absent.
     private func toldPlace(at time: TimeOfDay) -> Place {
         let passage = passages.last { $0.time <= time }
         let written = lessons.last { $0.starts <= time && $0.state != nil }
@@ -121,6 +127,10 @@ package struct PupilDay: Sendable {
         }
         if let written, passage.map({ $0.time <= written.starts }) ?? true {
             guard written.isMissed == true else { return .here(since: passage?.isEntering == true ? passage?.time : nil) }
+            // Missing a lesson is not leaving the school, unless his exit may be among the data that have not arrived.
+            if let passage, passage.isEntering, gateDataMissingSince(at: time) == nil || arePassagesComplete(until: written.starts) {
+                return .here(since: passage.time)
+            }
             return isExplained(written) ? .excused : .missing
         }
         if let passage { return passage.isEntering ? .here(since: passage.time) : .left(passage.time) }
