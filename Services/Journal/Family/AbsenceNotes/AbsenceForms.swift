@@ -89,8 +89,7 @@ struct AbsenceForms {
                 case .open where reader.has(Self.inputs.days.first) || !note.term.isWholeDays:
                     text = try Self.text(reader)
                     guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-                    let home: UUID? = try Self.checkLessons(of: text.term, reader, about: record, corrected: note, in: tx)
-                    if note.schoolID == record.schoolID { named = home }
+                    named = try Self.checkLessons(of: text.term, reader, about: record, corrected: note, in: tx)
                     try Self.checkRights(for: text.term, of: child, visit, in: tx)
                 case .open, .running:
                     text = AbsenceText(

@@ -43,22 +43,32 @@ struct NoteLessons {
     /// The listed lessons with their hours, which the form sends back in a hidden field.
     var shown: String { picks.map { entry($0) }.joined(separator: " ") }
 
-    /// Sends no statement unless the pupil had another class of the school on the day before.
+    /// Sends no statement unless the pupil had another class on the day before, or the note or its day is another school's.
     ///
     /// - Parameters:
     ///   - schoolClass: his present class.
     ///   - corrected: the note that is being corrected.
-    ///   - snapshot: the timetable of his present school.
+    ///   - present: the timetable of his present school.
     init(
         of child: ChildRecord, in schoolClass: UUID, on day: Day, corrected: AbsenceNote?, _ places: PupilPlaces?,
-        _ snapshot: TimetableSnapshot, in tx: borrowing Transaction
+        _ present: TimetableSnapshot, in tx: borrowing Transaction
     ) throws {
+        let ofDay: UUID = places?.school(on: day) ?? child.schoolID
+        // A note for the day of a transfer stays with the school in which he began that day.
+        var finishing: PupilPlaces.Place?
+        if let corrected, corrected.term.from == day, corrected.schoolID != ofDay, let left = try corrected.begunClass(in: tx) {
+            finishing = PupilPlaces.Place(schoolID: corrected.schoolID, classID: left)
+        }
+        let school: UUID = finishing?.schoolID ?? ofDay
+        var snapshot: TimetableSnapshot = present
+        if school != child.schoolID { snapshot = try TimetableSnapshot.of(school: school, in: tx) }
         func home(on date: Day) -> UUID? {
-            guard let places, places.school(on: date) == child.schoolID else { return nil }
+            guard let places, places.school(on: date) == school else { return nil }
             return places.place(on: date).classID
         }
-        let note: AbsenceNote? = corrected?.schoolID == child.schoolID ? corrected : nil
-        let next: UUID = home(on: day) ?? note?.classID ?? schoolClass
+        let note: AbsenceNote? = corrected?.schoolID == school ? corrected : nil
+        let own: UUID? = finishing?.classID ?? home(on: day)
+        let next: UUID = own ?? note?.classID ?? schoolClass
         var begun: [UUID] = []
         if let eve = home(on: day - 1), eve != next {
             begun = try tx.rows(
@@ -81,7 +91,7 @@ struct NoteLessons {
             return
         }
         let written: [UUID: WrittenLesson] = try WrittenLesson.of(next, from: day, to: day, in: tx)
-        let began: [UUID: [PupilPlaces.Place]] = [child.id: [PupilPlaces.Place(schoolID: child.schoolID, classID: former)]]
+        let began: [UUID: [PupilPlaces.Place]] = [child.id: [PupilPlaces.Place(schoolID: school, classID: former)]]
         let finished: FinishedClass? = try FinishedClass.all(
             began, on: day, [next: timetable], written: [next: written], isForGates: false, in: tx)[child.id]
         var listed: [LessonPick] = (finished?.slots ?? []).map { LessonPick(number: $0.number, side: .former) }

@@ -91,6 +91,80 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(told.map { $0.awayFrom } == [TimeOfDay("09:25"), TimeOfDay("14:30")])
     }
 
+    /// Transfers Маша to the lyceum, whose second lesson begins at 9:00.
+    private func transfer(on date: Int, hasBegunDay: Bool) async throws {
+        let since: Day = try day(date)
+        let begun: [BegunDay] = hasBegunDay ? [BegunDay(day: since, schoolID: school.school, classID: school.schoolClass)] : []
+        let event: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: lyceum, classID: theirClass, accountNumber: school.masha.text,
+            pupilCode: school.masha.text, since: since,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: since - 1)], begunDays: begun)
+        try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
+    }
+
+    /// Stores a note of 7 «Б» from the second lesson of a day on.
+    private func sendPart(on date: Int) async throws -> UUID {
+        let term: AbsenceTerm = AbsenceTerm(from: try day(date), until: try day(date), firstLesson: 2)
+        let text: AbsenceText = AbsenceText(term: term, reason: .illness, words: nil)
+        let id: UUID = .v7()
+        try await school.database.transaction { [school] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            _ = try SendAbsenceNote(id: id, child: school.masha, schoolClass: school.schoolClass, text: text, by: school.mother)
+                .run(timetable, at: School.noon, in: tx, outbox: school.outbox)
+        }
+        return id
+    }
+
+    @Test("JR-17: a note that is corrected after a transfer goes by the school of its day", arguments: [20, 23], ["2", ""])
+    func correctedAfterTransfer(sentFor date: Int, lesson: String) async throws {
+        try await open()
+        let id: UUID = try await sendPart(on: date)
+        try await transfer(on: 20, hasBegunDay: true)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            var form: [String: String] = ["from": "2026-11-23", "reason": "illness"]
+            if !lesson.isEmpty { form["first"] = lesson }
+            try await expectEqual(mother.post("\(notesPath)/\(id.text)", form).status, .seeOther)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        let starts: TimeOfDay? = lesson.isEmpty ? nil : TimeOfDay("09:00")
+        #expect(told.map { $0.awayFrom } == [TimeOfDay("09:25"), starts])
+        #expect(told.map { $0.schoolID } == [school.school, lyceum])
+        #expect(told.last?.classID == theirClass)
+        let stored: [UUID] = try await school.database.rows("select school_id from absence_note", as: UUID.self)
+        #expect(stored == [lyceum])
+    }
+
+    @Test("JR-17: a note for the day of a transfer stays with the school in which she began it") func dayOfTransfer() async throws {
+        try await open()
+        let id: UUID = try await sendPart(on: 20)
+        try await transfer(on: 20, hasBegunDay: true)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let page: NotePage = try await json(mother, "\(notesPath)?correct=\(id.text)")
+            #expect(page.form.shown.contains("3/10:30/11:15"))
+            let form: [String: String] = ["from": "2026-11-20", "last": "3", "shown": page.form.shown]
+            try await expectEqual(mother.post("\(notesPath)/\(id.text)", form).status, .seeOther)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        #expect(told.map { $0.schoolID } == [school.school, school.school])
+        #expect(told.last?.awayUntil == TimeOfDay("11:15"))
+    }
+
+    @Test("JR-17: a note for a day after a coming transfer goes by the new school") func beforeTransfer() async throws {
+        try await open()
+        try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: lyceum, classID: theirClass)])
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let page: NotePage = try await json(mother, notesPath + "?day=2026-11-23")
+            #expect(page.form.shown.hasPrefix("2/") && page.form.shown.hasSuffix("9:45"))
+            try await expectEqual(mother.post(notesPath, ["from": "2026-11-23", "first": "2", "shown": page.form.shown]).status, .seeOther)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        #expect(told.map { $0.schoolID } == [lyceum])
+        #expect(told.map { $0.awayFrom } == [TimeOfDay("09:00")])
+    }
+
     private struct NotePage: Decodable {
         struct Fields: Decodable { let shown: String }
         let form: Fields

@@ -8,7 +8,7 @@ import Postgres
 /// A parent's note: a child will not be there (JR-17).
 package struct AbsenceNote: Sendable, Equatable {
     package let id: UUID
-    package let schoolID: UUID
+    package var schoolID: UUID
     /// For a part of a day, the class whose bells its form showed.
     package var classID: UUID
     package let personID: UUID
@@ -182,7 +182,7 @@ extension AbsenceNote {
         try rows("id = \(id) and person_id = \(child) for update", in: transaction).first
     }
 
-    /// Saves the note and publishes its event.
+    /// Saves the note and publishes its event, with the hours of its own school even if `timetable` is another's.
     func save(_ timetable: SchoolTimetable, in transaction: borrowing Transaction, outbox: Outbox) throws {
         var saved = self
         saved.lapsesAfter = lapse(by: try Directory.rights(ofGivers: [writtenBy], in: transaction))
@@ -198,22 +198,44 @@ extension AbsenceNote {
                 last_lesson = excluded.last_lesson, reason = excluded.reason, words = excluded.words, written_by = excluded.written_by,
                 written_at = excluded.written_at, confirmed_by = excluded.confirmed_by, confirmed_at = excluded.confirmed_at,
                 ended = excluded.ended, version = excluded.version, lapses_after = excluded.lapses_after,
-                recorded_until = excluded.recorded_until, class_id = excluded.class_id
+                recorded_until = excluded.recorded_until, class_id = excluded.class_id, school_id = excluded.school_id
             """)
-        try outbox.publish(saved.told(timetable), in: transaction)
+        var bells: SchoolTimetable = timetable
+        if timetable.school != schoolID, !term.isWholeDays { bells = try SchoolTimetable.of(school: schoolID, in: transaction) }
+        try outbox.publish(saved.told(bells), in: transaction)
     }
 
-    /// For a part of a day, returns the class that the pupil has then if it is another of the note's school.
+    /// Returns the class of the note's school in which the pupil began its first day, if an order moved him on that day.
+    func begunClass(in transaction: borrowing Transaction) throws -> UUID? {
+        try transaction.rows(
+            """
+            select class_id from \(Directory.begunDays) b where person_id = \(personID) and day = \(term.from) and school_id = \(schoolID)
+            """, as: UUID.self
+        ).first
+    }
+
+    /// Gives a note for a part of a day the school and the class that the pupil has then.
+    /// A note for whole days changes only when he has already come to the other school at which they begin.
     ///
-    /// - Parameter keepsFormer: whether a note of the class in which he began the day of a move stays that class's.
-    fileprivate func otherClass(keepsFormer: Bool, in transaction: borrowing Transaction) throws -> UUID? {
-        guard !term.isWholeDays else { return nil }
-        let other: UUID? = try Directory.stays(ofPupils: [personID], includingComing: true, in: transaction)
-            .first { $0.includes(term.from) && $0.schoolID == schoolID && $0.classID != classID }?.classID
-        guard other != nil, keepsFormer else { return other }
-        let begun: [UUID] = try transaction.rows(
-            "select former_id from \(Directory.daysOfMoves) m where person_id = \(personID) and day = \(term.from)", as: UUID.self)
-        return begun.contains(classID) ? nil : other
+    /// - Parameters:
+    ///   - keepsSchool: whether a note of the school in which he began the day of a transfer stays that school's.
+    ///   - keepsFormer: whether a note of the class in which he began the day of a move stays that class's.
+    fileprivate mutating func place(keepsSchool: Bool, keepsFormer: Bool, in transaction: borrowing Transaction) throws {
+        let day: Day = term.from
+        let stays: [ClassStay] = try Directory.stays(ofPupils: [personID], includingComing: true, in: transaction)
+        guard let stay = stays.first(where: { $0.includes(day) }) else { return }
+        if term.isWholeDays, stay.schoolID == schoolID || stay.isComing { return }
+        if stay.schoolID != schoolID, keepsSchool, let begun = try begunClass(in: transaction) {
+            classID = begun
+            return
+        }
+        schoolID = stay.schoolID
+        if stay.classID != classID, keepsFormer {
+            let begun: [UUID] = try transaction.rows(
+                "select former_id from \(Directory.daysOfMoves) m where person_id = \(personID) and day = \(day)", as: UUID.self)
+            if begun.contains(classID) { return }
+        }
+        classID = stay.classID
     }
 }
 
@@ -266,7 +288,7 @@ package struct SendAbsenceNote {
             words: text.words,
             writtenBy: by, writtenAt: now, confirmedBy: isConfirmed ? by : nil, confirmedAt: isConfirmed ? now : nil, sentAt: now,
             recordedUntil: isConfirmed ? text.term.until : nil)
-        if let other = try note.otherClass(keepsFormer: true, in: transaction) { note.classID = other }
+        if !text.term.isWholeDays { try note.place(keepsSchool: true, keepsFormer: true, in: transaction) }
         try note.save(timetable, in: transaction, outbox: outbox)
         return true
     }
@@ -281,23 +303,22 @@ extension AbsenceNote {
         to text: AbsenceText, numberedIn named: UUID? = nil, by: UUID, _ timetable: SchoolTimetable, at now: Date,
         in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
+        var changed: AbsenceNote = self
+        (changed.term, changed.reason, changed.words) = (text.term, text.reason, text.words)
+        if let named { changed.classID = named }
+        let isSameDay: Bool = text.term.from == term.from
+        // A note that comes from another day names the new class's lessons once the order is entered.
+        let keepsFormer: Bool = named != nil || numberedIn != nil && isSameDay
+        try changed.place(keepsSchool: isSameDay, keepsFormer: keepsFormer, in: transaction)
         // The form lists only the lessons that the pupil has on the day.
-        let isOtherClass: Bool = namesOtherClass || named != nil && named != numberedIn && !term.isWholeDays
+        let isRenumbered: Bool = changed.schoolID != schoolID || named != nil && named != numberedIn
+        let isOtherClass: Bool = namesOtherClass || isRenumbered && !term.isWholeDays
         let isSame: Bool = text == AbsenceText(term: term, reason: reason, words: words) && !isOtherClass
         // Another parent who saves a lapsed note makes it his own.
         guard !isSame || lapsesAfter != nil && by != writtenBy else { return }
-        var changed = self
-        (changed.term, changed.reason, changed.words) = (text.term, text.reason, text.words)
         (changed.writtenBy, changed.writtenAt) = (by, now)
         if text.reason != reason || !term.takesIn(text.term) || isOtherClass { (changed.confirmedBy, changed.confirmedAt) = (nil, nil) }
         changed.version += 1
-        if let named {
-            changed.classID = named
-        } else {
-            // A note that comes from another day names the new class's lessons once the order is entered.
-            let keepsFormer: Bool = numberedIn != nil && text.term.from == term.from
-            if let other = try changed.otherClass(keepsFormer: keepsFormer, in: transaction) { changed.classID = other }
-        }
         try changed.save(timetable, in: transaction, outbox: outbox)
         try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)
     }
