@@ -10,4 +10,7 @@ struct AbsenceNote: Sendable, Codable {
     func covers(_ number: Int, lesson: UUID?, on day: Day) -> Bool {
         from <= day && day <= until && lessons.contains(number, lesson: lesson)
     }
+
+    /// Whether it explains that the child has not come to school on a day.
+    func coversFirstLesson(on day: Day) -> Bool { from <= day && day <= until && lessons.containsFirst }
 }

@@ -70,6 +70,16 @@ enum WhenAbsenceIsTold {
             else { return (first ?? .min) <= number && number <= (last ?? .max) }
             return slots.allSatisfy { hours.overlap(starts: $0.startsAt, ends: $0.endsAt) }
         }
+
+        /// Whether the note covers the day's first lesson. Where hours decide, that is the earliest of both classes, whatever its number.
+        var containsFirst: Bool {
+            guard let move, let hours = MissedHours(firstLesson: first, from: move.from, lastLesson: last, until: move.until) else {
+                return contains(1, lesson: nil)
+            }
+            let held: [LessonSlot] = move.lessons.filter { !$0.isCancelled && !$0.isClub }
+            guard let earliest = held.min(by: { $0.startsAt < $1.startsAt }) else { return hours.from == nil }
+            return hours.overlap(starts: earliest.startsAt, ends: earliest.endsAt)
+        }
     }
 
     /// What each note about a child covers of a day, as a JSON list of `Lessons`; null without a note.

@@ -166,8 +166,10 @@ extension Notice {
         switch facts {
         case .attendance(let entry):
             entry.state == .absent && !notes.contains { $0.covers(entry.lessonNumber, lesson: entry.lessonID, on: day) }
+        case .discrepancy(.absentWithoutReason, let numbers, _) where numbers.isEmpty:
+            !notes.contains { $0.coversFirstLesson(on: day) }
         case .discrepancy(.absentWithoutReason, let numbers, _):
-            (numbers.isEmpty ? [1] : numbers).contains { number in !notes.contains { $0.covers(number, lesson: nil, on: day) } }
+            numbers.contains { number in !notes.contains { $0.covers(number, lesson: nil, on: day) } }
         default: false
         }
     }

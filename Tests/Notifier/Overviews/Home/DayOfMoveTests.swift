@@ -169,6 +169,35 @@ import Testing
         #expect(covered == [false, true])
     }
 
+    @Test("BY-08: «has not arrived» is settled by a note for the earliest lesson, whatever its number") func notArrived() async throws {
+        try await open(.laterShift)
+        // The former class begins with its fifth lesson at 13:00, and the new class with its first at 15:00.
+        let chemistry: LessonSlot = slot("Химия", at: 15, isCancelled: false)
+        let first: LessonSlot = LessonSlot(
+            lessonID: chemistry.lessonID, number: 1, startsAt: chemistry.startsAt, endsAt: chemistry.endsAt, subject: chemistry.subject,
+            isCancelled: false, isClub: false, groupID: nil)
+        try await publish([first], of: next, version: 3)
+        let missing: DiscrepancyChanged = DiscrepancyChanged(
+            discrepancyID: .v7(), version: 1, personID: school.masha, schoolID: school.school, day: school.day,
+            kind: .absentWithoutReason, lessons: [], at: school.at(13, 30))
+        let alert: Notice = WhenSomethingHappens.notice(of: missing, version: 1)
+        let named: [(UUID, LessonSlot)] = [(next, first), (school.schoolClass, slot("Английский", at: 13, isCancelled: false))]
+        let id: UUID = .v7()
+        var stays: [Bool] = []
+        for (index, one) in named.enumerated() {
+            let note: AbsenceNoteChanged = AbsenceNoteChanged(
+                noteID: id, version: Int64(index + 1), personID: school.masha, schoolID: school.school, classID: one.0, from: school.day,
+                until: school.day, firstLesson: one.1.number, awayFrom: one.1.startsAt, reason: .doctor, state: .sent, at: school.at(8))
+            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+            let notes: [AbsenceNote] = try await school.database.read { [school] tx in
+                let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+                return try LessonMaterial(of: [child], on: school.day, in: tx).notes(about: child)
+            }
+            stays.append(alert.isUnexplainedAbsence(despite: notes))
+        }
+        #expect(stays == [true, false])
+    }
+
     @Test("«Not in class» goes by the entry of the later shift, whatever its number", arguments: [false, true])
     func latestEntry(isAbsentNow: Bool) async throws {
         try await open(.laterShift)
