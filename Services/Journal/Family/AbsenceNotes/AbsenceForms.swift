@@ -238,9 +238,10 @@ extension AbsenceForms {
         for place in places.places(from: term.from, to: term.until) where place.classID != child {
             let days: [Day] = (term.from...term.until).filter { places.place(on: $0) == place }
             guard let first = days.first, let last = days.last else { continue }
-            let timetable: SchoolTimetable = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
+            let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: place.schoolID, in: tx)
+            let timetable: SchoolTimetable = snapshot.timetable(only: place.classID)
             let own: AbsenceTerm = AbsenceTerm(from: first, until: last, firstLesson: term.firstLesson, lastLesson: term.lastLesson)
-            if try hasOwnLessons(child, in: place.classID, at: place.schoolID, within: own, in: tx) { return true }
+            if hasOwnLessons(child, in: place.classID, within: own, snapshot) { return true }
             let learning: [LearningDay] = days.map { timetable.schoolDays.learningDay($0, of: place.classID) }
             if learning.allSatisfy({ $0.homePeriod != nil && !$0.hasLessons }) { continue }
             // Of a class without a timetable nothing else says when it has lessons.
@@ -258,9 +259,8 @@ extension AbsenceForms {
 
     /// Returns whether a pupil has lessons apart from his class on these days. At home they go on during its quarantine.
     private static func hasOwnLessons(
-        _ child: UUID, in schoolClass: UUID, at school: UUID, within term: AbsenceTerm, in tx: borrowing Transaction
-    ) throws -> Bool {
-        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
+        _ child: UUID, in schoolClass: UUID, within term: AbsenceTerm, _ snapshot: TimetableSnapshot
+    ) -> Bool {
         let calendar: SchoolDays = snapshot.timetable().schoolDays
         let curricula: Curricula = snapshot.timetable().curricula
         guard term.isWholeDays, !curricula.subjects(of: child).isEmpty else { return false }

@@ -90,10 +90,11 @@ struct NoteLessons {
             picks = numbers.map { LessonPick(number: $0, side: nil) }
             return
         }
-        let written: [UUID: WrittenLesson] = try WrittenLesson.of(next, from: day, to: day, in: tx)
+        let timetables: [UUID: SchoolTimetable] = [former: snapshot.timetable(only: former), next: timetable]
+        let written: [UUID: [UUID: WrittenLesson]] = try WrittenLesson.of(timetables, from: day, to: day, in: tx)
         let began: [UUID: [PupilPlaces.Place]] = [child.id: [PupilPlaces.Place(schoolID: school, classID: former)]]
         let finished: FinishedClass? = try FinishedClass.all(
-            began, on: day, [next: timetable], written: [next: written], isForGates: false, in: tx)[child.id]
+            began, on: day, [next: timetable], written: written, formerWritten: written, isForGates: false, in: tx)[child.id]
         var listed: [LessonPick] = (finished?.slots ?? []).map { LessonPick(number: $0.number, side: .former) }
         if finished?.isInBoth != false { listed += (finished == nil ? numbers : planned).map { LessonPick(number: $0, side: .new) } }
         // What the note names stays on offer, even if that class's lessons no longer count.

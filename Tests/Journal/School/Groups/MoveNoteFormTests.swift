@@ -227,6 +227,23 @@ struct MoveNoteFormTests: ClassChangeSuite {
         }
     }
 
+    @Test("The form sends at most 15 statements on the day of a move") func statements() async throws {
+        try await open()
+        try await write([school.masha: "н"], on: 20, number: 3)
+        let id: UUID = try await sendPart(on: 20)
+        try await moveToSecondShift()
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            for address in ["\(notesPath)?day=2026-11-20", "\(notesPath)?correct=\(id.text)"] {
+                // The first request fills the cache of the timetable.
+                try await expect(mother.get(address).body.contains("former-3"))
+                let log: StatementLog = StatementLog()
+                _ = try await log.noting { try await mother.get(address) }
+                #expect(log.statements.count <= 15, "\(log.statements.map { $0.text.prefix(50) })")
+            }
+        }
+    }
+
     @Test("JR-17: after a move within a shift the form lists the former class's lessons alone") func sameShift() async throws {
         try await open()
         let begun: BegunDay = BegunDay(day: try day(20), schoolID: school.school, classID: school.schoolClass)

@@ -21,10 +21,11 @@ struct FinishedClass {
     ///   - began: where pupils began the day, by pupil ID.
     ///   - timetables: the timetables of their present classes, by class ID.
     ///   - written: the day's recorded lessons of those classes, by class ID and lesson ID.
+    ///   - formerWritten: the same of the former classes, from a caller that has read them.
     ///   - isForGates: whether to leave out the one of two classes that is not at school.
     static func all(
         _ began: [UUID: [PupilPlaces.Place]], on day: Day, _ timetables: [UUID: SchoolTimetable], written: [UUID: [UUID: WrittenLesson]],
-        isForGates: Bool = true, in tx: borrowing Transaction
+        formerWritten: [UUID: [UUID: WrittenLesson]]? = nil, isForGates: Bool = true, in tx: borrowing Transaction
     ) throws -> [UUID: FinishedClass] {
         let stays: [ClassStay] = try Directory.stays(ofPupils: began.keys.sorted(), in: tx)
         let eve: Day = day - 1
@@ -40,7 +41,8 @@ struct FinishedClass {
         let snapshots: [UUID: TimetableSnapshot] = try TimetableSnapshot.of(schools: Set(moves.map(\.former.schoolID)), in: tx)
         var left: [UUID: SchoolTimetable] = [:]
         for (former, _) in moves { left[former.classID] = snapshots[former.schoolID]?.timetable(only: former.classID) }
-        let recorded: [UUID: [UUID: WrittenLesson]] = try WrittenLesson.of(left, from: day, to: day, in: tx)
+        var recorded: [UUID: [UUID: WrittenLesson]] = formerWritten ?? [:]
+        if formerWritten == nil { recorded = try WrittenLesson.of(left, from: day, to: day, in: tx) }
         let groups: OwnGroups = try OwnGroups.of(moves.map(\.former.personID), in: tx)
         let lessons: [UUID] = recorded.values.flatMap(\.keys) + moves.flatMap { Array((written[$0.next] ?? [:]).keys) }
         let cells: [UUID: [UUID: LessonCells]] = try LessonCells.of(Set(lessons).sorted(), in: tx)
