@@ -4,13 +4,13 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Messaging
-import Postgres
 import Service
 import Support
 import Testing
 
 @testable import Journal
 @testable import JournalCore
+@testable import Postgres
 @testable import Web
 
 @Suite("Sending and correcting a note around a move", .serialized, .database(JournalService.migrations))
@@ -163,6 +163,25 @@ struct MoveNoteFormTests: ClassChangeSuite {
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
         #expect(told.map { $0.schoolID } == [lyceum])
         #expect(told.map { $0.awayFrom } == [TimeOfDay("09:00")])
+    }
+
+    @Test("JR-17: after the upgrade a stored note names the lessons of the class that she has on its day", arguments: [false, true])
+    func storedNotes(isAhead: Bool) async throws {
+        try await open()
+        for date in [13, 20, 23] { _ = try await sendPart(on: date) }
+        if isAhead {
+            try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: school.school, classID: otherClass)])
+        } else {
+            try await moveToSecondShift()
+        }
+        let series: Migrations = try #require(JournalService.migrations.first { $0.name == "journal" })
+        let script: String = try #require(series.files.first { $0.name.contains("classes-of-notes") }).text
+        let notes: [AbsenceNote] = try await school.database.transaction { tx -> [AbsenceNote] in
+            try tx.script(script)
+            return try AbsenceNote.rows("true order by from_on", in: tx)
+        }
+        #expect(notes.map { $0.classID } == [school.schoolClass, school.schoolClass, otherClass])
+        #expect(notes.map { $0.namesOtherClass } == [false, false, false])
     }
 
     private struct NotePage: Decodable {
