@@ -74,6 +74,8 @@ struct MissedPartTests: ClassChangeSuite {
         try await write([school.masha: "н"], on: 13, number: 3)
         try await write([school.masha: "н"], on: 13, in: otherClass, subject: "Химия")
         try await school.serve { [self] client in
+            try await expectEqual(proposed("?day=2026-11-13", client), "")
+            try await write([school.egor: "н"], on: 13, number: 4, subject: "История")
             try await expectEqual(proposed("?day=2026-11-13", client), "former-3 former-3")
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let form: [String: String] = ["from": "2026-11-13", "first": "former-3", "last": "former-3"]

@@ -94,15 +94,18 @@ struct MissedPart: Sendable, Equatable {
             let groupsDay: Day = hour.pick.side == .former ? day - 1 : day
             let timetable: SchoolTimetable = snapshot.timetable(only: hour.home)
             let own: [SchoolTimetable.Slot] = groups.own(hour.slots, of: child, in: hour.home, on: groupsDay, by: timetable)
-            hours[index].isAttended = own.contains { wasAttended($0, in: hour, on: day, entries, visit) }
+            hours[index].isAttended = own.contains { wasAttended($0, in: hour, on: day, missedCount: missed.count, entries, visit) }
         }
         return firstRun(in: hours)
     }
 
-    /// Returns whether he was in one of his lessons that has no absence. Today an unrecorded lesson says nothing yet.
-    private static func wasAttended(_ slot: SchoolTimetable.Slot, in hour: Hour, on day: Day, _ entries: [Entry], _ visit: Visit) -> Bool {
+    /// Returns whether he was in one of his lessons that has no absence.
+    /// An unrecorded lesson counts only on an earlier day with a single absence, because several suggest that he stayed at home.
+    private static func wasAttended(
+        _ slot: SchoolTimetable.Slot, in hour: Hour, on day: Day, missedCount: Int, _ entries: [Entry], _ visit: Visit
+    ) -> Bool {
         if entries.contains(where: { $0.kind == .released && $0.subject == slot.subject }) { return false }
-        if day < visit.today { return true }
+        if day < visit.today, missedCount == 1 { return true }
         let id: UUID = slot.key(in: hour.home, on: day).lessonID
         guard let bell = hour.bell, let held = entries.first(where: { $0.kind == .held && $0.id == id }) else { return false }
         // A topic may be saved before the roll is called.
