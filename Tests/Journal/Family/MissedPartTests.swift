@@ -33,6 +33,55 @@ struct MissedPartTests: ClassChangeSuite {
         return chosen.joined(separator: " ")
     }
 
+    /// Returns the last day that the form proposes, or an empty text for one day.
+    private func lastDay(_ query: String, _ client: TestClient) async throws -> String? {
+        let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+        let body: String = try await mother.get(notesPath + query).body
+        return body.firstMatch(of: /name="until" type="date" value="([^"]*)"/).map { String($0.output.1) }
+    }
+
+    @Test("JR-17: of two days with one missed lesson each, the form proposes the first day's lesson") func twoParts() async throws {
+        try await open()
+        try await write([school.masha: "5"], on: 13, number: 3)
+        try await write([school.masha: "н"], on: 13, number: 4, subject: "История")
+        try await write([school.masha: "н"], on: 20, number: 3)
+        try await write([school.masha: "5"], on: 20, number: 4, subject: "История")
+        try await school.serve { [self] client in
+            try await expectEqual(proposed("?day=2026-11-13&until=2026-11-20", client), "4 4")
+            try await expectEqual(lastDay("?day=2026-11-13&until=2026-11-20", client), "")
+        }
+    }
+
+    @Test("JR-17: a child who falls ill at noon gets one note, which ends before the day of her return") func illAtNoon() async throws {
+        try await open()
+        try await write([school.masha: "5"], on: 13, number: 3)
+        try await write([school.masha: "н"], on: 13, number: 4, subject: "История")
+        try await write([school.masha: "н"], on: 18)
+        try await write([school.masha: "н"], on: 20, number: 3)
+        try await school.serve { [self] client in
+            let query: String = "?day=2026-11-13&until=2026-11-20"
+            try await expectEqual(proposed(query, client), "")
+            try await expectEqual(lastDay(query, client), "2026-11-20")
+            try await write([school.masha: "5"], on: 20, number: 4, subject: "История")
+            try await expectEqual(proposed(query, client), "")
+            try await expectEqual(lastDay(query, client), "2026-11-18")
+        }
+    }
+
+    @Test("JR-17: a roll call that found her present divides the days") func cameBack() async throws {
+        try await open()
+        try await write([school.masha: "н"], on: 11)
+        try await write([school.masha: "н"], on: 13, number: 3)
+        try await write([school.masha: "н"], on: 18)
+        try await school.serve { [self] client in
+            try await expectEqual(lastDay("?day=2026-11-11&until=2026-11-18", client), "2026-11-18")
+            try await write([school.egor: "н"], on: 13, number: 4, subject: "История")
+            try await expectEqual(lastDay("?day=2026-11-11&until=2026-11-18", client), "")
+            try await expectEqual(proposed("?day=2026-11-13&until=2026-11-18", client), "3 3")
+            try await expectEqual(lastDay("?day=2026-11-13&until=2026-11-18", client), "")
+        }
+    }
+
     @Test("JR-17: of an earlier day the form proposes the missed lessons, unless all were missed") func earlierDay() async throws {
         try await open()
         try await school.serve { [self] client in

@@ -79,7 +79,7 @@ extension AbsencePage {
         let noteForm = sent.ifSent(attached == nil)
         let asked = noteForm.reader?[AbsenceInputs.note] ?? visit.query(Self.query.corrected)
         let viewer = visit.viewer
-        let mayBePart: Bool = errors == nil && Self.explainsOneDay(visit)
+        let followsRegister: Bool = errors == nil && Self.explainsAbsence(visit)
         let read = try await database.read { tx -> Reading in
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
@@ -99,9 +99,10 @@ extension AbsencePage {
                 let typed: Day? = noteForm.reader?[AbsenceForms.inputs.days.first]
                 let lessons: NoteLessons = try NoteLessons(
                     of: record, in: schoolClass, on: typed ?? begins, corrected: corrected, places, snapshot, in: tx)
-                var missed: MissedPart?
-                if mayBePart, corrected == nil {
-                    missed = try MissedPart.of(child, on: begins, lessons, notes: notes, snapshot, visit, in: tx)
+                let until: Day? = visit.query(Self.query.until)
+                var missed: MissedPart.Proposal = MissedPart.Proposal(part: nil, until: until)
+                if followsRegister, corrected == nil {
+                    missed = try MissedPart.proposal(for: child, from: begins, until: until, lessons, notes: notes, snapshot, visit, in: tx)
                 }
                 fields = AbsenceFields(
                     of: child, begins: begins, lessons, missed: missed, corrected: corrected, isRunning: isRunning, noteForm)
@@ -131,13 +132,6 @@ extension AbsencePage {
 
     /// Returns whether the page was opened to explain lessons that are already missed.
     fileprivate static func explainsAbsence(_ visit: Visit) -> Bool { visit.query(query.day).map { $0 <= visit.today } ?? false }
-
-    /// Returns whether those lessons are of a single day, so that the note may be for a part of it.
-    private static func explainsOneDay(_ visit: Visit) -> Bool {
-        guard explainsAbsence(visit), let day = visit.query(query.day) else { return false }
-        let until: Day = visit.query(query.until) ?? day
-        return until <= day
-    }
 
     private struct Reading {
         let child: ChildRecord
@@ -232,9 +226,9 @@ package struct AbsenceFields: Encodable, Sendable, Equatable {
 }
 
 extension AbsenceFields {
-    /// - Parameter missed: the lessons that a new note proposes; nil for the whole day.
+    /// - Parameter missed: the lessons or the last day that a new note proposes.
     init(
-        of child: UUID, begins: Day, _ lessons: NoteLessons, missed: MissedPart?, corrected note: AbsenceNote?, isRunning: Bool,
+        of child: UUID, begins: Day, _ lessons: NoteLessons, missed: MissedPart.Proposal, corrected note: AbsenceNote?, isRunning: Bool,
         _ form: FormRenderer
     ) {
         let inputs = AbsenceForms.inputs
@@ -252,7 +246,7 @@ extension AbsenceFields {
         heading = isRunning ? visit.tr("Until when?") : note == nil ? new : visit.tr("Correct the note")
         from = form.field(inputs.days.first, begins)
         let ends = note.flatMap { isRunning || $0.term.until > $0.term.from ? $0.term.until : nil }
-        let proposed: Day? = visit.query(AbsencePage.query.until).flatMap { $0 > begins ? $0 : nil }
+        let proposed: Day? = missed.until.flatMap { $0 > begins ? $0 : nil }
         until = form.field(isRunning ? AbsenceInputs.lastDay : inputs.days.last, note == nil ? proposed : ends)
         func lesson(_ input: Input<LessonPick?>, _ blank: String, _ stored: LessonPick?, _ time: (SchoolTimetable.Bell) -> TimeOfDay)
             -> Field
@@ -269,8 +263,8 @@ extension AbsenceFields {
         let lastNumber: Int? = note?.term.lastLesson
         let firstPick: LessonPick? = firstNumber.map { lessons.usualPick($0) }
         let lastPick: LessonPick? = lastNumber.map { lessons.usualPick($0) }
-        first = lesson(inputs.firstLesson, visit.tr("the first lesson"), firstPick ?? missed?.first, \.starts)
-        last = lesson(inputs.lastLesson, visit.tr("the last lesson"), lastPick ?? missed?.last, \.ends)
+        first = lesson(inputs.firstLesson, visit.tr("the first lesson"), firstPick ?? missed.part?.first, \.starts)
+        last = lesson(inputs.lastLesson, visit.tr("the last lesson"), lastPick ?? missed.part?.last, \.ends)
         words = form.field(inputs.words, note?.words)
         files = note == nil ? form.field(AbsenceInputs.files) : nil
         isPart = [first, last, words].contains { !$0.value.isEmpty || $0.wrong != nil } || files?.wrong != nil
