@@ -36,12 +36,14 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
     }
 
     /// Lessons at 9:00 and 10:00; what the register says of each, `.` where nobody has written.
-    fileprivate func pupilDay(_ register: String, gate: [String] = [], isGateInUse: Bool = true, note: AbsenceTerm? = nil) -> PupilDay {
+    fileprivate func pupilDay(
+        _ register: String, gate: [String] = [], isGateInUse: Bool = true, note: AbsenceTerm? = nil, confirmedBy: UUID? = nil
+    ) -> PupilDay {
         let notes = note.map {
             [
                 AbsenceNote(
                     id: .v7(), schoolID: .v7(), classID: .v7(), personID: .v7(), term: $0, reason: .illness, writtenBy: .v7(),
-                    writtenAt: Date())
+                    writtenAt: Date(), confirmedBy: confirmedBy)
             ]
         }
         let lessons = register.enumerated().map { index, sign in
@@ -73,6 +75,20 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
 }
 
 extension AbsenceRulesTests {
+    @Test("BY-08: only a confirmed note for that part of the day explains a lesson missed inside the school") func missedInside() {
+        let date: Day = day("2026-11-20")
+        let second: AbsenceTerm = AbsenceTerm(from: date, until: date, firstLesson: 2, lastLesson: 2)
+        let whole: AbsenceTerm = AbsenceTerm(from: date, until: date)
+        let teacher: UUID = .v7()
+        func denied(_ register: String, _ note: AbsenceTerm, _ confirmedBy: UUID?) -> [Int]? {
+            pupilDay(register, gate: ["+8:05"], note: note, confirmedBy: confirmedBy).discrepancy(at: time("10:50"))?.lessons
+        }
+        #expect(denied("+б", second, teacher) == nil)
+        #expect(denied("+н", second, nil) == [2])
+        #expect(denied("нб", second, teacher) == [1])
+        #expect(denied("+б", whole, teacher) == [2])
+    }
+
     @Test("BY-08: the table of what gate, register and parents say together") func discrepancies() {
         let today = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"))
         var moved: PupilDay = pupilDay("..", gate: ["+8:50", "-9:50"])

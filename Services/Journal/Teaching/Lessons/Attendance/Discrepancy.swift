@@ -33,7 +33,7 @@ extension PupilDay {
     ///
     /// | Gate | Register, parents | Kind |
     /// |---|---|---|
-    /// | inside during a lesson | absent from it | `markedAbsent` |
+    /// | inside during a lesson | absent from it, no confirmed note for that part of the day | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
     /// | nobody came in with his card | no teacher has seen him, no note, the first lesson runs | `absentWithoutReason` |
@@ -74,6 +74,7 @@ extension PupilDay {
         let known: [Passage] = passages.filter { $0.time <= time }
         // Who is at an olympiad in the school's own hall is absent for a good reason.
         return lessons.filter { $0.starts <= time && $0.isMissed == true && $0.reason != .valid && isInside(during: $0, known) }
+            .filter { !isLetOff($0) }
             .filter { gateDataMissingSince(at: time) == nil || arePassagesComplete(until: $0.starts) }
     }
 

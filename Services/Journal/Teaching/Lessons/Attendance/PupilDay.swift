@@ -89,9 +89,16 @@ package struct PupilDay: Sendable {
     }
 
     /// Returns the absence note that covers the lesson.
-    func note(for lesson: Lesson) -> AbsenceNote? {
+    func note(for lesson: Lesson) -> AbsenceNote? { notes.first { covers($0, lesson) } }
+
+    /// Whether a confirmed note for a part of the day names the lesson. Unlike one for whole days, it allows that he is at school.
+    func isLetOff(_ lesson: Lesson) -> Bool {
+        notes.contains { $0.state == .confirmed && $0.trip == nil && !$0.term.isWholeDays && covers($0, lesson) }
+    }
+
+    private func covers(_ note: AbsenceNote, _ lesson: Lesson) -> Bool {
         let bell: SchoolTimetable.Bell = SchoolTimetable.Bell(starts: lesson.starts, ends: lesson.ends)
-        return notes.first { $0.term.takesIn(lesson.number, on: day, at: bell, during: $0.hoursOfMove) }
+        return note.term.takesIn(lesson.number, on: day, at: bell, during: note.hoursOfMove)
     }
 
     /// Whether the register or a note gives a reason for missing the lesson.
