@@ -58,4 +58,51 @@ struct NoteConfirmationTests: ClassChangeSuite {
         #expect(told.map { $0.ended } == [false, true])
         #expect(told.allSatisfy { $0.kind == .markedAbsent && $0.refutedAt == nil })
     }
+
+    private func waiting(in home: UUID) async throws -> [UUID] {
+        let today: Day = try day(20)
+        return try await school.database.transaction { tx -> [UUID] in
+            guard let record = try Directory.schoolClass(home, in: tx) else { throw Problem.notFound }
+            let zone: SchoolZone = try Directory.zone(of: record.schoolID, in: tx)
+            return try ClassToday.of(record, on: today, zone, in: tx).waiting.map { $0.id }
+        }
+    }
+
+    @Test("JR-18: the present class teacher does not confirm a note of the pupil's next school") func nextSchool() async throws {
+        try await open()
+        try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: lyceum, classID: theirClass)])
+        let own: UUID = try await send(on: 20, lesson: 4)
+        let theirs: UUID = try await send(on: 23, lesson: 2)
+        try await expectEqual(waiting(in: school.schoolClass), [own])
+        try await school.serve { [self] client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            try await expectEqual(teacher.post("\(classPath)/absence-notes/\(theirs.text)/confirmation").status, .notFound)
+            try await expectEqual(teacher.post("\(classPath)/absence-notes/confirmation").status, .seeOther)
+        }
+        // The transfer is cancelled.
+        try await tell(school.masha, version: 3)
+        try await expectEqual(waiting(in: school.schoolClass), [theirs])
+    }
+
+    @Test("JR-18: after a transfer the new class confirms the old school's notes, for its register too") func formerSchool() async throws {
+        try await open()
+        try await write([school.masha: "н"], on: 18)
+        let past: UUID = try await send(on: 18, lesson: 2)
+        let coming: UUID = try await send(on: 25, lesson: 2)
+        let since: Day = try day(19)
+        let event: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: lyceum, classID: theirClass, accountNumber: school.masha.text,
+            pupilCode: school.masha.text, since: since,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: since - 1)])
+        try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
+        let listed: [UUID] = try await waiting(in: theirClass)
+        #expect(Set(listed) == Set([past, coming]))
+        try await school.database.transaction { [self] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: lyceum, only: theirClass, in: tx)
+            guard let note = try AbsenceNote.locked(past, of: school.masha, in: tx) else { throw Problem.notFound }
+            try note.confirm(by: school.classTeacher, timetable, at: School.noon, in: tx, outbox: school.outbox)
+        }
+        let reasons: [String] = try await school.database.rows("select reason from attendance where reason is not null", as: String.self)
+        #expect(reasons == ["illness"])
+    }
 }

@@ -44,13 +44,16 @@ struct ClassForms {
         let id: UUID? = isAll ? nil : try visit.uuid("note")
         try await database.transaction { [outbox] tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            let pupils = try Directory.pupils(of: schoolClass, in: tx).map(\.id)
-            let notes = try AbsenceNote.rows(
+            let members: [ChildRecord] = try Directory.pupils(of: schoolClass, in: tx)
+            let pupils: [UUID] = members.map(\.id)
+            let found: [AbsenceNote] = try AbsenceNote.rows(
                 """
                 person_id = any(\(pupils))
                     and (\(id)::uuid is null and confirmed_by is null and until_on >= \(visit.today - ClassToday.back) or id = \(id))
                     and not ended order by id for update
                 """, in: tx)
+            let deferred: Set<UUID> = try ClassToday.forNextSchool(among: found, of: members, today: visit.today, in: tx)
+            let notes: [AbsenceNote] = found.filter { !deferred.contains($0.id) }
             guard isAll || !notes.isEmpty else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
             for note in notes { try note.confirm(by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox) }

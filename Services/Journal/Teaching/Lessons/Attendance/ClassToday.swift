@@ -11,7 +11,7 @@ package struct ClassToday: Sendable {
     package let pupils: [(child: ChildRecord, day: PupilDay)]
     /// The class's own pupils, wherever they began the day.
     package let members: [ChildRecord]
-    /// The absence notes that are not yet confirmed, those for recent days included.
+    /// The absence notes that are not yet confirmed, those for recent days included. A pupil's next school confirms its own.
     package let waiting: [AbsenceNote]
     package let timetable: SchoolTimetable
 
@@ -52,6 +52,22 @@ package struct ClassToday: Sendable {
         return records.compactMap { record in timetables[record.id].map { facts.today(of: record.id, $0) } }
     }
 
+    /// Returns the IDs of the unconfirmed notes that belong to a school to which the pupil has yet to come.
+    /// Sends no statement unless a note for a coming day is another school's.
+    package static func forNextSchool(
+        among notes: [AbsenceNote], of pupils: [ChildRecord], today: Day, in transaction: borrowing Transaction
+    ) throws -> Set<UUID> {
+        var found: Set<UUID> = []
+        for note in notes where note.state == .sent && note.term.from >= today {
+            guard let pupil = pupils.first(where: { $0.id == note.personID }), pupil.schoolID != note.schoolID else { continue }
+            let stays: [ClassStay] = try Directory.stays(ofPupils: [pupil.id], includingComing: true, in: transaction)
+            if stays.contains(where: { $0.isComing && $0.schoolID == note.schoolID && $0.includes(note.term.from) }) {
+                found.insert(note.id)
+            }
+        }
+        return found
+    }
+
     /// What register, gate and parents say about the pupils of some classes on a day.
     private struct Facts {
         let day: Day
@@ -61,6 +77,8 @@ package struct ClassToday: Sendable {
         let written: [UUID: [UUID: WrittenLesson]]
         let register: DayRegister
         let notes: [AbsenceNote]
+        /// The IDs of the notes that wait for a pupil's next school.
+        let deferred: Set<UUID>
         /// The day's entries and exits at the gate, by pupil ID and school ID.
         var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
         /// The pupils who began the day in one of the classes and are in none of them now.
@@ -83,6 +101,7 @@ package struct ClassToday: Sendable {
             let ids = children.values.joined().map(\.id)
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
             notes = try AbsenceNote.standing(of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
+            deferred = try ClassToday.forNextSchool(among: notes, of: Array(children.values.joined()), today: day, in: transaction)
             let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
             groups = OwnGroups(try GroupPeople.learners(of: parts.sorted(), in: transaction))
             let away = try ReleasesAndTrips(of: ids, from: day, to: day, in: transaction)
@@ -152,7 +171,7 @@ package struct ClassToday: Sendable {
             let written = written[schoolClass] ?? [:]
             let ids = Set(children.map(\.id))
             let notes = notes.filter { ids.contains($0.personID) }
-            let waiting: [AbsenceNote] = notes.filter { $0.state == .sent }.map { note in
+            let waiting: [AbsenceNote] = notes.filter { $0.state == .sent && !deferred.contains($0.id) }.map { note in
                 note.schoolID == timetable.school ? note.timed(by: timetable) : note
             }
             let timed = timetable.slots(of: schoolClass, on: day, written: Array(written.values)).compactMap { slot in
