@@ -12,6 +12,7 @@ extension AbsenceNote {
         var timetables: [UUID: SchoolTimetable] = [:]
         if let known { timetables[known.school] = known }
         for note in notes where note.numberedIn != nil && !note.term.isWholeDays && timetables[note.schoolID] == nil {
+            if note.isOfOtherSchool { continue }
             timetables[note.schoolID] = try SchoolTimetable.of(school: note.schoolID, in: transaction)
         }
         return notes.map { (note: AbsenceNote) -> AbsenceNote in

@@ -102,9 +102,9 @@ struct MoveNoteFormTests: ClassChangeSuite {
         try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
     }
 
-    /// Stores a note of 7 «Б» from the second lesson of a day on.
-    private func sendPart(on date: Int) async throws -> UUID {
-        let term: AbsenceTerm = AbsenceTerm(from: try day(date), until: try day(date), firstLesson: 2)
+    /// Stores a note of 7 «Б» for a part of a day.
+    private func sendPart(on date: Int, first: Int = 2, last: Int? = nil) async throws -> UUID {
+        let term: AbsenceTerm = AbsenceTerm(from: try day(date), until: try day(date), firstLesson: first, lastLesson: last)
         let text: AbsenceText = AbsenceText(term: term, reason: .illness, words: nil)
         let id: UUID = .v7()
         try await school.database.transaction { [school] tx in
@@ -182,6 +182,28 @@ struct MoveNoteFormTests: ClassChangeSuite {
         }
         #expect(notes.map { $0.classID } == [school.schoolClass, school.schoolClass, otherClass])
         #expect(notes.map { $0.namesOtherClass } == [false, false, false])
+    }
+
+    // The first lesson of 7 «Б» overlaps the lyceum's second, which is at 9:00–9:45, and the third does not.
+    @Test("JR-17: after a transfer the old school's note excuses the new school's lessons in its hours", arguments: [1, 3])
+    func hoursAtOtherSchool(lesson: Int) async throws {
+        try await open()
+        let id: UUID = try await sendPart(on: 20, first: lesson, last: lesson)
+        try await transfer(on: 18, hasBegunDay: false)
+        try await write([school.masha: "н"], on: 20, in: theirClass, subject: "Химия")
+        let key: LessonKey = LessonKey(classID: theirClass, day: try day(20), number: 2)
+        let found: [Bool] = try await school.database.transaction { [school, lyceum] tx -> [Bool] in
+            let excused: SQL = "select id from attendance where reason is not null"
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: lyceum, in: tx)
+            let note: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
+            try note.confirm(by: school.classTeacher, timetable, at: School.noon, in: tx, outbox: school.outbox)
+            let given: [UUID] = try tx.rows(excused, as: UUID.self)
+            let confirmed: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
+            try confirmed.withdraw(by: school.mother, timetable, at: School.noon, in: tx, outbox: school.outbox)
+            let left: [UUID] = try tx.rows(excused, as: UUID.self)
+            return [note.takesIn(key, timetable), !given.isEmpty, left.isEmpty]
+        }
+        #expect(found == [lesson == 1, lesson == 1, true])
     }
 
     private struct NotePage: Decodable {

@@ -37,12 +37,14 @@ package struct AbsenceNote: Sendable, Equatable {
     var lapsesAfter: Day?
     /// The last day for which a teacher has recorded the same absence himself.
     var recordedUntil: Day?
-    /// The class whose lessons the note names, if its first day is the day of a move or it ``namesOtherClass``.
+    /// The class whose lessons the note names, if its first day is the day of a move or transfer, or it ``namesOtherClass``.
     var numberedIn: UUID?
-    /// Whether it is for a part of a day on which the orders now give the pupil another class of the school.
-    /// False for both classes of the day of a move.
+    /// Whether it is for a part of a day on which the orders now give the pupil another class, at any school.
+    /// False for both classes of the day of a move, and for the class in which he began the day of a transfer.
     var namesOtherClass: Bool = false
-    /// What it covers by the bells of ``numberedIn``; ``timed(by:)`` sets it.
+    /// Whether it is for a part of a day on which the orders now give the pupil another school.
+    var isOfOtherSchool: Bool = false
+    /// What it covers by the bells of ``numberedIn``. ``timed(by:)`` sets it, but a note that ``isOfOtherSchool`` is read with it.
     var hoursOfMove: MissedHours?
 
     /// The maximum length of ``words``, in characters.
@@ -67,16 +69,19 @@ package struct AbsenceNote: Sendable, Equatable {
 
     /// Returns the note with ``hoursOfMove``.
     func timed(by timetable: SchoolTimetable) -> AbsenceNote {
+        guard !isOfOtherSchool else { return self }
         var note: AbsenceNote = self
         note.hoursOfMove = numberedIn.flatMap { term.hours(in: $0, timetable) }
         return note
     }
 
-    /// Whether the note covers a lesson of any class of its school.
+    /// Whether the note covers a lesson of any class.
+    ///
+    /// - Parameter timetable: that of the lesson's school.
     func takesIn(_ key: LessonKey, _ timetable: SchoolTimetable) -> Bool {
-        guard let numberedIn else { return term.takesIn(key.number, on: key.day) }
+        guard numberedIn != nil else { return term.takesIn(key.number, on: key.day) }
         let bell: SchoolTimetable.Bell? = timetable.bell(key.number, of: key.classID, on: key.day)
-        return term.takesIn(key.number, on: key.day, at: bell, during: term.hours(in: numberedIn, timetable))
+        return term.takesIn(key.number, on: key.day, at: bell, during: timed(by: timetable).hoursOfMove)
     }
 
     /// Returns what ``lapsesAfter`` is under these rights. What a teacher has written or recorded never lapses.
@@ -107,9 +112,10 @@ extension AbsenceNote: Record {
         let term = try AbsenceTerm(
             from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
         let namesOtherClass: Bool = try row["names_other_class"]
+        let isOfOtherSchool: Bool = try row["is_of_other_school"]
         let own: UUID = try row["class_id"]
         let ofMove: UUID? = try row["numbered_in"]
-        let numberedIn: UUID? = namesOtherClass ? own : ofMove
+        let numberedIn: UUID? = namesOtherClass || isOfOtherSchool ? own : ofMove
         try self.init(
             id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
@@ -117,7 +123,7 @@ extension AbsenceNote: Record {
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
             lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: numberedIn,
-            namesOtherClass: namesOtherClass)
+            namesOtherClass: namesOtherClass, isOfOtherSchool: isOfOtherSchool)
     }
 
     private static let columns: SQL = """
@@ -131,16 +137,40 @@ extension AbsenceNote: Record {
                 select s.class_id <> absence_note.class_id and absence_note.class_id <> all(array(
                     select m.former_id from \(Directory.daysOfMoves) m
                     where m.person_id = absence_note.person_id and m.day = absence_note.from_on))
-                from \(Directory.allStays) s
-                where s.person_id = absence_note.person_id and s.school_id = absence_note.school_id
-                    and (s.from_on <= absence_note.from_on) is not false and (absence_note.from_on <= s.until_on) is not false
-                limit 1), false) end as names_other_class
+                    and (s.school_id = absence_note.school_id or absence_note.class_id <> all(array(
+                        select b.class_id from \(Directory.begunDays) b
+                        where b.person_id = absence_note.person_id and b.day = absence_note.from_on)))
+                from \(stayOfDay)), false) end as names_other_class,
+            case when first_lesson is null and last_lesson is null then false else coalesce((
+                select s.school_id <> absence_note.school_id from \(stayOfDay)), false) end as is_of_other_school
         from absence_note
         """
 
+    /// The pupil's stay `s` on a note's first day.
+    private static let stayOfDay: SQL = """
+        \(Directory.allStays) s
+        where s.person_id = absence_note.person_id
+            and (s.from_on <= absence_note.from_on) is not false and (absence_note.from_on <= s.until_on) is not false
+        order by s.school_id = absence_note.school_id desc limit 1
+        """
+
+    /// Reads notes, and the hours of those that are of another school, because no caller has that school's bells.
+    private static func read(_ query: SQL, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
+        var notes: [AbsenceNote] = try transaction.records(query, as: AbsenceNote.self)
+        var timetables: [UUID: SchoolTimetable] = [:]
+        for index in notes.indices {
+            let note: AbsenceNote = notes[index]
+            guard note.isOfOtherSchool else { continue }
+            if timetables[note.schoolID] == nil {
+                timetables[note.schoolID] = try SchoolTimetable.of(school: note.schoolID, in: transaction)
+            }
+            if let timetable = timetables[note.schoolID] { notes[index].hoursOfMove = note.term.hours(in: note.classID, timetable) }
+        }
+        return notes
+    }
+
     package static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
-        try transaction.records(
-            "\(columns) where \(condition)", as: AbsenceNote.self)
+        try read("\(columns) where \(condition)", in: transaction)
     }
 
     /// A child's notes that were not over before a day, the latest first; those taken back too.
@@ -151,7 +181,7 @@ extension AbsenceNote: Record {
     /// The pupils' notes that hold on some of these days, each with only the days that hold, the confirmed ones first.
     static func standing(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
         guard !people.isEmpty else { return [] }
-        return try transaction.records(standingQuery(of: people, from: from, to: to), as: AbsenceNote.self).compactMap(\.held)
+        return try read(standingQuery(of: people, from: from, to: to), in: transaction).compactMap(\.held)
     }
 
     static func standingQuery(of people: [UUID], from: Day, to: Day) -> SQL {

@@ -33,7 +33,7 @@ package struct GiveReason {
     init(of note: AbsenceNote) {
         self.init(person: note.personID, term: note.term, reason: note.registerReason, replaces: false, note: note.id)
         numberedIn = note.numberedIn ?? note.classID
-        if note.namesOtherClass { otherPlace = (note.schoolID, note.classID) }
+        if note.namesOtherClass || note.isOfOtherSchool { otherPlace = (note.schoolID, note.classID) }
     }
 
     /// - Returns: how many lessons were changed.
@@ -63,13 +63,17 @@ package struct GiveReason {
         guard let (school, next) = otherPlace ?? moves.first else { return byNumber }
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: transaction)
         let hours: MissedHours? = term.hours(in: numberedIn ?? next, timetable)
-        let noted: [(UUID, UUID, Int)] = try transaction.rows(
+        let noted: [(UUID, UUID, Int, UUID)] = try transaction.rows(
             """
-            select attendance.id, class_id, number from attendance join lesson on lesson.id = lesson_id
+            select attendance.id, class_id, number, lesson.school_id from attendance join lesson on lesson.id = lesson_id
             where person_id = \(person) and day = \(day)
-            """, as: UUID.self, UUID.self, Int.self)
-        let covered: [UUID] = noted.compactMap { id, schoolClass, number -> UUID? in
-            term.takesIn(number, on: day, at: timetable.bell(number, of: schoolClass, on: day), during: hours) ? id : nil
+            """, as: UUID.self, UUID.self, Int.self, UUID.self)
+        var timetables: [UUID: SchoolTimetable] = [school: timetable]
+        var covered: [UUID] = []
+        for (id, schoolClass, number, heldAt) in noted {
+            if timetables[heldAt] == nil { timetables[heldAt] = try SchoolTimetable.of(school: heldAt, in: transaction) }
+            let bell: SchoolTimetable.Bell? = timetables[heldAt]?.bell(number, of: schoolClass, on: day)
+            if term.takesIn(number, on: day, at: bell, during: hours) { covered.append(id) }
         }
         return "attendance.id = any(\(covered))"
     }
@@ -91,19 +95,22 @@ package struct GiveReason {
         }
         let standing = all.filter { $0.registerReason == reason }
         let hasMove: Bool = (standing + [old]).contains { $0.numberedIn != nil }
-        let timetable: SchoolTimetable? = hasMove ? try SchoolTimetable.of(school: old.schoolID, in: transaction) : nil
-        func covers(_ note: AbsenceNote, _ key: LessonKey) -> Bool {
+        func covers(_ note: AbsenceNote, _ key: LessonKey, _ timetable: SchoolTimetable?) -> Bool {
             timetable.map { note.takesIn(key, $0) } ?? note.term.takesIn(key.number, on: key.day)
         }
-        let given: [(UUID, UUID, Day, Int)] = try transaction.rows(
+        let given: [(UUID, UUID, Day, Int, UUID)] = try transaction.rows(
             """
-            select attendance.id, class_id, day, number from attendance join lesson on lesson.id = lesson_id
+            select attendance.id, class_id, day, number, lesson.school_id from attendance join lesson on lesson.id = lesson_id
             where person_id = \(person) and day between \(term.from) and \(term.until) and reason = \(reason.rawValue)
                 and (note_id = \(old.id) or noted_at >= \(old.sentAt ?? old.writtenAt))
-            """, as: UUID.self, UUID.self, Day.self, Int.self)
-        let stale: [UUID] = given.compactMap { id, schoolClass, day, number -> UUID? in
+            """, as: UUID.self, UUID.self, Day.self, Int.self, UUID.self)
+        var timetables: [UUID: SchoolTimetable] = [:]
+        var stale: [UUID] = []
+        for (id, schoolClass, day, number, heldAt) in given {
+            if hasMove, timetables[heldAt] == nil { timetables[heldAt] = try SchoolTimetable.of(school: heldAt, in: transaction) }
+            let timetable: SchoolTimetable? = timetables[heldAt]
             let key: LessonKey = LessonKey(classID: schoolClass, day: day, number: number)
-            return covers(old, key) && !standing.contains(where: { covers($0, key) }) ? id : nil
+            if covers(old, key, timetable), !standing.contains(where: { covers($0, key, timetable) }) { stale.append(id) }
         }
         guard !stale.isEmpty else { return }
         let lessons: SQL = "attendance.id = any(\(stale)) and reason = \(reason.rawValue)"
