@@ -47,6 +47,14 @@ struct AbsenceForms {
         }
     }
 
+    /// The class of a sent form, where the orders alone do not say it.
+    private struct NamedClass: Sendable {
+        /// For a part of the day of a move, the class whose lessons the note names.
+        var ofMove: UUID?
+        /// The class of a note that keeps its hours, or the one in which the pupil began the day of a transfer.
+        var place: PupilPlaces.Place?
+    }
+
     /// Creates one note per form, however often and however late the form arrives.
     /// A phone resends a form that was filled in offline until it gets a response (BY-17).
     func send(_ visit: Visit) async throws -> Answer {
@@ -60,8 +68,9 @@ struct AbsenceForms {
             let id = Self.id(of: reader, text.term, child, visit)
             // Taken back since, it is not made once more either.
             guard try AbsenceNote.locked(id, of: child, in: tx) == nil else { return false }
-            let home: UUID = try Self.checkLessons(of: text.term, reader, about: record, corrected: nil, in: tx) ?? schoolClass
-            let timetable = try SchoolTimetable.of(school: record.schoolID, only: home, in: tx)
+            let named: NamedClass = try Self.checkLessons(of: text.term, reader, about: record, corrected: nil, in: tx)
+            let home: UUID = named.place?.classID ?? named.ofMove ?? schoolClass
+            let timetable = try SchoolTimetable.of(school: named.place?.schoolID ?? record.schoolID, only: home, in: tx)
             try Self.checkRights(for: text.term, of: child, visit, in: tx)
             let isNew = try SendAbsenceNote(id: id, child: child, schoolClass: home, text: text, by: visit.viewer.personID)
                 .run(timetable, at: visit.now, in: tx, outbox: outbox)
@@ -82,7 +91,7 @@ struct AbsenceForms {
             child,
             try await change(visit, of: child) { note, timetable, tx, outbox in
                 let text: AbsenceText
-                var named: UUID?
+                var named: NamedClass = NamedClass()
                 switch Stage.of(note, timetable, visit) {
                 case .over: throw Problem.notFound
                 // A form with the last day alone changes only that.
@@ -100,7 +109,9 @@ struct AbsenceForms {
                         throw FieldErrors(AbsenceInputs.lastDay, visit.tr("Your access ends before this day."))
                     }
                 }
-                try note.change(to: text, numberedIn: named, by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
+                try note.change(
+                    to: text, numberedIn: named.ofMove, placedIn: named.place, by: visit.viewer.personID, timetable, at: visit.now,
+                    in: tx, outbox: outbox)
                 return .corrected
             })
     }
@@ -205,11 +216,9 @@ extension AbsenceForms {
     }
 
     /// Refuses a note whose lessons have other hours than its form showed, and one that covers no lesson.
-    ///
-    /// - Returns: for a part of the day of a move, the class whose lessons the note names.
     private static func checkLessons(
         of term: AbsenceTerm, _ reader: FormReader, about child: ChildRecord, corrected: AbsenceNote?, in tx: borrowing Transaction
-    ) throws -> UUID? {
+    ) throws -> NamedClass {
         let places: PupilPlaces? = try PupilPlaces(of: child, in: tx)
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: child.schoolID, in: tx)
         let lessons: NoteLessons = try NoteLessons(
@@ -224,10 +233,15 @@ extension AbsenceForms {
             }
             home = lessons.schoolClass(of: chosen)
         }
+        let picks: [LessonPick?] = [reader[inputs.firstLesson], reader[inputs.lastLesson]]
+        if let note = lessons.unlisted, picks.contains(where: { $0?.side == .kept }) {
+            return NamedClass(place: PupilPlaces.Place(schoolID: note.schoolID, classID: note.classID))
+        }
         if !lessons.coversFormerLesson(term, numberedIn: home), try !mayHaveLessons(child.id, places, within: term, in: tx) {
             throw FieldErrors(inputs.days.first, reader.visit.tr("There are no lessons then: no note is needed."))
         }
-        return lessons.isDayOfMove && !term.isWholeDays ? home : nil
+        let ofMove: UUID? = lessons.isDayOfMove && !term.isWholeDays ? home : nil
+        return NamedClass(ofMove: ofMove, place: term.from == term.until ? lessons.finishing : nil)
     }
 
     /// Returns whether a pupil misses anything on these days, in the classes that he has then.

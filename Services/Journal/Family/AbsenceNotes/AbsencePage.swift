@@ -102,7 +102,8 @@ extension AbsencePage {
                 let until: Day? = visit.query(Self.query.until)
                 var missed: MissedPart.Proposal = MissedPart.Proposal(part: nil, until: until)
                 if followsRegister, corrected == nil {
-                    missed = try MissedPart.proposal(for: child, from: begins, until: until, lessons, notes: notes, snapshot, visit, in: tx)
+                    missed = try MissedPart.proposal(
+                        for: child, from: begins, until: until, lessons, notes: notes, lessons.snapshot, visit, in: tx)
                 }
                 fields = AbsenceFields(
                     of: child, begins: begins, lessons, missed: missed, corrected: corrected, isRunning: isRunning, noteForm)
@@ -252,17 +253,28 @@ extension AbsenceFields {
             -> Field
         {
             var entries = lessons.picks.map { pick -> (value: LessonPick?, title: String) in (pick, lessons.title(of: pick, time, visit)) }
+            let isFirst: Bool = input.name == inputs.firstLesson.name
+            let hours: MissedHours? = lessons.unlisted?.hoursOfMove
+            let keptTime: TimeOfDay? = isFirst ? hours?.from : hours?.until
+            if let stored, stored.side == .kept, let keptTime {
+                entries.insert((stored, visit.tr("as in the note, %@", keptTime.text)), at: 0)
+            }
+            var hint: String?
+            if isFirst, let unlisted = lessons.unlisted {
+                let term: String = AbsenceWords.term(of: unlisted, visit)
+                hint = visit.tr("The note was written for another class's lessons: %@. It will be saved with the times chosen here.", term)
+            }
             var picked: LessonPick? = stored
             if let reader = form.reader, reader.has(input) { picked = reader[input] }
             // A lesson that this day lacks stays chosen, and is refused, until it is replaced. The blank entry would mean the whole day.
-            if let picked, !lessons.picks.contains(picked) { entries.insert((picked, visit.tr("Choose a lesson from the list.")), at: 0) }
-            return form.field(input, stored, among: entries, blank: blank)
+            if let picked, !entries.contains(where: { $0.value == picked }) {
+                entries.insert((picked, visit.tr("Choose a lesson from the list.")), at: 0)
+            }
+            return form.field(input, stored, among: entries, blank: blank, hint: hint)
         }
         shown = lessons.shown
-        let firstNumber: Int? = note?.term.firstLesson
-        let lastNumber: Int? = note?.term.lastLesson
-        let firstPick: LessonPick? = firstNumber.map { lessons.usualPick($0) }
-        let lastPick: LessonPick? = lastNumber.map { lessons.usualPick($0) }
+        let firstPick: LessonPick? = lessons.preselected(for: note).first
+        let lastPick: LessonPick? = lessons.preselected(for: note).last
         first = lesson(inputs.firstLesson, visit.tr("the first lesson"), firstPick ?? missed.part?.first, \.starts)
         last = lesson(inputs.lastLesson, visit.tr("the last lesson"), lastPick ?? missed.part?.last, \.ends)
         words = form.field(inputs.words, note?.words)

@@ -5,9 +5,10 @@ import Postgres
 import Web
 
 /// A lesson as the form of a note sends it: `3`, or on the day of a move `former-3` and `new-3`.
+/// In a correction, `kept-3` is the stored lesson of a class that the form does not list.
 struct LessonPick: Sendable, Equatable {
     enum Side: String, Sendable {
-        case former, new
+        case former, new, kept
     }
 
     static let numbers: ClosedRange<Int> = 0...14
@@ -32,8 +33,13 @@ struct NoteLessons {
     let usualClass: UUID
     /// The lessons that the form lists, in order of time.
     private(set) var picks: [LessonPick] = []
+    /// The timetable of the school whose lessons are listed.
+    let snapshot: TimetableSnapshot
+    /// On the day of a transfer, the class in which the pupil began it, if its lessons are listed.
+    let finishing: PupilPlaces.Place?
+    /// The corrected note with its hours, if it is for a part of this day and its class is not listed.
+    private(set) var unlisted: AbsenceNote?
     private let day: Day
-    private let snapshot: TimetableSnapshot
     /// Both classes on the day of a move; empty on any other day.
     private let classes: [LessonPick.Side: UUID]
     private var names: [UUID: String] = [:]
@@ -54,11 +60,7 @@ struct NoteLessons {
         _ present: TimetableSnapshot, in tx: borrowing Transaction
     ) throws {
         let ofDay: UUID = places?.school(on: day) ?? child.schoolID
-        // A note for the day of a transfer stays with the school in which he began that day.
-        var finishing: PupilPlaces.Place?
-        if let corrected, corrected.term.from == day, corrected.schoolID != ofDay, let left = try corrected.begunClass(in: tx) {
-            finishing = PupilPlaces.Place(schoolID: corrected.schoolID, classID: left)
-        }
+        let finishing: PupilPlaces.Place? = try Self.begunPlace(of: child.id, on: day, before: ofDay, corrected: corrected, places, in: tx)
         let school: UUID = finishing?.schoolID ?? ofDay
         var snapshot: TimetableSnapshot = present
         if school != child.schoolID { snapshot = try TimetableSnapshot.of(school: school, in: tx) }
@@ -81,8 +83,13 @@ struct NoteLessons {
         if let former = begun.first { both = [.former: former, .new: next] }
         self.day = day
         self.snapshot = snapshot
+        self.finishing = finishing
         classes = both
         usualClass = kept ?? next
+        if let corrected, corrected.term.from == day, corrected.namesOtherClass {
+            let timed: AbsenceNote = corrected.timed(by: snapshot.timetable())
+            if timed.hoursOfMove != nil { unlisted = timed }
+        }
         let timetable: SchoolTimetable = snapshot.timetable(only: next)
         let planned: [Int] = Set(timetable.slots(of: next, on: day).map(\.number)).sorted()
         let numbers: [Int] = planned.isEmpty ? timetable.numbers.filter { timetable.bell($0, of: next, on: day) != nil } : planned
@@ -110,6 +117,47 @@ struct NoteLessons {
         for record in try Directory.classes([former, next], in: tx) { names[record.id] = record.name.description }
     }
 
+    /// Returns the class of another school in which a pupil began the day of his transfer; nil if the note goes by the new school.
+    private static func begunPlace(
+        of child: UUID, on day: Day, before school: UUID, corrected: AbsenceNote?, _ places: PupilPlaces?, in tx: borrowing Transaction
+    ) throws -> PupilPlaces.Place? {
+        // A note that either school already has for a part of that day stays there.
+        if let corrected, corrected.term.from == day {
+            if corrected.schoolID == school, !corrected.term.isWholeDays { return nil }
+            if corrected.schoolID != school, let left = try corrected.begunClass(in: tx) {
+                return PupilPlaces.Place(schoolID: corrected.schoolID, classID: left)
+            }
+        }
+        // Nobody begins a school year in last year's class.
+        guard let former = places?.school(on: day - 1), former != school, (day - 1).month != 8 else { return nil }
+        let begun: [UUID] = try tx.rows(
+            "select class_id from \(Directory.begunDays) b where person_id = \(child) and day = \(day) and school_id = \(former)",
+            as: UUID.self)
+        guard let left = begun.first else { return nil }
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: former, only: left, in: tx)
+        if timetable.hasLessons(left), timetable.slots(of: left, on: day).isEmpty { return nil }
+        return PupilPlaces.Place(schoolID: former, classID: left)
+    }
+
+    /// Returns what the form preselects for a note. For ``unlisted`` these are the listed lessons in its hours,
+    /// or its own lessons if there are none.
+    func preselected(for note: AbsenceNote?) -> (first: LessonPick?, last: LessonPick?) {
+        guard let term = note?.term else { return (nil, nil) }
+        guard let hours = unlisted?.hoursOfMove else {
+            return (term.firstLesson.map { usualPick($0) }, term.lastLesson.map { usualPick($0) })
+        }
+        let covered: [LessonPick] = picks.filter { (pick: LessonPick) -> Bool in
+            guard let rings = bell(of: pick) else { return false }
+            return hours.overlap(starts: rings.starts, ends: rings.ends)
+        }
+        let first: LessonPick? = term.firstLesson == nil ? nil : covered.first
+        let last: LessonPick? = term.lastLesson == nil ? nil : covered.last
+        // A note cannot begin in one class and end in the other.
+        let isMixed: Bool = first != nil && last != nil && first?.side != last?.side
+        guard covered.isEmpty || isMixed else { return (first, last) }
+        return (term.firstLesson.map { LessonPick(number: $0, side: .kept) }, term.lastLesson.map { LessonPick(number: $0, side: .kept) })
+    }
+
     /// Returns the form's value for a bare number.
     func usualPick(_ number: Int) -> LessonPick { LessonPick(number: number, side: classes.first { $0.value == usualClass }?.key) }
 
@@ -127,6 +175,7 @@ struct NoteLessons {
     ///
     /// - Parameter sent: the form's ``shown``; nil from a program.
     func isAsShown(_ pick: LessonPick, in sent: String?) -> Bool {
+        if pick.side == .kept { return unlisted?.term.firstLesson == pick.number || unlisted?.term.lastLesson == pick.number }
         guard let sent else { return pick.side == nil || isDayOfMove }
         let entries: [String] = sent.split(separator: " ").map { String($0) }
         return entries.contains(entry(pick)) && (!isDayOfMove || pick.side != nil)
@@ -134,6 +183,10 @@ struct NoteLessons {
 
     /// Returns whether a note covers one of the former class's listed lessons.
     func coversFormerLesson(_ term: AbsenceTerm, numberedIn home: UUID) -> Bool {
+        if let left = finishing?.classID, term.isWholeDays || home == left {
+            let timetable: SchoolTimetable = snapshot.timetable(only: left)
+            return !timetable.hasLessons(left) || !term.missed(timetable, left, on: day).isEmpty
+        }
         let hours: MissedHours? = term.hours(in: home, snapshot.timetable(only: home))
         return picks.contains { $0.side == .former && term.takesIn($0.number, on: day, at: bell(of: $0), during: hours) }
     }

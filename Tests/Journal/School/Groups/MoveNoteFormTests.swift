@@ -206,6 +206,62 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(found == [lesson == 1, lesson == 1, true])
     }
 
+    @Test("JR-17: a note keeps its hours when only its text is corrected and the pupil's class has no lesson in them")
+    func keptHours() async throws {
+        try await open()
+        try await moveToSecondShift()
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            try await expectEqual(mother.post(notesPath, ["from": "2026-11-20", "first": "new-2", "last": "new-2"]).status, .seeOther)
+            try await tell(school.masha, version: 3)
+            let ids: [UUID] = try await school.database.rows("select id from absence_note", as: UUID.self)
+            let id: UUID = try #require(ids.first)
+            let body: String = try await plain(mother.get("\(notesPath)?correct=\(id.text)").body)
+            #expect(body.contains("другого класса: сегодня, с 14:30 до 15:15"))
+            #expect(body.components(separatedBy: "value=\"kept-2\" selected").count == 3)
+            let own: String = "\(notesPath)/\(id.text)"
+            let wrong: [(String, String, String)] = [(own, "25", "kept-2"), (own, "20", "kept-3"), (notesPath, "20", "kept-2")]
+            for (path, date, lesson) in wrong {
+                try await expectEqual(mother.post(path, ["from": "2026-11-" + date, "first": lesson]).status, .unprocessableContent)
+            }
+            let form: [String: String] = ["from": "2026-11-20", "first": "kept-2", "last": "kept-2", "words": "К врачу"]
+            try await expectEqual(mother.post(own, form).status, .seeOther)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        #expect(told.map { $0.awayFrom } == [TimeOfDay("14:30"), TimeOfDay("14:30")])
+    }
+
+    @Test("JR-17: after a transfer the form preselects the new school's lessons in the note's hours") func preselected() async throws {
+        try await open()
+        let id: UUID = try await sendPart(on: 23, first: 1, last: 1)
+        try await transfer(on: 20, hasBegunDay: true)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let body: String = try await plain(mother.get("\(notesPath)?correct=\(id.text)").body)
+            #expect(body.contains("другого класса") && body.contains("8:30 до") && !body.contains("понедельник, 1-й урок"))
+            #expect(body.components(separatedBy: "value=\"2\" selected").count == 3)
+        }
+    }
+
+    @Test("JR-17: a new note for the day of a transfer goes by the class in which she began it") func newOnDayOfTransfer() async throws {
+        try await open()
+        try await write([school.masha: "н"], on: 20, number: 3)
+        try await transfer(on: 20, hasBegunDay: true)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let page: NotePage = try await json(mother, notesPath + "?day=2026-11-20")
+            #expect(page.form.shown == "3/10:30/11:15 4/12:20/13:05")
+            let part: [String: String] = ["from": "2026-11-20", "first": "4", "shown": page.form.shown]
+            for form in [part, ["from": "2026-11-20"]] { try await expectEqual(mother.post(notesPath, form).status, .seeOther) }
+            let ids: [UUID] = try await school.database.rows("select id from absence_note where first_lesson is null", as: UUID.self)
+            let id: UUID = try #require(ids.first)
+            try await expectEqual(mother.post("\(notesPath)/\(id.text)", ["from": "2026-11-20", "until": "2026-11-23"]).status, .seeOther)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        #expect(told.map { $0.schoolID } == [school.school, school.school, lyceum])
+        #expect(told.first?.awayFrom == TimeOfDay("12:20"))
+    }
+
     private struct NotePage: Decodable {
         struct Fields: Decodable { let shown: String }
         let form: Fields

@@ -328,10 +328,12 @@ extension AbsenceNote {
     /// Corrects the note.
     /// A shorter absence stays confirmed; another reason or further lessons wait for the class teacher again.
     ///
-    /// - Parameter named: on the day of a move, the class whose lessons `text` names.
+    /// - Parameters:
+    ///   - named: on the day of a move, the class whose lessons `text` names.
+    ///   - fixed: the note's school and class, whatever the orders give the pupil on its day.
     func change(
-        to text: AbsenceText, numberedIn named: UUID? = nil, by: UUID, _ timetable: SchoolTimetable, at now: Date,
-        in transaction: borrowing Transaction, outbox: Outbox
+        to text: AbsenceText, numberedIn named: UUID? = nil, placedIn fixed: PupilPlaces.Place? = nil, by: UUID,
+        _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
         var changed: AbsenceNote = self
         (changed.term, changed.reason, changed.words) = (text.term, text.reason, text.words)
@@ -339,10 +341,18 @@ extension AbsenceNote {
         let isSameDay: Bool = text.term.from == term.from
         // A note that comes from another day names the new class's lessons once the order is entered.
         let keepsFormer: Bool = named != nil || numberedIn != nil && isSameDay
-        try changed.place(keepsSchool: isSameDay, keepsFormer: keepsFormer, in: transaction)
-        // The form lists only the lessons that the pupil has on the day.
+        if let fixed {
+            changed.schoolID = fixed.schoolID
+            changed.classID = fixed.classID
+        } else {
+            // The days after that of a transfer concern the new school.
+            let outgrowsDay: Bool = term.until == term.from && text.term.until > text.term.from
+            try changed.place(keepsSchool: isSameDay && !outgrowsDay, keepsFormer: keepsFormer, in: transaction)
+        }
+        // Unless the note keeps its hours, it names the lessons that the pupil has on the day.
+        let keepsHours: Bool = fixed?.classID == classID
         let isRenumbered: Bool = changed.schoolID != schoolID || named != nil && named != numberedIn
-        let isOtherClass: Bool = namesOtherClass || isRenumbered && !term.isWholeDays
+        let isOtherClass: Bool = namesOtherClass && !keepsHours || isRenumbered && !term.isWholeDays
         let isSame: Bool = text == AbsenceText(term: term, reason: reason, words: words) && !isOtherClass
         // Another parent who saves a lapsed note makes it his own.
         guard !isSame || lapsesAfter != nil && by != writtenBy else { return }
