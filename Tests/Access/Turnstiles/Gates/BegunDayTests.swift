@@ -180,7 +180,7 @@ import Testing
             try await expectEqual(site.verdict("out", at: "11:50"), .permitted)
             let keeper = try await school.browser(client, school.gateGuard)
             let list: String = try await keeper.get("\(here)/early-leave").body
-            #expect(list.contains(isMoved ? "сегодня с 12:00" : "сегодня с 2-го урока"))
+            #expect(list.contains(isMoved ? "сегодня с 12:00" : "сегодня со 2-го урока"))
         }
     }
 

@@ -320,7 +320,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
                 let found: [Bool] = [list, short, diary, waiting].map { $0.contains(words) }
                 #expect(found == [true, true, true, true], "\(words)")
             }
-            #expect(list.contains("понедельник, с 2-го урока") && waiting.contains("понедельник, с 2-го урока"))
+            #expect(list.contains("понедельник, со 2-го урока") && waiting.contains("понедельник, со 2-го урока"))
         }
     }
 

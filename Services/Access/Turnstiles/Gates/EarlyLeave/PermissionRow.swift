@@ -83,7 +83,8 @@ extension PermissionRow {
             """, as: UUID.self, Int.self, JSON<PupilsDay.Absence>.self)
         return notes.compactMap { person, first, note -> PermissionRow? in
             guard let pupil = pupils.first(where: { $0.id == person }) else { return nil }
-            var when = visit.tr("today from lesson %@ on", first)
+            // Russian has another preposition before «второго».
+            var when: String = first == 2 ? visit.tr("today from lesson 2 on") : visit.tr("today from lesson %@ on", first)
             let absence: PupilsDay.Absence = note.value
             // Where two classes are concerned, a lesson's number does not say whose it is.
             if absence.hours != nil, let move = absence.move, let from = move.from {

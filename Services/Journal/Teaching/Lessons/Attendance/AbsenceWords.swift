@@ -26,6 +26,9 @@ package enum AbsenceWords {
         }
         switch (term.firstLesson, term.lastLesson) {
         case (let first?, let last?) where first == last: return visit.tr("%@, lesson %@", day, first)
+        // Russian has another preposition before «второго».
+        case (2?, let last?): return visit.tr("%@, lessons 2 to %@", day, last)
+        case (2?, nil): return visit.tr("%@, from lesson 2", day)
         case (let first?, let last?): return visit.tr("%@, lessons %@ to %@", day, first, last)
         case (let first?, nil): return visit.tr("%@, from lesson %@", day, first)
         case (nil, let last?): return visit.tr("%@, until lesson %@", day, last)
