@@ -35,11 +35,16 @@ extension ChangeNote {
             case .otherRoom: change.was?.rooms == change.now.rooms ? "" : visit.tr("another room")
             case .moved: ""
             }
+        func origin(_ home: LessonChange.Place) -> String {
+            // Russian has another preposition before «второго».
+            if home.day == day, home.number == 2 { return visit.tr("moved from lesson 2") }
+            return place(home, "moved from lesson %@", "moved from %@, lesson %@")
+        }
         let moved =
             !isMoved || change.isCancelled
             ? ""
             : slot.isHeld
-                ? change.home.map { place($0, "moved from lesson %@", "moved from %@, lesson %@") } ?? ""
+                ? change.home.map { origin($0) } ?? ""
                 : place(change.held, "moved to lesson %@", "moved to %@, lesson %@")
         let parts: [String] = [slot.isHeld || change.isCancelled ? said : "", moved, change.remark ?? ""]
         self.init(
