@@ -6,6 +6,7 @@ import Kernel
 import Messaging
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -184,10 +185,18 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(notes.map { $0.namesOtherClass } == [false, false, false])
     }
 
+    private func addFirstBell() async throws {
+        let text: String = "number,starts,ends\n1,8:30,9:15\n2,9:25,10:10\n3,10:30,11:15\n4,12:20,13:05\n"
+        try await school.database.transaction { [school] tx in
+            _ = try ImportBells(table: NamedRows(text: text)).run(school: school.school, in: tx)
+        }
+    }
+
     // The first lesson of 7 «Б» overlaps the lyceum's second, which is at 9:00–9:45, and the third does not.
     @Test("JR-17: after a transfer the old school's note excuses the new school's lessons in its hours", arguments: [1, 3])
     func hoursAtOtherSchool(lesson: Int) async throws {
         try await open()
+        try await addFirstBell()
         let id: UUID = try await sendPart(on: 20, first: lesson, last: lesson)
         try await transfer(on: 18, hasBegunDay: false)
         try await write([school.masha: "н"], on: 20, in: theirClass, subject: "Химия")
@@ -233,6 +242,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
 
     @Test("JR-17: after a transfer the form preselects the new school's lessons in the note's hours") func preselected() async throws {
         try await open()
+        try await addFirstBell()
         let id: UUID = try await sendPart(on: 23, first: 1, last: 1)
         try await transfer(on: 20, hasBegunDay: true)
         try await school.serve { [self] client in
