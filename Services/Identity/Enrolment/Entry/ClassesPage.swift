@@ -56,6 +56,8 @@ struct LeaversPage: Page {
         let leftAt: Date?
         /// The pupil's first day away, if known.
         let leftOn: Day?
+        /// The parents, for a reader who may end their rights.
+        var parents: [LeaversParent] = []
     }
 
     struct Person: Encodable, Sendable {
@@ -67,6 +69,7 @@ struct LeaversPage: Page {
         let papers: String
         /// The URL of the pupil's entry in the alphabetical book.
         let orders: String
+        let parents: [LeaversParent]
     }
 
     let title: String
@@ -94,7 +97,8 @@ struct LeaversPage: Page {
                 what: [leaver.className?.description, left].compactMap(\.self).joined(separator: ", "),
                 action: Routes.address("/identity/schools/{school}/leavers/{person}/return", school.id, leaver.id),
                 papers: Routes.address("/journal/schools/{school}/leavers/{pupil}", school.id, leaver.id),
-                orders: Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, leaver.id))
+                orders: Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, leaver.id),
+                parents: leaver.parents)
         }
         isEmpty = leavers.isEmpty
         empty = .empty(visit.tr("Nobody has left"), visit.tr("Pupils who leave the school are listed here, and can be taken back."))

@@ -149,7 +149,7 @@ struct EntryRoutes: Sendable {
         let id = try visit.uuid("school")
         let found = try await cabinet.database.read { transaction -> (String, [LeaversPage.Leaver], Bool)? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
-            let leavers = try transaction.records(
+            var leavers = try transaction.records(
                 """
                 select p.id, p.surname, p.given_name, c.grade, c.letter, p.ended_at,
                     (select max(k.until_on) + 1 from past_class k where k.person_id = p.id and k.class_id = u.class_id) as left_on
@@ -163,6 +163,10 @@ struct EntryRoutes: Sendable {
                     leftAt: row["ended_at"], leftOn: row["left_on"])
             }
             let kept: [UUID] = try SchoolsOf.keeper(visit.viewer.personID, [.curator, .secretary], in: transaction)
+            if kept.contains(id), !leavers.isEmpty {
+                let parents: [UUID: [LeaversParent]] = try LeaversParent.of(leavers.map(\.id), in: transaction)
+                for index in leavers.indices { leavers[index].parents = parents[leavers[index].id] ?? [] }
+            }
             return (school, leavers, kept.contains(id))
         }
         guard let (school, leavers, isKeeper) = found else { throw Problem.notFound }

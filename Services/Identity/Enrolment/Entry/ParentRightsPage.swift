@@ -29,16 +29,17 @@ struct ParentRightsPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let childID: UUID = try visit.uuid("person")
         let parentID: UUID = try visit.uuid("parent")
-        let (pupil, adult, ending) = try await database.read { tx -> (PersonName, PersonName, RightsEnding?) in
+        let (pupil, adult, ending, back) = try await database.read { tx -> (PersonName, PersonName, RightsEnding?, String) in
             guard let pupil = try Directory.child(childID, in: tx)?.name,
                 let adult = try EndParentRights.name(ofParent: parentID, of: childID, in: tx)
             else { throw Problem.notFound }
-            return (pupil, adult, try RightsEnding.standing(of: parentID, about: childID, in: tx))
+            let back: String = try ParentRightsRoutes.parentsAddress(of: childID, in: tx)
+            return (pupil, adult, try RightsEnding.standing(of: parentID, about: childID, in: tx), back)
         }
         title = visit.tr("A parent's rights")
         child = pupil.full
         parent = adult.full
-        parentsAddress = Routes.address("/identity/people/{person}/parents", childID)
+        parentsAddress = back
         action = Routes.address("/identity/people/{person}/parents/{parent}/rights", childID, parentID)
         entry = ending.map { Self.entry($0, of: adult, visit) }
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)

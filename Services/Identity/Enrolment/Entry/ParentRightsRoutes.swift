@@ -25,9 +25,27 @@ struct ParentRightsRoutes: Sendable {
 
     let cabinet: Cabinet
 
+    /// Staff have no access to a pupil who has left, but his family keeps his pages. So his last school answers for its rights.
+    private static let pupil: RouteSubject = .resolved { visit, tx in
+        let child: UUID = try visit.uuid("person")
+        guard let school = try lastSchool(ofLeaver: child, in: tx) else { return .child(child) }
+        return .school(school)
+    }
+
+    /// Returns the address of the page that lists a pupil's parents for the office.
+    static func parentsAddress(of child: UUID, isDone: Bool = false, in tx: borrowing Transaction) throws -> String {
+        if let school = try lastSchool(ofLeaver: child, in: tx) { return Routes.address("/identity/schools/{school}/leavers", school) }
+        let done: String? = isDone ? "yes" : nil
+        return Routes.address("/identity/people/{person}/parents", child, query: ["done": done])
+    }
+
+    private static func lastSchool(ofLeaver child: UUID, in tx: borrowing Transaction) throws -> UUID? {
+        try tx.first("select school_id from pupil where person_id = \(child) and ended and class_id is not null", as: UUID.self)
+    }
+
     func add(to book: inout RouteBook) {
         let path: String = "/identity/people/{person}/parents/{parent}/rights"
-        let pupil: RouteSubject = .child(parameter: "person")
+        let pupil: RouteSubject = Self.pupil
         book.page(path, .managePeople, about: pupil) { try await ParentRightsPage(for: $0, cabinet.database) }
         book.form(
             path, .managePeople, about: pupil, inputs: Self.inputs,
@@ -62,6 +80,9 @@ struct ParentRightsRoutes: Sendable {
             }
             try command.run(in: tx, outbox)
         }
-        return .seeOther(Routes.address("/identity/people/{person}/parents", command.childID, query: ["done": "yes"]))
+        let next: String = try await cabinet.database.read { tx -> String in
+            try Self.parentsAddress(of: command.childID, isDone: true, in: tx)
+        }
+        return .seeOther(next)
     }
 }

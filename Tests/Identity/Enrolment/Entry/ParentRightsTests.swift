@@ -241,4 +241,26 @@ import Web
                 ["parent-rights-ended", "parent-rights-restored"])
         }
     }
+
+    @Test("The last school ends and restores a parent's rights to a pupil who has left") func leaver() async throws {
+        try await school.story { [today, school] browser, story in
+            try await school.give("S1", login: "savina")
+            _ = try await story.signIn(browser, "savina")
+            let anna: String = "/identity/people/\(try await school.id("P1").text)"
+            let rights: String = "\(anna)/parents/\(try await school.id("G2").text)/rights"
+            let stranger: String = "\(anna)/parents/\(try await school.id("G3").text)/rights"
+            let form: [String: String] = ["from": today.iso, "document": "court", "number": "2-14", "dated": today.iso]
+            try await expectEqual(browser.post("\(anna)/leaving").status, .seeOther)
+            let leavers: String = try #require(try await browser.get("/identity/leavers").location)
+            try await expect(browser.get(leavers).body.contains("href=\"\(rights)\""))
+            try await expect(browser.get(rights).body.contains("href=\"\(leavers)\""))
+            try await expectEqual(browser.post(stranger, form).status, .notFound)
+            try await expectEqual(school.rights("G2")?.children.count, 1)
+            try await expectEqual(browser.post(rights, form).status, .seeOther)
+            try await expectEqual(school.rights("G2")?.children.count, 0)
+            try await expect(browser.get(leavers).body.contains("href=\"\(rights)\""))
+            try await expectEqual(browser.post("\(rights)/restoration").location, leavers)
+            try await expectEqual(school.rights("G2")?.children.count, 1)
+        }
+    }
 }
