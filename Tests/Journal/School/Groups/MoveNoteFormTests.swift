@@ -215,6 +215,45 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(found == [lesson == 1, lesson == 1, true])
     }
 
+    // The lyceum's second lesson is at 9:00–9:45. In 7 «Б» the first lesson overlaps it, and the second is made to begin later.
+    @Test("JR-17: on the day of a transfer the new school excuses the old school's lessons by hours", arguments: [true, false])
+    func newSchoolOnDayOfTransfer(isByNote: Bool) async throws {
+        try await open()
+        let bells: String = "number,starts,ends\n1,8:30,9:15\n2,9:50,10:25\n3,10:30,11:15\n4,12:20,13:05\n"
+        try await school.database.transaction { [school] tx in
+            _ = try ImportBells(table: NamedRows(text: bells)).run(school: school.school, in: tx)
+        }
+        for number in [1, 2] { try await write([school.masha: "н"], on: 20, number: number) }
+        try await transfer(on: 20, hasBegunDay: true)
+        try await write([school.masha: "н"], on: 20, in: theirClass, subject: "Химия")
+        let term: AbsenceTerm = AbsenceTerm(from: try day(20), until: try day(20), firstLesson: 2, lastLesson: 2)
+        let id: UUID = .v7()
+        let excused: [Int] = try await school.database.transaction { [school, lyceum, theirClass] tx -> [Int] in
+            if isByNote {
+                let timetable: SchoolTimetable = try SchoolTimetable.of(school: lyceum, in: tx)
+                let text: AbsenceText = AbsenceText(term: term, reason: .illness, words: nil)
+                _ = try SendAbsenceNote(id: id, child: school.masha, schoolClass: theirClass, text: text, by: school.mother)
+                    .run(timetable, at: School.noon, in: tx, outbox: school.outbox)
+                let note: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
+                let former: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
+                let keys: [LessonKey] = [1, 2].map { LessonKey(classID: school.schoolClass, day: term.from, number: $0) }
+                #expect(keys.map { note.takesIn($0, former) } == [true, false])
+                try note.confirm(by: school.classTeacher, timetable, at: School.noon, in: tx, outbox: school.outbox)
+            } else {
+                var giving: GiveReason = GiveReason(person: school.masha, term: term, reason: .illness, replaces: false)
+                giving.numberedIn = theirClass
+                try giving.run(in: tx, outbox: school.outbox)
+            }
+            return try tx.rows(
+                """
+                select number from attendance join lesson on lesson.id = lesson_id where reason is not null
+                order by class_id = \(theirClass)
+                """, as: Int.self)
+        }
+        // They are the first lesson of 7 «Б» and the lyceum's second.
+        #expect(excused == [1, 2])
+    }
+
     @Test("JR-17: a note keeps its hours when only its text is corrected and the pupil's class has no lesson in them")
     func keptHours() async throws {
         try await open()
@@ -334,16 +373,17 @@ struct MoveNoteFormTests: ClassChangeSuite {
         }
     }
 
-    @Test("The form sends at most 15 statements on the day of a move") func statements() async throws {
+    @Test("The form sends at most 15 statements on the day of a move or transfer", arguments: [false, true])
+    func statements(isTransfer: Bool) async throws {
         try await open()
         try await write([school.masha: "н"], on: 20, number: 3)
         let id: UUID = try await sendPart(on: 20)
-        try await moveToSecondShift()
+        if isTransfer { try await transfer(on: 20, hasBegunDay: true) } else { try await moveToSecondShift() }
         try await school.serve { [self] client in
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             for address in ["\(notesPath)?day=2026-11-20", "\(notesPath)?correct=\(id.text)"] {
                 // The first request fills the cache of the timetable.
-                try await expect(mother.get(address).body.contains("former-3"))
+                try await expect(mother.get(address).body.contains(isTransfer ? "3/10:30" : "former-3"))
                 let log: StatementLog = StatementLog()
                 _ = try await log.noting { try await mother.get(address) }
                 #expect(log.statements.count <= 15, "\(log.statements.map { $0.text.prefix(50) })")

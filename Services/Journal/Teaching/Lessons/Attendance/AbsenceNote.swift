@@ -42,7 +42,7 @@ package struct AbsenceNote: Sendable, Equatable {
     /// Whether it is for a part of a day on which the orders now give the pupil another class, at any school.
     /// False for both classes of the day of a move, and for the class in which he began the day of a transfer.
     var namesOtherClass: Bool = false
-    /// Whether it is for a part of a day on which the orders now give the pupil another school.
+    /// Whether it is for a part of a day on which the orders now give the pupil another school, or which he began at another school.
     var isOfOtherSchool: Bool = false
     /// What it covers by the bells of ``numberedIn``. ``timed(by:)`` sets it, but a note that ``isOfOtherSchool`` is read with it.
     var hoursOfMove: MissedHours?
@@ -142,7 +142,10 @@ extension AbsenceNote: Record {
                         where b.person_id = absence_note.person_id and b.day = absence_note.from_on)))
                 from \(stayOfDay)), false) end as names_other_class,
             case when first_lesson is null and last_lesson is null then false else coalesce((
-                select s.school_id <> absence_note.school_id from \(stayOfDay)), false) end as is_of_other_school
+                select s.school_id <> absence_note.school_id or absence_note.school_id <> any(array(
+                    select b.school_id from \(Directory.begunDays) b
+                    where b.person_id = absence_note.person_id and b.day = absence_note.from_on))
+                from \(stayOfDay)), false) end as is_of_other_school
         from absence_note
         """
 

@@ -16,7 +16,7 @@ package struct GiveReason {
     let replaces: Bool
     /// The confirmed note from which the reason comes.
     var note: UUID?
-    /// The class whose lessons the term names on the day of a move; nil for the new class.
+    /// The class whose lessons the term names on the day of a move or transfer; nil for the new class of a move.
     var numberedIn: UUID?
     /// The school and class of a note that names another class's lessons than the pupil has on its day.
     private var otherPlace: (UUID, UUID)?
@@ -49,7 +49,7 @@ package struct GiveReason {
     }
 
     /// Returns the condition for the lessons of the term's days that it covers: by their numbers,
-    /// but by their hours on the day of a move and for a note of another class.
+    /// but by their hours on the day of a move or transfer and for a note of another class.
     private func coveredLessons(in transaction: borrowing Transaction) throws -> SQL {
         let byNumber: SQL = """
             (\(term.firstLesson)::bigint is null or lesson.number >= \(term.firstLesson))
@@ -57,10 +57,7 @@ package struct GiveReason {
             """
         guard !term.isWholeDays else { return byNumber }
         let day: Day = term.from
-        let moves: [(UUID, UUID)] = try transaction.rows(
-            "select school_id, next_id from \(Directory.daysOfMoves) m where person_id = \(person) and day = \(day)",
-            as: UUID.self, UUID.self)
-        guard let (school, next) = otherPlace ?? moves.first else { return byNumber }
+        guard let (school, next) = try placeOfBells(on: day, in: transaction) else { return byNumber }
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: transaction)
         let hours: MissedHours? = term.hours(in: numberedIn ?? next, timetable)
         let noted: [(UUID, UUID, Int, UUID)] = try transaction.rows(
@@ -76,6 +73,19 @@ package struct GiveReason {
             if term.takesIn(number, on: day, at: bell, during: hours) { covered.append(id) }
         }
         return "attendance.id = any(\(covered))"
+    }
+
+    /// Returns the school and class whose bells give the term its hours; nil on a day on which the lessons' numbers are enough.
+    private func placeOfBells(on day: Day, in transaction: borrowing Transaction) throws -> (UUID, UUID)? {
+        if let otherPlace { return otherPlace }
+        let moves: [(UUID, UUID)] = try transaction.rows(
+            "select school_id, next_id from \(Directory.daysOfMoves) m where person_id = \(person) and day = \(day)",
+            as: UUID.self, UUID.self)
+        if let move = moves.first { return move }
+        guard let numberedIn, let record = try Directory.schoolClass(numberedIn, in: transaction) else { return nil }
+        let begun: [UUID] = try transaction.rows(
+            "select school_id from \(Directory.begunDays) b where person_id = \(person) and day = \(day)", as: UUID.self)
+        return begun.isEmpty ? nil : (record.schoolID, numberedIn)
     }
 
     /// Removes the reason of a corrected or withdrawn note from the lessons for which no note or trip gives it now.

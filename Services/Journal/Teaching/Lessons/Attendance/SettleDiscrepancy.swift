@@ -39,7 +39,7 @@ package struct SettleDiscrepancy {
                     let numbers: [Int] = lessons.map(\.number)
                     let missed: AbsenceTerm = AbsenceTerm(from: day, until: day, firstLesson: numbers.min(), lastLesson: numbers.max())
                     var giving: GiveReason = GiveReason(person: child, term: missed, reason: .illness, replaces: false)
-                    giving.numberedIn = former
+                    giving.numberedIn = former ?? schoolClass.id
                     try giving.run(in: transaction, outbox: outbox)
                 }
             } else {
