@@ -84,6 +84,51 @@ struct NoteConfirmationTests: ClassChangeSuite {
         try await expectEqual(waiting(in: school.schoolClass), [theirs])
     }
 
+    /// Stores the mother's note for whole days.
+    private func send(from first: Int, until last: Int) async throws -> UUID {
+        let text: AbsenceText = AbsenceText(term: AbsenceTerm(from: try day(first), until: try day(last)), reason: .illness, words: nil)
+        let id: UUID = .v7()
+        try await school.database.transaction { [school] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            _ = try SendAbsenceNote(id: id, child: school.masha, schoolClass: school.schoolClass, text: text, by: school.mother)
+                .run(timetable, at: School.noon, in: tx, outbox: school.outbox)
+        }
+        return id
+    }
+
+    @Test("JR-18: a note that was sent before the transfer was accepted waits for the school of its days", arguments: [false, true])
+    func sentBeforeTransfer(isCancelled: Bool) async throws {
+        try await open()
+        let across: UUID = try await send(from: 20, until: 23)
+        let part: UUID = try await send(on: 25, lesson: 2)
+        let whole: UUID = try await send(from: 26, until: 27)
+        let all: Set<UUID> = [across, part, whole]
+        let since: Day = try day(23)
+        // A move within the school defers nothing.
+        try await tell(school.masha, coming: [ComingMove(day: since, schoolID: school.school, classID: otherClass)])
+        let before: [UUID] = try await waiting(in: school.schoolClass)
+        #expect(Set(before) == all)
+        try await tell(school.masha, version: 3, coming: [ComingMove(day: since, schoolID: lyceum, classID: theirClass)])
+        try await school.serve { [self] client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            for id in [part, whole] {
+                try await expectEqual(teacher.post("\(classPath)/absence-notes/\(id.text)/confirmation").status, .notFound)
+            }
+        }
+        try await expectEqual(waiting(in: school.schoolClass), [across])
+        if isCancelled {
+            try await tell(school.masha, version: 4)
+        } else {
+            let event: PupilChanged = PupilChanged(
+                personID: school.masha, version: 4, schoolID: lyceum, classID: theirClass, accountNumber: school.masha.text,
+                pupilCode: school.masha.text, since: since,
+                pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: since - 1)])
+            try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
+        }
+        let after: [UUID] = try await waiting(in: isCancelled ? school.schoolClass : theirClass)
+        #expect(Set(after) == all)
+    }
+
     @Test("JR-18: after a transfer the new class confirms the old school's notes, for its register too") func formerSchool() async throws {
         try await open()
         try await write([school.masha: "н"], on: 18)

@@ -52,7 +52,7 @@ struct ClassForms {
                     and (\(id)::uuid is null and confirmed_by is null and until_on >= \(visit.today - ClassToday.back) or id = \(id))
                     and not ended order by id for update
                 """, in: tx)
-            let deferred: Set<UUID> = try ClassToday.forNextSchool(among: found, of: members, today: visit.today, in: tx)
+            let deferred: Set<UUID> = ClassToday.forNextSchool(among: found, of: members, today: visit.today)
             let notes: [AbsenceNote] = found.filter { !deferred.contains($0.id) }
             guard isAll || !notes.isEmpty else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)

@@ -44,6 +44,8 @@ package struct AbsenceNote: Sendable, Equatable {
     var namesOtherClass: Bool = false
     /// Whether it is for a part of a day on which the orders now give the pupil another school, or which he began at another school.
     var isOfOtherSchool: Bool = false
+    /// The school that the pupil has on its first day by an order that is not yet carried out; nil once the note is confirmed.
+    var comingSchoolID: UUID?
     /// What it covers by the bells of ``numberedIn``. ``timed(by:)`` sets it, but a note that ``isOfOtherSchool`` is read with it.
     var hoursOfMove: MissedHours?
 
@@ -113,6 +115,7 @@ extension AbsenceNote: Record {
             from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
         let namesOtherClass: Bool = try row["names_other_class"]
         let isOfOtherSchool: Bool = try row["is_of_other_school"]
+        let comingSchoolID: UUID? = try row["coming_school_id"]
         let own: UUID = try row["class_id"]
         let ofMove: UUID? = try row["numbered_in"]
         let numberedIn: UUID? = namesOtherClass || isOfOtherSchool ? own : ofMove
@@ -123,7 +126,7 @@ extension AbsenceNote: Record {
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
             lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: numberedIn,
-            namesOtherClass: namesOtherClass, isOfOtherSchool: isOfOtherSchool)
+            namesOtherClass: namesOtherClass, isOfOtherSchool: isOfOtherSchool, comingSchoolID: comingSchoolID)
     }
 
     private static let columns: SQL = """
@@ -145,7 +148,9 @@ extension AbsenceNote: Record {
                 select s.school_id <> absence_note.school_id or absence_note.school_id <> any(array(
                     select b.school_id from \(Directory.begunDays) b
                     where b.person_id = absence_note.person_id and b.day = absence_note.from_on))
-                from \(stayOfDay)), false) end as is_of_other_school
+                from \(stayOfDay)), false) end as is_of_other_school,
+            case when confirmed_by is null then (
+                select case when s.is_coming then s.school_id end from \(stayOfDay)) end as coming_school_id
         from absence_note
         """
 

@@ -11,7 +11,7 @@ package struct ClassToday: Sendable {
     package let pupils: [(child: ChildRecord, day: PupilDay)]
     /// The class's own pupils, wherever they began the day.
     package let members: [ChildRecord]
-    /// The absence notes that are not yet confirmed, those for recent days included. A pupil's next school confirms its own.
+    /// The absence notes that are not yet confirmed, those for recent days included. A pupil's next school confirms those for its days.
     package let waiting: [AbsenceNote]
     package let timetable: SchoolTimetable
 
@@ -52,18 +52,13 @@ package struct ClassToday: Sendable {
         return records.compactMap { record in timetables[record.id].map { facts.today(of: record.id, $0) } }
     }
 
-    /// Returns the IDs of the unconfirmed notes that belong to a school to which the pupil has yet to come.
-    /// Sends no statement unless a note for a coming day is another school's.
-    package static func forNextSchool(
-        among notes: [AbsenceNote], of pupils: [ChildRecord], today: Day, in transaction: borrowing Transaction
-    ) throws -> Set<UUID> {
+    /// Returns the IDs of the unconfirmed notes that begin at a school to which the pupil has yet to come,
+    /// whichever school they were sent to.
+    package static func forNextSchool(among notes: [AbsenceNote], of pupils: [ChildRecord], today: Day) -> Set<UUID> {
         var found: Set<UUID> = []
         for note in notes where note.state == .sent && note.term.from >= today {
-            guard let pupil = pupils.first(where: { $0.id == note.personID }), pupil.schoolID != note.schoolID else { continue }
-            let stays: [ClassStay] = try Directory.stays(ofPupils: [pupil.id], includingComing: true, in: transaction)
-            if stays.contains(where: { $0.isComing && $0.schoolID == note.schoolID && $0.includes(note.term.from) }) {
-                found.insert(note.id)
-            }
+            guard let next = note.comingSchoolID, let pupil = pupils.first(where: { $0.id == note.personID }) else { continue }
+            if next != pupil.schoolID { found.insert(note.id) }
         }
         return found
     }
@@ -101,7 +96,7 @@ package struct ClassToday: Sendable {
             let ids = children.values.joined().map(\.id)
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
             notes = try AbsenceNote.standing(of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
-            deferred = try ClassToday.forNextSchool(among: notes, of: Array(children.values.joined()), today: day, in: transaction)
+            deferred = ClassToday.forNextSchool(among: notes, of: Array(children.values.joined()), today: day)
             let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
             groups = OwnGroups(try GroupPeople.learners(of: parts.sorted(), in: transaction))
             let away = try ReleasesAndTrips(of: ids, from: day, to: day, in: transaction)
