@@ -19,7 +19,7 @@ struct AbsenceForms {
 
         var words: String {
             switch self {
-            case .sent: "The school knows. The class teacher sees the note now."
+            case .sent: "The school knows. The note awaits the class teacher's confirmation."
             case .known: "The school knows this already."
             case .corrected: "The note is corrected."
             case .withdrawn: "The note is withdrawn."
