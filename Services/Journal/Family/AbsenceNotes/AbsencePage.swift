@@ -262,7 +262,14 @@ extension AbsenceFields {
             var hint: String?
             if isFirst, let unlisted = lessons.unlisted {
                 let term: String = AbsenceWords.term(of: unlisted, visit)
-                hint = visit.tr("The note was written for another class's lessons: %@. It will be saved with the times chosen here.", term)
+                var sentences: [String] = [
+                    visit.tr("The note was written for another class's lessons: %@. It will be saved with the times chosen here.", term)
+                ]
+                // A kept note stays with its school, and another school's gate does not know it.
+                if stored?.side == .kept, unlisted.schoolID != lessons.snapshot.timetable().school {
+                    sentences.append(visit.tr("If the child is to be let out of the new school, choose the new class's lessons."))
+                }
+                hint = sentences.joined(separator: " ")
             }
             var picked: LessonPick? = stored
             if let reader = form.reader, reader.has(input) { picked = reader[input] }

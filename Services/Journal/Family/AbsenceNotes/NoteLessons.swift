@@ -139,8 +139,8 @@ struct NoteLessons {
         return PupilPlaces.Place(schoolID: former, classID: left)
     }
 
-    /// Returns what the form preselects for a note. For ``unlisted`` these are the listed lessons in its hours,
-    /// or its own lessons if there are none.
+    /// Returns what the form preselects for a note. For ``unlisted`` these are the listed lessons that give exactly its hours,
+    /// or else its own lessons, so that the defaults never change the hours.
     func preselected(for note: AbsenceNote?) -> (first: LessonPick?, last: LessonPick?) {
         guard let term = note?.term else { return (nil, nil) }
         guard let hours = unlisted?.hoursOfMove else {
@@ -154,7 +154,9 @@ struct NoteLessons {
         let last: LessonPick? = term.lastLesson == nil ? nil : covered.last
         // A note cannot begin in one class and end in the other.
         let isMixed: Bool = first != nil && last != nil && first?.side != last?.side
-        guard covered.isEmpty || isMixed else { return (first, last) }
+        let starts: TimeOfDay? = first.flatMap { bell(of: $0) }?.starts
+        let ends: TimeOfDay? = last.flatMap { bell(of: $0) }?.ends
+        if !isMixed, starts == hours.from, ends == hours.until { return (first, last) }
         return (term.firstLesson.map { LessonPick(number: $0, side: .kept) }, term.lastLesson.map { LessonPick(number: $0, side: .kept) })
     }
 

@@ -265,7 +265,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let ids: [UUID] = try await school.database.rows("select id from absence_note", as: UUID.self)
             let id: UUID = try #require(ids.first)
             let body: String = try await plain(mother.get("\(notesPath)?correct=\(id.text)").body)
-            #expect(body.contains("другого класса: сегодня, с 14:30 до 15:15"))
+            #expect(body.contains("другого класса: сегодня, с 14:30 до 15:15") && !body.contains("выберите уроки нового класса"))
             #expect(body.components(separatedBy: "value=\"kept-2\" selected").count == 3)
             let own: String = "\(notesPath)/\(id.text)"
             let wrong: [(String, String, String)] = [(own, "25", "kept-2"), (own, "20", "kept-3"), (notesPath, "20", "kept-2")]
@@ -279,17 +279,41 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(told.map { $0.awayFrom } == [TimeOfDay("14:30"), TimeOfDay("14:30")])
     }
 
-    @Test("JR-17: after a transfer the form preselects the new school's lessons in the note's hours") func preselected() async throws {
+    // The lyceum's second lesson is at 9:00–9:45.
+    @Test("JR-17: after a transfer the form preselects the new school's lessons only if they give the note's hours", arguments: 0...2)
+    func preselected(variant: Int) async throws {
+        let hours: [(String, String)] = [("09:00", "09:45"), ("08:30", "09:45"), ("09:00", "09:15")]
+        let starts: String = hours[variant].0
+        let ends: String = hours[variant].1
+        let isExact: Bool = variant == 0
+        let pick: String = isExact ? "2" : "kept-1"
         try await open()
-        try await addFirstBell()
+        let bells: String = "number,starts,ends\n1,\(starts),\(ends)\n2,9:50,10:25\n3,10:30,11:15\n4,12:20,13:05\n"
+        try await school.database.transaction { [school] tx in
+            _ = try ImportBells(table: NamedRows(text: bells)).run(school: school.school, in: tx)
+        }
         let id: UUID = try await sendPart(on: 23, first: 1, last: 1)
         try await transfer(on: 20, hasBegunDay: true)
         try await school.serve { [self] client in
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
-            let body: String = try await plain(mother.get("\(notesPath)?correct=\(id.text)").body)
-            #expect(body.contains("другого класса") && body.contains("8:30 до") && !body.contains("понедельник, 1-й урок"))
-            #expect(body.components(separatedBy: "value=\"2\" selected").count == 3)
+            let address: String = "\(notesPath)?correct=\(id.text)"
+            let body: String = try await plain(mother.get(address).body)
+            let named: String = "\(starts.dropFirst()) до"
+            #expect(body.contains("другого класса") && body.contains(named) && !body.contains("понедельник, 1-й урок"))
+            #expect(body.components(separatedBy: "value=\"\(pick)\" selected").count == 3)
+            #expect(body.contains("value=\"2\""))
+            #expect(body.contains("выберите уроки нового класса") == !isExact)
+            let page: NotePage = try await json(mother, address)
+            let form: [String: String] = ["from": "2026-11-23", "reason": "doctor", "first": pick, "last": pick, "shown": page.form.shown]
+            try await expectEqual(mother.post("\(notesPath)/\(id.text)", form).status, .seeOther)
         }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        let saved: AbsenceNoteChanged = try #require(told.last)
+        let home: UUID = isExact ? lyceum : school.school
+        #expect(told.count == 2)
+        #expect(saved.awayFrom == TimeOfDay(starts))
+        #expect(saved.awayUntil == TimeOfDay(ends))
+        #expect(saved.schoolID == home)
     }
 
     @Test("JR-17: a new note for the day of a transfer goes by the class in which she began it") func newOnDayOfTransfer() async throws {
