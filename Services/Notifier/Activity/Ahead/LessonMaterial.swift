@@ -226,6 +226,12 @@ struct LessonMaterial: Sendable {
         return published.lessons(after: begun, of: child, in: homes[child.id], groups: groups[child.id] ?? [:])
     }
 
+    /// Returns the new class's lessons if the day is that of a child's transfer.
+    func lessonsAtNewSchool(of child: ChildRecord) -> [LessonSlot] {
+        guard let begun = itinerary(of: child).other(on: day) else { return [] }
+        return published.lessonsAtNewSchool(after: begun, of: child, in: homes[child.id])
+    }
+
     /// Returns a child's groups in a class whose changed lessons of the day concern him; nil if they do not.
     func concernedGroups(of child: ChildRecord, in schoolClass: UUID) -> [UUID: String]? {
         let other: Itinerary.Place? = itinerary(of: child).other(on: day)

@@ -189,6 +189,13 @@ struct PublishedDays: Sendable {
     /// Returns where a child is on the days that he does not spend in his present class.
     func itinerary(of child: UUID) -> Itinerary { itineraries[child] ?? Itinerary() }
 
+    /// Returns the lessons of a child's new class on the day of a transfer. He is not expected in them, but may have entries there.
+    func lessonsAtNewSchool(after begun: Itinerary.Place, of child: ChildRecord, in home: UUID?) -> [LessonSlot] {
+        guard begun.kind == .begun, begun.schoolID != child.schoolID, let home, let day = begun.until else { return [] }
+        let known: ClassDay? = days[home]?.first { $0.day == day }
+        return (known?.lessons ?? []).filter { !$0.isCancelled && !$0.isClub }
+    }
+
     /// Returns a child's days, oldest first, each from the class that he is in on that day.
     func days(of child: UUID, in home: UUID?) -> [ClassDay] {
         let present: [ClassDay] = home.flatMap { days[$0] } ?? []

@@ -18,7 +18,7 @@ extension Notice {
         return lessons.contains { $0.lessonID == id }
     }
 
-    /// Whether it names a lesson of the other shift, which on the day of a move has the same number as this one.
+    /// Whether it names a lesson of the other shift or school, which on the day of a move has the same number as this one.
     func isOfOtherShift(than lesson: LessonSlot, among all: [LessonSlot]) -> Bool {
         isOfAny(all.filter { $0.number == lesson.number && $0.startsAt != lesson.startsAt })
     }

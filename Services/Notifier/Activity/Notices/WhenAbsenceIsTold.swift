@@ -32,7 +32,7 @@ enum WhenAbsenceIsTold {
 
     /// The lessons of a day that a note covers; nil at an end that is open.
     struct Lessons: Sendable, Codable {
-        /// The note's hours, and the lessons of the class that the pupil has on its day; on the day of a move, the former class's follow.
+        /// The note's hours, and the lessons of the class that the pupil has on its day, then those of a class in which he began it.
         struct Move: Sendable, Codable {
             let from: TimeOfDay?
             let until: TimeOfDay?
@@ -41,7 +41,7 @@ enum WhenAbsenceIsTold {
 
         let first: Int?
         let last: Int?
-        /// Set for a part of the day of a move, or of a day on which the pupil has another class of the school than the note names.
+        /// Set for a part of the day of a move or transfer, or of a day on which he has another class of the school than the note names.
         let move: Move?
 
         /// The JSON of the row `note` of `absence_note`.
@@ -55,6 +55,14 @@ enum WhenAbsenceIsTold {
                     from \(Directory.daysOfMoves) m where m.person_id = note.child_id and m.day = note.from_on limit 1), (
                     select jsonb_build_object(
                         'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
+                        coalesce((select d.lessons from class_day d where d.class_id = s.class_id and d.day = b.day), '[]')
+                            || coalesce((select d.lessons from class_day d where d.class_id = b.class_id and d.day = b.day), '[]'))
+                    from \(Directory.begunDays) b join \(Directory.allStays) s on s.person_id = b.person_id and s.school_id <> b.school_id
+                    where b.person_id = note.child_id and b.day = note.from_on
+                        and (s.from_on <= b.day) is not false and (b.day <= s.until_on) is not false
+                    limit 1), (
+                    select jsonb_build_object(
+                        'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
                         coalesce((select d.lessons from class_day d where d.class_id = s.class_id and d.day = note.from_on), '[]'))
                     from \(Directory.allStays) s
                     where s.person_id = note.child_id and s.school_id = note.school_id and s.class_id <> note.class_id
@@ -62,7 +70,7 @@ enum WhenAbsenceIsTold {
                     limit 1)) end)
             """
 
-        /// - Parameter lesson: its ID. Without one, the note must cover both classes' lessons of that number on the day of a move.
+        /// - Parameter lesson: its ID. Without one, the note must cover both classes' lessons of that number on a day with two classes.
         func contains(_ number: Int, lesson: UUID?) -> Bool {
             let slots: [LessonSlot] = (move?.lessons ?? []).filter { $0.number == number && (lesson == nil || $0.lessonID == lesson) }
             guard let move, !slots.isEmpty, !LessonNumber.isOfMeeting(number),

@@ -104,8 +104,11 @@ struct ChildWeek: Sendable {
         let gateGap: Date? = modules.has(.entrance) ? material.gateGap(of: record, at: now) : nil
         let days = week.map { day -> OneDay in
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
-            // Two shifts number their lessons alike, so each is counted by itself.
-            let later: [LessonSlot] = material.lessonsAfterMove(of: record, on: day)
+            // Two shifts or schools number their lessons alike, so each is counted by itself.
+            let entered: [LessonSlot] = material.lessonsAtNewSchool(of: record, on: day).filter { (slot: LessonSlot) -> Bool in
+                standing.contains { $0.isOfAny([slot]) }
+            }
+            let later: [LessonSlot] = material.lessonsAfterMove(of: record, on: day) + entered
             func shift(isLater: Bool) -> OneDay {
                 let held: [WeekMaterial.Record] = attended.filter { one in
                     one.day == day && one.wasHeld && later.contains { $0.lessonID == one.id } == isLater

@@ -298,6 +298,12 @@ struct WeekMaterial: Sendable {
         return published.lessons(after: begun, of: child, in: child.classID, groups: groups[child.id] ?? [:])
     }
 
+    /// Returns the present class's lessons on the day of a child's transfer.
+    func lessonsAtNewSchool(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        guard former.moves[child.id] == day, let begun = former.place(of: child.id, on: day) else { return [] }
+        return published.lessonsAtNewSchool(after: begun, of: child, in: child.classID)
+    }
+
     /// Returns a child's lessons and clubs on a day, in time order, without cancelled ones.
     ///
     /// - Parameter forHomework: whether the lessons count that his class has while he is taught at home.

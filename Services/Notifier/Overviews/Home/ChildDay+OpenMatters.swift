@@ -41,7 +41,7 @@ extension ChildDay {
 
     /// The register's entry in the latest lesson. Two shifts number their lessons alike, so numbers decide only if a time is unknown.
     private var latestEntry: Notice.Attendance? {
-        let slots: [LessonSlot] = timetable
+        let slots: [LessonSlot] = (registerLessons + elsewhere).sorted { $0.startsAt < $1.startsAt }
         let entries: [(entry: Notice.Attendance, starts: TimeOfDay?)] = notices.compactMap { notice in
             guard let entry = notice.attendance else { return nil }
             let slot: LessonSlot? = slots.first { notice.isAbout($0, among: slots) }

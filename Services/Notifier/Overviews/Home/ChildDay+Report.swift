@@ -14,8 +14,10 @@ extension ChildDay {
 
     /// When the lesson of a mark or an absence began, of several the first; nil for anything else.
     func lessonTime(of matter: Matter) -> Date? {
-        lessons.first { lesson in !lesson.isClub && matter.notices.contains { $0.isAbout(lesson, among: lessons) } }
-            .map { zone.date(day, $0.startsAt) }
+        let own: [LessonSlot] = registerLessons.filter { (lesson: LessonSlot) -> Bool in
+            !lesson.isClub && matter.notices.contains { $0.isAbout(lesson, among: registerLessons) }
+        }
+        return own.map { zone.date(day, $0.startsAt) }.min()
     }
 
     /// Whether the child was in a lesson; unknown to a reader without the topic of attendance, and until it begins.
@@ -24,7 +26,7 @@ extension ChildDay {
         let isWritten: Bool = writtenLessons.contains {
             LessonNumber.isSame($0.number, $0.subject, as: lesson.number, lesson.subject) && $0.mayBe(lesson.lessonID)
         }
-        let own: [Notice] = notices.filter { !$0.isOfOtherShift(than: lesson, among: lessons) }
+        let own: [Notice] = notices.filter { !$0.isOfOtherShift(than: lesson, among: registerLessons) }
         return LessonPresence(
             number: lesson.number, lesson, on: day, isWritten: isWritten, own,
             notes ?? [], gateGap: horizon?.missingSince,

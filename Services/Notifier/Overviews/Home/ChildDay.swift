@@ -39,6 +39,8 @@ struct ChildDay: Sendable {
     let writtenLessons: [TaughtLesson]
     /// What the child has at his school, its clubs included.
     let lessons: [LessonSlot]
+    /// The lessons in which he may have an entry: `lessons`, then on the day of a transfer the new school's.
+    let registerLessons: [LessonSlot]
     /// Programmes of other organisations. The school's gates say nothing about them.
     let elsewhere: [LessonSlot]
     let termName: String?
@@ -104,6 +106,7 @@ struct ChildDay: Sendable {
         // A child's clubs are part of his diary.
         let clubs = sharing.diary ? material.lessons.clubs(of: child, on: day, atSchool: true) : []
         lessons = (material.lessons.lessons(of: child, on: day) + clubs).sorted { $0.startsAt < $1.startsAt }
+        registerLessons = lessons + material.lessons.lessonsAtNewSchool(of: child)
         elsewhere = sharing.diary ? material.lessons.clubs(of: child, on: day, atSchool: false) : []
         let term = today ?? days.first { !$0.lessons.isEmpty }
         termName = term?.termName
@@ -188,7 +191,7 @@ struct ChildDay: Sendable {
     }
 
     func isMarkedAbsent(from lesson: LessonSlot) -> Bool {
-        notices.contains { $0.kind == .absence && $0.isAbout(lesson, among: lessons) }
+        notices.contains { $0.kind == .absence && $0.isAbout(lesson, among: registerLessons) }
     }
 
     /// Whether the day's last lesson has ended; false on a day without lessons.
@@ -224,7 +227,7 @@ struct ChildDay: Sendable {
         return DayLine(
             lessons: timetable.map { lesson in
                 let attendance =
-                    lesson.isClub ? nil : notices.first { $0.attendance != nil && $0.isAbout(lesson, among: lessons) }?.attendance
+                    lesson.isClub ? nil : notices.first { $0.attendance != nil && $0.isAbout(lesson, among: registerLessons) }?.attendance
                 let presence: DayLine.Lesson.Presence =
                     attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed }
                     ?? (!lesson.isClub && self.attendance(of: lesson) == .missed ? .missed : .there)
@@ -235,7 +238,7 @@ struct ChildDay: Sendable {
                 // The result of a period belongs to no hour of the day.
                 guard let mark = notice.mark, mark.lessonNumber != nil else { return nil }
                 return .init(
-                    at: lessons.first { !$0.isClub && notice.isAbout($0, among: lessons) }.map(middle) ?? time(notice.at),
+                    at: registerLessons.first { !$0.isClub && notice.isAbout($0, among: registerLessons) }.map(middle) ?? time(notice.at),
                     value: mark.value,
                     hasComment: mark.comment != nil || commented.contains(mark.subject))
             },

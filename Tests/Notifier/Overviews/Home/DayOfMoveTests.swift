@@ -147,6 +147,70 @@ import Testing
         #expect(covered == [false, true, true, true])
     }
 
+    @Test("JR-17: on the day of a transfer a note of either school goes by its hours", arguments: [0, 1])
+    func transfer(noted: Int) async throws {
+        try await school.open()
+        let school: SchoolOfTests = school
+        let schools: [UUID] = [school.school, UUID.v7()]
+        let classes: [UUID] = [school.schoolClass, next]
+        // Mathematics is the second lesson at both schools.
+        let slots: [LessonSlot] = [9, 11].map { (hour: Int) -> LessonSlot in
+            let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: hour * 60)
+            return LessonSlot(
+                lessonID: .v7(), number: 2, startsAt: starts, endsAt: starts.adding(minutes: 45), subject: "Математика",
+                isCancelled: false, isClub: false, groupID: nil)
+        }
+        let lyceum: SchoolChanged = SchoolChanged(
+            schoolID: schools[1], version: 1, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [])
+        let home: ClassChanged = ClassChanged(classID: next, schoolID: schools[1], version: 1, grade: 7, letter: "Я")
+        let pupil: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: schools[1], classID: next, accountNumber: "0000000000", pupilCode: "I0",
+            since: school.day, pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: school.day - 1)],
+            begunDays: [BegunDay(day: school.day, schoolID: school.school, classID: school.schoolClass)])
+        let days: [ClassDayChanged] = [0, 1].map { (index: Int) -> ClassDayChanged in
+            ClassDayChanged(
+                classDayID: .v7(), classID: classes[index], schoolID: schools[index], day: school.day, version: 2, lessons: [slots[index]])
+        }
+        let absences: [Notice] = [0, 1].map { (index: Int) -> Notice in
+            let entry: AttendanceChanged = AttendanceChanged(
+                attendanceID: .v7(), version: 1, personID: school.masha, classID: classes[index], lessonID: slots[index].lessonID,
+                day: school.day, lessonNumber: 2, subject: "Математика", state: .absent, at: school.at(12))
+            return WhenSomethingHappens.notice(of: entry, version: 1)
+        }
+        let note: AbsenceNoteChanged = AbsenceNoteChanged(
+            noteID: .v7(), version: 1, personID: school.masha, schoolID: schools[noted], classID: classes[noted], from: school.day,
+            until: school.day, firstLesson: 2, lastLesson: 2, awayFrom: slots[noted].startsAt, awayUntil: slots[noted].endsAt,
+            reason: .doctor, state: .confirmed, at: school.at(13))
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(lyceum)], in: tx)
+            try Directory.apply([Told(home)], in: tx)
+            try Directory.apply([Told(pupil)], in: tx)
+            try NotifierHearings.remember(days: days.map { Received($0) }, at: school.at(7), in: tx)
+            try Notice.tell(absences, in: tx)
+            try WhenAbsenceIsTold.remember([Received(note)], in: tx)
+        }
+        let (story, week, child): (ChildDay, WeekMaterial, ChildRecord) = try await school.database.read { tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            return try (
+                ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary, .attendance]), at: school.at(14), in: tx),
+                WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx), child
+            )
+        }
+        let expected: [Bool] = [noted != 0, noted != 1]
+        let known: [[AbsenceNote]] = [story.notes ?? [], story.standing.notes, week.notes(of: child)]
+        for notes in known {
+            let asked: [Bool] = absences.map { $0.isUnexplainedAbsence(despite: notes) }
+            #expect(asked == expected)
+        }
+        let times: [Date?] = absences.map { (absence: Notice) -> Date? in
+            story.lessonTime(of: Matter(weight: .unexplainedAbsence, headline: "", line: "", notices: [absence]))
+        }
+        let starts: [Date?] = [school.at(9), school.at(11)]
+        #expect(times == starts)
+        let later: [TimeOfDay] = week.lessonsAtNewSchool(of: child, on: school.day).map(\.startsAt)
+        #expect(later == [slots[1].startsAt])
+    }
+
     private func isExcused() async throws -> Bool {
         try await school.database.read { [school] tx in
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
