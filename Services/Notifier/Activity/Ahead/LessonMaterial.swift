@@ -34,6 +34,7 @@ struct LessonMaterial: Sendable {
     }
 
     let day: Day
+    let subgroups: SubgroupNames
     private let published: PublishedDays
     /// By group (a whole class is one) and subject, the last lesson and the last of those that each class has had.
     private let homework: [UUID: [String: [Written]]]
@@ -66,6 +67,7 @@ struct LessonMaterial: Sendable {
         let groupIDs: Set<UUID> = Set(groups.values.flatMap(\.keys))
         let published = try PublishedDays(of: children, homes: homes, classes: classes, groups: Array(groupIDs), from: day, in: tx)
         self.published = published
+        subgroups = try SubgroupNames(in: published, after: day, homes: homes, groups: groups, tx)
         let others: [Itinerary.Place] = ids.flatMap { published.itinerary(of: $0).others }.filter { Self.isNear($0, day) }
         let allClasses: [UUID] = classes + others.map(\.classID) + published.ownCourses
         let allGroups: [UUID] = Array(groupIDs.union(others.flatMap { ($0.groups ?? [:]).keys }))

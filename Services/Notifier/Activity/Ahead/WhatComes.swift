@@ -132,14 +132,15 @@ extension WhatComes {
         let inPlace: [Change] = lessons.compactMap { lesson -> Change? in
             let held: Change.Kind? = lesson.isAdded == true ? .added : lesson.insteadOf.map { .replaces(subject: $0) }
             guard let kind: Change.Kind = lesson.isCancelled ? .cancelled : held else { return nil }
-            return Change(lessonID: lesson.lessonID, day: day, number: lesson.number, subject: lesson.subject, kind: kind)
+            let subject: String = material.subgroups.subject(lesson.subject, in: lesson.groupID, for: child.id)
+            return Change(lessonID: lesson.lessonID, day: day, number: lesson.number, subject: subject, kind: kind)
         }
         let moved: [Change] = stored.moves.compactMap { move -> Change? in
             guard material.learns(child.id, move.subject, in: move.groupID, on: day) else { return nil }
             let leaves: Bool = move.from.day == day
             return Change(
                 lessonID: move.lessonID, day: day, number: leaves ? move.from.number : move.to.number,
-                subject: move.subject,
+                subject: material.subgroups.subject(move.subject, in: move.groupID, for: child.id),
                 kind: leaves ? .movedTo(day: move.to.day, number: move.to.number) : .movedFrom(day: move.from.day))
         }
         return (inPlace + moved).sorted { ($0.number, $0.subject) < ($1.number, $1.subject) }

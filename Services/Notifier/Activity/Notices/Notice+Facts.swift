@@ -144,6 +144,7 @@ extension Notice {
         }
 
         let id: UUID
+        /// As it is told: with the subgroup for a pupil who has the lessons of several.
         let subject: String
         /// The lesson's original day in the timetable.
         let day: Day

@@ -63,6 +63,7 @@ struct WeekMaterial: Sendable {
     /// The day on which the letters are sent.
     private let day: Day
     private let published: PublishedDays
+    private let subgroups: SubgroupNames
     /// By child, the first day of the lessons whose undated homework may still be due.
     private let homeworkSince: [UUID: Day]
     /// The lesson records by group; a whole class counts as a group.
@@ -96,6 +97,7 @@ struct WeekMaterial: Sendable {
                 of: children, homes: homes, classes: classes, groups: groupIDs, from: day, earliest: earliest, in: tx)
         }
         self.published = published
+        subgroups = try SubgroupNames(in: published, after: week.upperBound, homes: homes, groups: groups, tx)
         former.followMoves(of: children, published)
         self.former = former
         let coming: [UUID: [Itinerary.Place]] = Dictionary(children.map { ($0.id, Self.comingPlaces(of: $0, published, day)) }) { $1 }
@@ -311,9 +313,17 @@ struct WeekMaterial: Sendable {
         planned(for: child, on: day, forHomework: forHomework).filter { !$0.isCancelled }
     }
 
+    /// Returns a child's cancelled lessons of a day ahead, each with its subject as `SubgroupNames` tells it.
     func cancelled(of child: ChildRecord, on day: Day) -> [LessonSlot] {
         let isSuspended: Bool = published.hasOnlyOwnLessons(child, in: child.classID, on: day)
-        return planned(for: child, on: day).filter { $0.isCancelled && (!isSuspended || LessonNumber.isOfMeeting($0.number)) }
+        let all: [LessonSlot] = planned(for: child, on: day)
+        return all.filter { $0.isCancelled && (!isSuspended || LessonNumber.isOfMeeting($0.number)) }.map { slot -> LessonSlot in
+            LessonSlot(
+                lessonID: slot.lessonID, number: slot.number, startsAt: slot.startsAt, endsAt: slot.endsAt,
+                subject: subgroups.subject(slot.subject, in: slot.groupID, for: child.id), room: slot.room, teacher: slot.teacher,
+                isCancelled: true, isClub: slot.isClub, groupID: slot.groupID, work: slot.work, insteadOf: slot.insteadOf,
+                isAdded: slot.isAdded)
+        }
     }
 
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.

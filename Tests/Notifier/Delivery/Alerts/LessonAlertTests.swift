@@ -30,10 +30,10 @@ import Testing
                 schoolID: school.school, version: 2, name: "Восточная", timeZone: "Asia/Kamchatka", modules: [], contacts: [])
             try Directory.apply([Told(east)], in: tx)
             let part = GroupChanged(
-                groupID: group, schoolID: school.school, version: 1, kind: .subgroup, title: "1", subject: "Английский",
+                groupID: group, schoolID: school.school, version: 1, kind: .subgroup, title: "1 группа", subject: "Английский",
                 classIDs: [school.schoolClass], members: [GroupMember(personID: school.masha)])
             let second: GroupChanged = GroupChanged(
-                groupID: .v7(), schoolID: school.school, version: 1, kind: .subgroup, title: "2", subject: "Английский",
+                groupID: .v7(), schoolID: school.school, version: 1, kind: .subgroup, title: "2 группа", subject: "Английский",
                 classIDs: [school.schoolClass], members: isEgorPlaced ? [GroupMember(personID: school.egor)] : [])
             try Directory.apply([Told(part), Told(second)], in: tx)
             for person in [school.mother, school.aunt] {
@@ -116,7 +116,23 @@ import Testing
     @Test("BY-13: a pupil who is in no subgroup yet is told of the lessons of all subgroups") func unplaced() async throws {
         try await open(isEgorPlaced: false)
         try await publish(today + 1, 2, cancelled: [2])
-        try await expectEqual(told(), ["Егор: Отменён 2-й урок 25 ноября: Английский", "Маша: Отменён 2-й урок 25 ноября: Английский"])
+        try await expectEqual(
+            told(), ["Егор: Отменён 2-й урок 25 ноября: Английский, 1 группа", "Маша: Отменён 2-й урок 25 ноября: Английский"])
+    }
+
+    @Test("tomorrow's changes and the week ahead name the subgroup only to a pupil who is in none") func subgroupAhead() async throws {
+        try await open(isEgorPlaced: false)
+        try await publish(today + 1, 2, cancelled: [2])
+        for (id, expected) in [(school.egor, "Английский, 1 группа"), (school.masha, "Английский")] {
+            let subjects: [String] = try await school.database.read { [today] tx -> [String] in
+                let child: ChildRecord = try #require(try Directory.child(id, in: tx))
+                let material: LessonMaterial = try LessonMaterial(of: [child], on: today, in: tx)
+                let week: WeekMaterial = try WeekMaterial(of: [child], week: (today - 6)...today, sentOn: today, to: [], in: tx)
+                let comes: WhatComes = WhatComes(child, for: Sharing(guardianWith: [.diary]), ConnectedModules([]), from: material)
+                return comes.changes.map(\.subject) + week.cancelled(of: child, on: today + 1).map(\.subject)
+            }
+            #expect(subjects == [expected, expected])
+        }
     }
 
     @Test("BY-13: nothing is told that was taken back in time, is over, was republished or came with the first import")

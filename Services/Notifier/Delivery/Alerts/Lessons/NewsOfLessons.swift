@@ -92,6 +92,7 @@ struct NewsOfLessons {
         let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
         let fresh = changes.added + changes.restored
         let groups = try fresh.allSatisfy { $0.groupID == nil } ? [:] : Directory.groups(beside: pupils, on: changes.event.day, in: tx)
+        let parts: [UUID: GroupRecord] = try Directory.groups(fresh.compactMap(\.groupID).withoutRepeats, in: tx)
         var notices: [Notice] = []
         for child in pupils {
             for change in changes.removed where !fresh.contains(where: { $0.lessonID == change.lessonID }) {
@@ -119,7 +120,9 @@ struct NewsOfLessons {
                         || calendar.suspension(besideOwnLessonsOf: child, in: changes.event.classID, on: $0.day) != nil
                 }
                 guard !isCovered else { continue }
-                if let told = notice(of: change, for: child, after: last) { notices.append(told) }
+                let part: GroupRecord? = SubgroupNames.group(toName: change.groupID, of: change.subject, asMemberOf: joined)
+                    .flatMap { parts[$0] }
+                if let told = notice(of: change, in: part, for: child, after: last) { notices.append(told) }
             }
         }
         guard !notices.isEmpty else { return }
@@ -142,15 +145,17 @@ struct NewsOfLessons {
     }
 
     /// Returns the notice of a change; nil if the lesson is over or after the next school day, unless it corrects a live notice.
-    private func notice(of change: ChangesOfDay.Change, for child: UUID, after last: Notice?) -> Notice? {
+    ///
+    /// - Parameter part: the subgroup to name beside the subject.
+    private func notice(of change: ChangesOfDay.Change, in part: GroupRecord? = nil, for child: UUID, after last: Notice?) -> Notice? {
         func end(_ hour: LessonMove.Hour) -> Date { hour.endsAt.map { zone.date(hour.day, $0) } ?? zone.start(of: hour.day + 1) }
         let isSoon = change.state != .restored && change.hours.contains { $0.day <= nextSchoolDay && end($0) > now }
         let corrected = last?.lesson.flatMap { $0.state != .restored && $0.staleAt > now ? $0 : nil }
         guard isSoon || corrected != nil else { return nil }
         let staleAt = (change.hours.map(end) + [corrected?.staleAt ?? now]).max() ?? now
         let lesson = Notice.ChangedLesson(
-            id: change.lessonID, subject: change.subject, day: change.home.day, number: change.home.number, state: change.state,
-            staleAt: staleAt)
+            id: change.lessonID, subject: SubgroupNames.subject(change.subject, of: part), day: change.home.day, number: change.home.number,
+            state: change.state, staleAt: staleAt)
         // The versions of a lesson's notices give their order; the number between is for ending the last one.
         return Notice(
             id: .v7(at: now), childID: child, schoolID: changes.event.schoolID, day: today, at: now, audience: .family, topic: .diary,
