@@ -17,6 +17,7 @@ import Testing
 @Suite("Alerts of changed lessons", .database(NotifierService.migrations)) struct LessonAlertTests {
     private let school = SchoolOfTests()
     private let group = UUID.v7()
+    private let otherGroup = UUID.v7()
     private let zone = SchoolZone("Asia/Kamchatka") ?? .moscow
     private let today = Day("2026-11-24") ?? Day(daysSince1970: 0)
 
@@ -33,7 +34,7 @@ import Testing
                 groupID: group, schoolID: school.school, version: 1, kind: .subgroup, title: "1 группа", subject: "Английский",
                 classIDs: [school.schoolClass], members: [GroupMember(personID: school.masha)])
             let second: GroupChanged = GroupChanged(
-                groupID: .v7(), schoolID: school.school, version: 1, kind: .subgroup, title: "2 группа", subject: "Английский",
+                groupID: otherGroup, schoolID: school.school, version: 1, kind: .subgroup, title: "2 группа", subject: "Английский",
                 classIDs: [school.schoolClass], members: isEgorPlaced ? [GroupMember(personID: school.egor)] : [])
             try Directory.apply([Told(part), Told(second)], in: tx)
             for person in [school.mother, school.aunt] {
@@ -133,6 +134,26 @@ import Testing
             }
             #expect(subjects == [expected, expected])
         }
+    }
+
+    @Test("BY-13: changes that follow an e-mail come in the next one, ten minutes after it") func secondChange() async throws {
+        try await open(isEgorPlaced: false)
+        let parts: Parts = try await school.parts
+        let sender: SendAlerts = SendAlerts(context: JobContext(parts), pages: parts.pages, publicAddress: parts.publicAddress)
+        try await publish(today + 1, 2, cancelled: [2])
+        try await expectEqual(sender.send(at: at(7, 32)).letters, 1)
+        let moved: LessonMove = LessonMove(
+            lessonID: .v7(), subject: "Английский", groupID: otherGroup, from: hour(today + 1, 2), to: hour(today + 2, 3))
+        try await publish(today + 1, 3, cancelled: [1, 2], move: moved, at: at(7, 34))
+        try await expectEqual(sender.send(at: at(7, 36)).letters, 0)
+        try await expectEqual(sender.send(at: at(7, 42)).letters, 1)
+        let ids: [UUID] = try await school.database.rows(
+            "select notice_id from alert where channel = 'email' and state = 'told'", as: UUID.self)
+        let sent: [Notice] = try await school.database.read { try Notice.these(ids, in: $0) }
+        let ofEgor: [String] = sent.filter { $0.childID == school.egor }.compactMap(\.lesson?.subject).sorted()
+        let ofMasha: [String] = sent.filter { $0.childID == school.masha }.compactMap(\.lesson?.subject).sorted()
+        #expect(ofEgor == ["Алгебра", "Английский, 1 группа", "Английский, 2 группа"])
+        #expect(ofMasha == ["Алгебра", "Английский"])
     }
 
     @Test("BY-13: nothing is told that was taken back in time, is over, was republished or came with the first import")
