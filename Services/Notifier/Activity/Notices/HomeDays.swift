@@ -90,6 +90,7 @@ extension Words {
         }
     }
 
+    /// The end of a period promises no lessons, because another period may suspend the same days.
     private func change(_ news: HomeDaysNews) -> String {
         let days: String = dates(of: news.days)
         let last: String = format.date(news.days.last)
@@ -101,12 +102,12 @@ extension Words {
         case (.prolonged, .mayStayHome): tr("Children may now stay at home through %@", last)
         case (.prolonged, .taughtAtHome): tr("Teaching at home is extended through %@", last)
         case (.shortened, .holidays): tr("The holidays end early: their last day is %@", last)
-        case (.shortened, .suspended): tr("Lessons resume early: the last day without them is %@", last)
+        case (.shortened, .suspended): tr("The order to cancel lessons ends early: its last day is %@", last)
         case (.shortened, .remote): tr("Remote lessons end early: their last day is %@", last)
         case (.shortened, .mayStayHome): tr("Staying at home is allowed only through %@", last)
         case (.shortened, .taughtAtHome): tr("Teaching at home ends early: its last day is %@", last)
         case (.withdrawn, .holidays): tr("The holidays of %@ are called off", days)
-        case (.withdrawn, .suspended): tr("Lessons on %@ will take place after all", days)
+        case (.withdrawn, .suspended): tr("The order to cancel lessons on %@ is withdrawn", days)
         case (.withdrawn, .remote): tr("The switch to remote lessons on %@ is cancelled", days)
         case (.withdrawn, .mayStayHome): tr("Permission to stay at home on %@ is withdrawn", days)
         case (.withdrawn, .taughtAtHome): tr("Teaching at home on %@ is called off", days)
