@@ -112,8 +112,8 @@ import Web
         try await expectEqual(hear([period(.holidays, monday...monday, changedAt: nil)], at: school.at(9)), [])
         try await expectEqual(hear([period(.remote, (monday - 6)...(monday - 5), changedAt: school.at(10))], at: school.at(10)), [])
         try await expectEqual(hear([period(.suspended, monday...monday, changedAt: at(monday - 9, 9))], at: school.at(11)), [])
-        try await expectEqual(hear([], at: school.at(12)), ["Распоряжение об отмене уроков 23 ноября отозвано"])
-        try await expect(page(at: school.at(13)).contains("об отмене уроков 23 ноября отозвано"))
+        try await expectEqual(hear([], at: school.at(12)), ["Отмена уроков 23 ноября снята"])
+        try await expect(page(at: school.at(13)).contains("Отмена уроков 23 ноября снята"))
     }
 
     @Test("HM-5: the early end of a suspension promises no lessons, for another one may follow") func earlyEnd() async throws {
@@ -121,7 +121,7 @@ import Web
         try await hear([period(.suspended, monday...(monday + 2), changedAt: school.at(10))], at: school.at(10))
         try await expectEqual(
             hear([period(.suspended, monday...monday, changedAt: school.at(11))], at: school.at(11)),
-            ["Распоряжение об отмене уроков действует только по 23 ноября"])
+            ["Отмена уроков сокращена: её последний день — 23 ноября"])
     }
 
     @Test("HM-5: a suspension raises one alert, whether its cancelled lessons come before or after it") func lessons() async throws {
