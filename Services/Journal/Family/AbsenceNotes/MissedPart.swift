@@ -87,7 +87,11 @@ struct MissedPart: Sendable, Equatable {
         for entry in entries where entry.isAbsence {
             let index: Int? = hours.firstIndex { $0.has(entry, on: day) }
             let key: LessonKey = LessonKey(classID: index.map { hours[$0].home } ?? entry.classID, day: day, number: entry.number)
-            let isNoted: Bool = standing.contains { $0.takesIn(key, snapshot.timetable()) }
+            let isNoted: Bool = standing.contains { (note: AbsenceNote) -> Bool in
+                guard index == nil, note.isOfOtherSchool else { return note.takesIn(key, snapshot.timetable()) }
+                // An unlisted lesson may be the other school's, whose bells are not at hand.
+                return note.classID == entry.classID && note.term.takesIn(entry.number, on: day)
+            }
             let needsReason: Bool = entry.kind == .missed && !isNoted
             if let index {
                 hours[index].isMissed = true

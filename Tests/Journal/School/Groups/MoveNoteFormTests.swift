@@ -335,6 +335,28 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(told.first?.awayFrom == TimeOfDay("12:20"))
     }
 
+    @Test("JR-17: on the day of a transfer an absence at the new school is explained by a note for the whole day")
+    func missedAtNewSchool() async throws {
+        try await open()
+        let bells: String = "number,starts,ends\n2,9:50,10:25\n3,10:30,11:15\n4,12:20,13:05\n"
+        try await school.database.transaction { [school] tx in
+            _ = try ImportBells(table: NamedRows(text: bells)).run(school: school.school, in: tx)
+        }
+        try await write([school.masha: "5"], on: 20, number: 3)
+        try await write([school.masha: "н"], on: 20, number: 4, subject: "История")
+        _ = try await sendPart(on: 20, first: 2, last: 4)
+        try await transfer(on: 20, hasBegunDay: true)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let address: String = notesPath + "?day=2026-11-20"
+            let before: String = try await mother.get(address).body
+            #expect(before.contains("value=\"4\" selected"))
+            try await write([school.masha: "н"], on: 20, in: theirClass, subject: "Химия")
+            let after: String = try await mother.get(address).body
+            #expect(after.contains("value=\"4\"") && !after.contains("value=\"4\" selected"))
+        }
+    }
+
     private struct NotePage: Decodable {
         struct Fields: Decodable { let shown: String }
         let form: Fields
