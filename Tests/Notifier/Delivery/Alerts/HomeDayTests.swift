@@ -112,8 +112,8 @@ import Web
         try await expectEqual(hear([period(.holidays, monday...monday, changedAt: nil)], at: school.at(9)), [])
         try await expectEqual(hear([period(.remote, (monday - 6)...(monday - 5), changedAt: school.at(10))], at: school.at(10)), [])
         try await expectEqual(hear([period(.suspended, monday...monday, changedAt: at(monday - 9, 9))], at: school.at(11)), [])
-        try await expectEqual(hear([], at: school.at(12)), ["Отмена уроков 23 ноября снята"])
-        try await expect(page(at: school.at(13)).contains("Отмена уроков 23 ноября снята"))
+        try await expectEqual(hear([], at: school.at(12)), ["Уроки 23 ноября возвращены в расписание: их отмена снята"])
+        try await expect(page(at: school.at(13)).contains("возвращены в расписание"))
     }
 
     @Test("HM-5: the early end of a suspension promises no lessons, for another one may follow") func earlyEnd() async throws {
