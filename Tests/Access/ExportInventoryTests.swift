@@ -13,6 +13,6 @@ import Testing
     @Test("a table that is missing, listed twice or unknown is named") func differences() async throws {
         let wrong = ExportInventory(exported: ["cards.csv": "card passage bell"], omitted: [.working: "card"])
         let named = try await wrong.differences(from: TestDatabase.current.database).map { String($0.prefix { $0 != " " }) }
-        #expect(Set(named).intersection(["card", "passage", "bell", "visit", "outbox"]) == ["card", "bell", "visit"])
+        expectEqual(Set(named).intersection(["card", "passage", "bell", "visit", "outbox"]), ["card", "bell", "visit"])
     }
 }

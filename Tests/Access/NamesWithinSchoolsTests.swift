@@ -48,8 +48,8 @@ import Testing
     @Test("Each school has its gate-1, with a key and a user of its own") func sameName() async throws {
         let one = try await register("gate-1", at: first)
         let two = try await register("gate-1", at: second)
-        #expect(one.name == "gate-1" && one.schoolID == first)
-        #expect(two.ownName == "gate-1" && two.schoolID == second && two.brokerUser != one.brokerUser)
+        expect(one.name == "gate-1" && one.schoolID == first)
+        expect(two.ownName == "gate-1" && two.schoolID == second && two.brokerUser != one.brokerUser)
         for school in [first, second] {
             await #expect(throws: RegisterDevice.Refused.nameTaken) { try await register("gate-1", at: school) }
         }
@@ -57,14 +57,14 @@ import Testing
         try await expectEqual(rename(one, to: "yard")?.name, "yard")
         try await expect(register("gate-1", at: .v7()).name != "gate-1")
         let renamed = try #require(try await rename(two, to: "yard"))
-        #expect(renamed.ownName == "yard" && renamed.name != "yard")
+        expect(renamed.ownName == "yard" && renamed.name != "yard")
     }
 
     @Test("An access point signs in through the server of its own school") func server() async throws {
         try await register("sigur", at: first, DeviceSettings(make: .sigur))
         let own = try await register("sigur", at: second, DeviceSettings(make: .sigur))
         let point = try await register("point", at: second, DeviceSettings(make: .sigur, serial: "2", server: "sigur"))
-        #expect(point.settings.server == own.name)
+        expectEqual(point.settings.server, own.name)
     }
 
     @Test("A log asks for the school of an ambiguous device, and its numbers are that school's") func log() async throws {

@@ -46,15 +46,15 @@ import Testing
             Set(CardNumber.lookUp(text) { number in (cards[number.low16] ?? []).filter(number.matches) }.map(\.value))
         }
         for value in values {
-            for text in Self.spellings(of: value) { #expect(find(text) == [value], "\(text)") }
+            for text in Self.spellings(of: value) { expectEqual(find(text), [value], "\(text)") }
             for text in Self.spellings(of: value ^ 0x1000) { #expect(!find(text).contains(value), "\(text)") }
         }
     }
 
     @Test("Russian letters that may be look-alikes or keys give both numbers; a card's 5.5 form is no account number") func ambiguity() {
-        #expect(CardNumber.readings(of: "64Ф429396Ф").map(\.text) == ["64A429396A"])
-        #expect(CardNumber.readings(of: "64А429396В").map(\.text) == ["64A429396B", "64F429396D"])
-        #expect("17760.54388".groupedDigits == nil && "1776.054.388".groupedDigits == "1776054388")
+        expectEqual(CardNumber.readings(of: "64Ф429396Ф").map(\.text), ["64A429396A"])
+        expectEqual(CardNumber.readings(of: "64А429396В").map(\.text), ["64A429396B", "64F429396D"])
+        expect("17760.54388".groupedDigits == nil && "1776.054.388".groupedDigits == "1776054388")
     }
 
     @Test("AX-06: every copy is found in every spelling of its number, and no number finds a longer one") func copies() async throws {
@@ -73,14 +73,14 @@ import Testing
             }
             for (text, number) in expected {
                 let found = try NumberedCopy.named(text, at: home, in: tx)
-                #expect(found?.number == number, "\(text)")
+                expectEqual(found?.number, number, "\(text)")
             }
             for text in ["5", "Б-5", "202415", "2024-1", "0017"] + digits.flatMap({ ["Ж-\($0)", "Б-\($0)0"] }) {
                 let found = try WantedBook.find(text, at: home, in: tx)
-                #expect(found == .nothing, "\(text)")
+                expectEqual(found, .nothing, "\(text)")
             }
             let again = try KeepCopies(school: home, book: book).add(numbers: digits.map { "б \($0)" }, in: tx)
-            #expect(again.added == 0 && again.taken.isEmpty)
+            expect(again.added == 0 && again.taken.isEmpty)
         }
     }
 
@@ -98,7 +98,7 @@ import Testing
             ]
             for (text, titles) in expected {
                 let found = try await school.database.read { try Book.find(text, at: school.school, limit: 9, in: $0) }
-                #expect(found.map(\.facts.title) == titles, "\(text)")
+                expectEqual(found.map(\.facts.title), titles, "\(text)")
             }
             for reader in school.pupils.prefix(2) {
                 try await expectEqual(
@@ -125,7 +125,7 @@ import Testing
             try await expect(keeper.post(cards, ["number": "64А429396А"]).body.contains("читается двояко"))
             try await expectEqual(keeper.post(cards, ["number": typed]).status, .seeOther)
             let card = try #require(try await school.database.read { try Card.all(of: egor, in: $0) }.first)
-            #expect(card.written == "64A429396A")
+            expectEqual(card.written, "64A429396A")
             _ = try await school.lend(.book(school.book("Сказки", copies: 1, numbered: 7001)), to: egor)
             try await expectEqual(keeper.post("\(place)/wardrobe", ["who": "7001"]).status, .unprocessableContent)
             try await expectEqual(keeper.post("\(place)/wardrobe", ["who": typed]).location?.contains(egor.text), true)
@@ -138,7 +138,7 @@ import Testing
                 }
                 for (reader, path) in pages {
                     let page = try await reader.get("\(place)/\(path)\(Self.encoded(typed))").body
-                    #expect(page.contains("Волков Егор") && page.contains("заблокирована") == isBlocked, "\(path)")
+                    expect(page.contains("Волков Егор") && page.contains("заблокирована") == isBlocked, "\(path)")
                 }
             }
             for refused in [
@@ -146,7 +146,7 @@ import Testing
                 try await librarian.post("\(place)/library/returns", ["copy": typed]),
                 try await librarian.post("\(place)/library/loans", ["reader": school.masha.text, "book": typed]),
             ] {
-                #expect(refused.status == .unprocessableContent && refused.body.contains(/Карта заблокирована: [^<]*Волков Егор/))
+                expect(refused.status == .unprocessableContent && refused.body.contains(/Карта заблокирована: [^<]*Волков Егор/))
             }
         }
     }

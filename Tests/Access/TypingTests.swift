@@ -17,7 +17,7 @@ import Testing
             let librarian = try await school.browser(client, school.librarian)
             let long = String(repeating: "ы", count: 101)
             let seen = try await librarian.post("\(place)/books", ["title": "Алгебра", "subject": long, "year": "23", "copies": "много"])
-            #expect(seen.status == .unprocessableContent)
+            expectEqual(seen.status, .unprocessableContent)
             for text in ["subject-wrong", "year-wrong", "copies-wrong", long, "Алгебра", "много"] {
                 #expect(seen.body.contains(text), "\(text)")
             }
@@ -44,7 +44,7 @@ import Testing
             let long = String(repeating: "-", count: 301)
             for path in ["books?q=", "library?reader="] {
                 let seen = try await librarian.get("\(place)/\(path)\(long)")
-                #expect(seen.status == .ok && seen.body.contains("не больше 300 знаков") && seen.body.contains(long), "\(path)")
+                expect(seen.status == .ok && seen.body.contains("не больше 300 знаков") && seen.body.contains(long), "\(path)")
                 #expect(!seen.body.contains("Сказки"))
             }
         }
@@ -56,10 +56,10 @@ import Testing
             let keeper = try await school.browser(client, school.gateGuard)
             let until = (school.today + 2).iso.split(separator: "-").reversed().joined(separator: ".")
             let made = try await teacher.post("/access/visitors", ["name": "Орлова Вера", "until": until, "begins": "8-30"])
-            #expect(made.status == .seeOther)
+            expectEqual(made.status, .seeOther)
             let visitor = try #require(
                 try await school.database.read { try Visitor.all(at: school.school, on: school.today, in: $0) }.first)
-            #expect(visitor.facts.until == school.today + 2 && visitor.facts.begins?.iso == "08:30")
+            expect(visitor.facts.until == school.today + 2 && visitor.facts.begins?.iso == "08:30")
             let grouped = "\(visitor.number.prefix(3))-\(visitor.number.dropFirst(3))"
             try await expectEqual(keeper.post("\(place)/visitors/pass", ["pass": grouped]).location?.contains("done=cameIn"), true)
         }

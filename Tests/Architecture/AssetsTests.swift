@@ -29,13 +29,13 @@ import Testing
     func ownOrShared(_ service: String) throws {
         let own = Self.names(in: "Services/\(service)/Views/assets")
         try expectEqual(Self.named(below: "Services/\(service)").subtracting(own).subtracting(Self.shared), [])
-        #expect(own.intersection(Self.shared) == [])
+        expectEqual(own.intersection(Self.shared), [])
     }
 
     @Test("a shared sheet or script is used by a shared template or by several services")
     func sharedBySeveral() throws {
         let bySharedTemplates = try Self.named(below: "Shared")
-        #expect(bySharedTemplates.subtracting(Self.shared) == [])
+        expectEqual(bySharedTemplates.subtracting(Self.shared), [])
         let byServices = try SourceTree.services.map { try Self.named(below: "Services/\($0)") }
         for name in Self.shared.subtracting(bySharedTemplates) where name.hasSuffix(".css") || name.hasSuffix(".js") {
             let users = byServices.count { $0.contains(name) }

@@ -12,6 +12,7 @@ import Testing
         expect(true, comment())
         expectEqual("a", "a", comment())
         expectEqual([1, 2], [1, 2], comment())
+        expectNil(Int("a"), comment())
     }
 
     @Test("what fails records an issue at its own line, with the source, the values and the comment", .filterIssues(Self.intercept))
@@ -20,7 +21,11 @@ import Testing
         expect(two < 1, "why")
         expectEqual(two, 3)
         expectEqual([two], [])
-        let said = [#"expect(two < 1, "why"): why"#, "expectEqual(two, 3): 2 is not 3", "expectEqual([two], []): [2] is not []"]
+        expectNil([two].first)
+        let said = [
+            #"expect(two < 1, "why"): why"#, "expectEqual(two, 3): 2 is not 3", "expectEqual([two], []): [2] is not []",
+            "expectNil([two].first): 2 is not nil",
+        ]
         #expect(Self.intercepted.withLock { $0 } == said.map { "Expectation failed: \($0)" })
     }
 

@@ -129,7 +129,7 @@ import Testing
             let names = row.matches(of: /`(\w+)\/`/).map { String($0.1) }
             return order.contains(names[0]) ? [names[0]] : names.dropFirst().map { "\(names[0])/\($0)" }
         }
-        #expect(listed == order)
+        expectEqual(listed, order)
     }
 
     @Test("a service has at most 14 top-level folders", arguments: SourceTree.services) func fewAreas(service: String) {
@@ -144,7 +144,7 @@ import Testing
             "Lessons/Lesson.swift": "struct Lesson { let command: Load }",
         ]
         let found = Self.upwardUses(in: sources.mapValues(SwiftToken.all), order: ["Lessons", "Commands"])
-        #expect(found == ["Lessons/Lesson.swift uses Load of Commands/Load.swift"])
+        expectEqual(found, ["Lessons/Lesson.swift uses Load of Commands/Load.swift"])
     }
 
     @Test("a use is found in code and interpolations, not in comments, texts or nested names") func findsUpwardUses() {
@@ -158,8 +158,9 @@ import Testing
             "Lessons/Nested.swift": "struct Page {\n    struct Average {}\n    let average: Average\n}",
             "Lessons/Qualified.swift": "let average: Page.Average",
         ]
-        #expect(
-            Self.upwardUses(in: sources.mapValues(SwiftToken.all), order: ["Lessons", "Results"]) == [
+        expectEqual(
+            Self.upwardUses(in: sources.mapValues(SwiftToken.all), order: ["Lessons", "Results"]),
+            [
                 "Lessons/Interpolation.swift uses Service of Service.swift", "Lessons/Lesson.swift uses Average of Results/Average.swift",
             ])
     }

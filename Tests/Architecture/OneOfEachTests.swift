@@ -1,3 +1,4 @@
+import Support
 import Testing
 
 /// What has a shared piece is not written again by hand.
@@ -10,7 +11,7 @@ import Testing
             "Services/Journal/Extracurricular/Supplementary/Certificates/CodeWord.swift",
         ]
         let places = files.flatMap { file in file.foldsInSwift.map { _ in file.path } }
-        #expect(places == stored + ["Shared/Kernel/String+Folded.swift"])
+        expectEqual(places, stored + ["Shared/Kernel/String+Folded.swift"])
         for files in Dictionary(grouping: files, by: \.module).values {
             let places = files.flatMap { file in file.foldsInSQL.map { "\(file.path):\($0)" } }
             #expect(places.count <= 1, "«ё» is folded at \(places)")
@@ -35,14 +36,14 @@ import Testing
             let f = "select surname from person order by \(SQL.nameOrder(text: "surname")), id"
             """#
         let file = SwiftFile("Example.swift", source)
-        #expect(file.sortsNamesInSwift == [1, 2])
-        #expect(file.sortsNamesInSQL == [3])
+        expectEqual(file.sortsNamesInSwift, [1, 2])
+        expectEqual(file.sortsNamesInSQL, [3])
     }
 
     @Test("weekdays are named in one place") func weekdays() throws {
         // The date of a letter's header is a protocol's, and no reader's.
         let places = try SwiftFile.product.get().filter { !$0.namesWeekdays.isEmpty }.map(\.path)
-        #expect(Set(places) == ["Shared/Kernel/WeekdayName.swift", "Shared/Mail/Letter.swift"])
+        expectEqual(Set(places), ["Shared/Kernel/WeekdayName.swift", "Shared/Mail/Letter.swift"])
     }
 
     @Test("uploads are stored by Lists, XML is read by XMLReader, and files are read on BackgroundThread")
@@ -50,10 +51,10 @@ import Testing
         let files = ["Services", "Shared"].flatMap { SourceTree.files(in: $0, ending: ".swift") }
         let texts = try files.map { (path: $0, text: try SourceTree.text($0)) }
         func places(_ word: String) -> [String] { texts.filter { $0.text.mentions(word) }.map(\.path) }
-        #expect(places("insert into list_upload") + places("insert into timetable_file") == [])
-        #expect(places("insert into quiz_list") == [])
-        #expect(places("XML_ParserCreate") + places("XMLParser(") == ["Shared/Tables/XMLReader.swift"])
-        #expect(places("DispatchQueue.global()") == ["Shared/Tables/BackgroundThread.swift"])
+        expectEqual(places("insert into list_upload") + places("insert into timetable_file"), [])
+        expectEqual(places("insert into quiz_list"), [])
+        expectEqual(places("XML_ParserCreate") + places("XMLParser("), ["Shared/Tables/XMLReader.swift"])
+        expectEqual(places("DispatchQueue.global()"), ["Shared/Tables/BackgroundThread.swift"])
     }
 
     @Test("no new flag says that a list is not empty: a template asks the list by {{?list}}") func flags() throws {
@@ -78,6 +79,6 @@ import Testing
                 }
             }
             """
-        #expect(SwiftFile("Example.swift", source).notEmptyFlags == ["Shelf.hasBooks", "Shelf.hasLoans"])
+        expectEqual(SwiftFile("Example.swift", source).notEmptyFlags, ["Shelf.hasBooks", "Shelf.hasLoans"])
     }
 }

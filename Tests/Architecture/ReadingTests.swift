@@ -1,3 +1,4 @@
+import Support
 import Testing
 
 /// Keeps sources easy to read. The files named in deploy/checks/earlier.txt are left as they are.
@@ -19,10 +20,10 @@ import Testing
         func found(_ head: String, lines: Int) -> [Int] {
             SwiftFile("Example.swift", head + " {" + String(repeating: "\n", count: lines - 1) + "}").longInitialisers
         }
-        #expect(found("init(a: Int) throws", lines: 70) == [])
-        #expect(found("init(a: Int) throws", lines: 71) == [1])
-        #expect(found("init?(\na: () -> Int = { 1 })", lines: 70) == [1])
-        #expect(found("self.init(a: 1)", lines: 71) == [])
+        expectEqual(found("init(a: Int) throws", lines: 70), [])
+        expectEqual(found("init(a: Int) throws", lines: 71), [1])
+        expectEqual(found("init?(\na: () -> Int = { 1 })", lines: 70), [1])
+        expectEqual(found("self.init(a: 1)", lines: 71), [])
     }
 
     @Test("values are declared one by one") func declarations() throws {
@@ -43,6 +44,6 @@ import Testing
             let (i, j) = isFirst ? (x, y) : (y, x)
             let (k, l) = (try? pair()) ?? (x, y)
             """
-        #expect(SwiftFile("Example.swift", source).packedDeclarations == [1, 2, 3])
+        expectEqual(SwiftFile("Example.swift", source).packedDeclarations, [1, 2, 3])
     }
 }

@@ -1,3 +1,4 @@
+import Support
 import Testing
 
 /// The compiler checks neither the positions of a long tuple nor the names of columns.
@@ -15,7 +16,7 @@ import Testing
             typealias Long = (a: Int, b: Int, c: Int, d: Int, e: Int)
             let text = "version.5 \\(pair.1.12)"
             """
-        #expect(SwiftFile("Example.swift", source).longTuples == [2, 3, 4])
+        expectEqual(SwiftFile("Example.swift", source).longTuples, [2, 3, 4])
     }
 
     @Test("every column that is read by name is one that its statement gives, and gives once") func columns() throws {
@@ -40,7 +41,7 @@ import Testing
             ("insert into t (a) select b from u returning id, (select max(n) from v)", ["id", "max"]),
         ]) func names(statement: String, names: [String])
     {
-        #expect(ResultColumns(of: statement).names == names)
+        expectEqual(ResultColumns(of: statement).names, names)
     }
 
     @Test("a missing column and two of one name are found, through shared parts of statements and nested records") func columnExamples() {
@@ -56,8 +57,9 @@ import Testing
                 try tx.records(other) { try ($0["title"], $0["titel"]) }
             }
             """#
-        #expect(
-            ColumnCheck([SwiftFile("A", source)]).problems == [
+        expectEqual(
+            ColumnCheck([SwiftFile("A", source)]).problems,
+            [
                 "A:3: the statement at A:7 has 2 columns «id»", "A:3: the statement at A:8 has 0 columns «due_on»",
                 "A:8: the statement at A:8 has 0 columns «title»", "A:9: no SQL of the module has the word «titel»",
             ])

@@ -25,7 +25,7 @@ import Testing
             for typed in ["0270000001", "0270-000-001", "0 270 000 001", "№ 0270 000 001", "0270-000-009"] {
                 let page = try await till.get(
                     "/canteen/till?card=\(typed.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")")
-                #expect(page.body.contains(canteen.masha.text) == typed.hasSuffix("1"), "\(typed)")
+                expectEqual(page.body.contains(canteen.masha.text), typed.hasSuffix("1"), "\(typed)")
             }
         }
     }
@@ -46,7 +46,7 @@ import Testing
                     try MenuDraft.of(school, on: day, in: tx)?.meals.first?.price,
                 ]
             }
-            #expect(stored == Array(repeating: Money(kopecks: kopecks), count: 3))
+            expectEqual(stored, Array(repeating: Money(kopecks: kopecks), count: 3))
         }
     }
 
@@ -61,7 +61,7 @@ import Testing
             // Also of a meal that somebody has taken off meanwhile.
             for (name, key) in cells.map({ ("\($0)-0", "") }) + [("kcal-0", "lunch|5-11 классы|")] {
                 let seen = try await cook.post(Self.meals, Self.lunch(on: day, [name: long, "key": key]))
-                #expect(seen.status == .unprocessableContent && seen.body.contains("value=\"\(long)\""), "\(name)")
+                expect(seen.status == .unprocessableContent && seen.body.contains("value=\"\(long)\""), "\(name)")
                 #expect(seen.body.contains("class=\"wrong\" id=\"meal-0-\(name)-wrong\""), "\(name)")
             }
             try await expect(cook.post(Self.meals, Self.lunch(on: day, ["kcal-0": "много"])).body.contains("например 316"))
@@ -79,7 +79,7 @@ import Testing
             let path = FederalPage.path
             let long = "https://school.example/" + String(repeating: "a", count: 300)
             let refused = try await cook.post("\(path)/index", ["C4": long, "approver": "Иванова", "valid": "осенью"])
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             for text in ["<details class=\"fold\" open>", "id=\"C4-wrong\"", "id=\"valid-wrong\"", long, "Иванова", "осенью"] {
                 #expect(refused.body.contains(text), "\(text)")
             }

@@ -47,11 +47,11 @@ private struct WebServer {
             .put, server.address("/echo?a=%2F&b=1"), [.contentType: "application/json", name: "7", .accept: "application/json"],
             body: Data(#"{"имя":"Маша"}"#.utf8))
         let heard = try WebServer.Heard(answer)
-        #expect(answer.status == .ok && answer.fields[.contentLength] == "\(answer.body.count)")
-        #expect(heard.method == "PUT" && heard.path == "/echo?a=%2F&b=1" && heard.body == #"{"имя":"Маша"}"#)
-        #expect(heard.fields["idempotence-key"] == "7" && heard.fields["content-type"] == "application/json")
+        expect(answer.status == .ok && answer.fields[.contentLength] == "\(answer.body.count)")
+        expect(heard.method == "PUT" && heard.path == "/echo?a=%2F&b=1" && heard.body == #"{"имя":"Маша"}"#)
+        expect(heard.fields["idempotence-key"] == "7" && heard.fields["content-type"] == "application/json")
         let bare = try WebServer.Heard(try await patient.send(.post, server.address("/echo")))
-        #expect(bare.method == "POST" && bare.fields["content-length"] == "0" && bare.fields["content-type"] == nil)
+        expect(bare.method == "POST" && bare.fields["content-length"] == "0" && bare.fields["content-type"] == nil)
         let long = String(repeating: "ъ", count: 1 << 20)
         let carried = try await HTTPClient(within: .seconds(60), upTo: 16 << 20).send(.post, server.address("/echo"), body: Data(long.utf8))
         try expectEqual(WebServer.Heard(carried).body, long)
@@ -61,7 +61,7 @@ private struct WebServer {
     @Test("a value ends no line: nobody who controls it adds a field of his own") func noInjection() async throws {
         let server = try await WebServer()
         let heard = try WebServer.Heard(try await patient.send(.get, server.address("/echo"), [.authorization: "Bearer x\r\nX-Evil: 1"]))
-        #expect(heard.fields["x-evil"] == nil)
+        expectNil(heard.fields["x-evil"])
     }
 
     @Test("answers of every kind are answers, and nobody is followed to another address", arguments: [204, 400, 401, 404, 500])
@@ -69,7 +69,7 @@ private struct WebServer {
         let server = try await WebServer()
         try await expectEqual(patient.send(.delete, server.address("/status?code=\(code)")).status.code, code)
         let elsewhere = try await patient.send(.get, server.address("/redirect"))
-        #expect(elsewhere.status == .found && elsewhere.fields[.location] == "/echo" && elsewhere.body == Data("elsewhere".utf8))
+        expect(elsewhere.status == .found && elsewhere.fields[.location] == "/echo" && elsewhere.body == Data("elsewhere".utf8))
     }
 
     @Test("an answer may be as long as allowed and not a byte longer") func sizes() async throws {
@@ -110,7 +110,7 @@ private struct WebServer {
         // The server answers when forty have come.
         try await withThrowingTaskGroup(of: Int.self) { group in
             for _ in 0..<40 { group.addTask { try await patient.send(.get, server.address("/together")).status.code } }
-            for try await status in group { #expect(status == 200) }
+            for try await status in group { expectEqual(status, 200) }
         }
         let first = try WebServer.Heard(try await patient.send(.get, server.address("/echo"))).port
         try expectEqual(WebServer.Heard(try await patient.send(.get, server.address("/echo"))).port, first)
@@ -135,7 +135,7 @@ private struct WebServer {
     /// A second connection is made after the system's file has gone.
     private func expectAuthoritiesAreReadOnce(_ certificate: Certificate, at place: String) async throws {
         var client = patient
-        #expect(client.systemAuthorities.map(FileManager.default.fileExists) == true)
+        expectEqual(client.systemAuthorities.map(FileManager.default.fileExists), true)
         let file = certificate.file + ".system"
         try FileManager.default.copyItem(atPath: certificate.file, toPath: file)
         client.systemAuthorities = file

@@ -54,7 +54,7 @@ import Testing
                 }
                 return differences
             }
-            #expect(differences == [], "seed \(seed), \(viewer), \(String(describing: world.rights[viewer.personID]))")
+            expectEqual(differences, [], "seed \(seed), \(viewer), \(String(describing: world.rights[viewer.personID]))")
         }
     }
 
@@ -104,7 +104,7 @@ import Testing
                 for schoolClass in classes {
                     let expected = pupils.filter { id in lived[id]?.last { $0.from <= offset }?.schoolClass == schoolClass }
                     let found = try Directory.members(of: schoolClass, on: first + offset, in: tx).map(\.id)
-                    #expect(Set(found) == Set(expected), "seed \(seed), day \(offset)")
+                    expectEqual(Set(found), Set(expected), "seed \(seed), day \(offset)")
                 }
             }
         }

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite("What a day is for a class or a pupil") struct LearningDayTests {
@@ -30,9 +31,9 @@ import Testing
     func kinds(kind: HomePeriodKind, lessons: LearningDay.Lessons) {
         let days = calendar([week(kind)])
         let own = days.learningDay(monday, of: juniors)
-        #expect(own.lessons == lessons && own.areMealsOff && !own.isExpectedAtSchool)
-        #expect(days.isSchoolDay(monday, for: juniors) == (kind != .holidays))
-        #expect(days.learningDay(monday + 5, of: juniors).lessons == .noSchoolDay)
+        expect(own.lessons == lessons && own.areMealsOff && !own.isExpectedAtSchool)
+        expectEqual(days.isSchoolDay(monday, for: juniors), kind != .holidays)
+        expectEqual(days.learningDay(monday + 5, of: juniors).lessons, .noSchoolDay)
         #expect(days.learningDay(monday, of: seniors).isExpectedAtSchool)
         #expect(days.learningDay(monday + 7, of: juniors).isExpectedAtSchool)
     }
@@ -41,10 +42,10 @@ import Testing
     func onePupil() {
         let own = HomePeriod(id: .v7(), kind: .taughtAtHome, first: monday - 7, last: monday + 6, pupilID: pupil)
         let days = calendar([own, week(.holidays)])
-        #expect(days.learningDay(monday - 7, of: juniors, pupil: pupil).lessons == .atHome)
+        expectEqual(days.learningDay(monday - 7, of: juniors, pupil: pupil).lessons, .atHome)
         #expect(days.learningDay(monday - 7, of: juniors, pupil: .v7()).isExpectedAtSchool)
         #expect(days.learningDay(monday - 7, of: juniors).isExpectedAtSchool)
-        #expect(days.learningDay(monday, of: juniors, pupil: pupil).lessons == .noSchoolDay)
+        expectEqual(days.learningDay(monday, of: juniors, pupil: pupil).lessons, .noSchoolDay)
     }
 
     @Test("A day whose lessons are all cancelled is a school day without meals, and a weekend takes no meals off")
@@ -62,7 +63,7 @@ import Testing
             ShiftOfClasses(classIDs: [juniors], shift: 1, first: monday + 3),
         ]
         let days = calendar([week(.mayStayHome, shift: 1)], shifts: rules)
-        #expect((0...4).map { days.shift(of: juniors, on: monday + $0) } == [1, 2, 1, 1, 1])
-        #expect((0...2).map { days.learningDay(monday + $0, of: juniors).isExpectedAtSchool } == [false, true, false])
+        expectEqual((0...4).map { days.shift(of: juniors, on: monday + $0) }, [1, 2, 1, 1, 1])
+        expectEqual((0...2).map { days.learningDay(monday + $0, of: juniors).isExpectedAtSchool }, [false, true, false])
     }
 }

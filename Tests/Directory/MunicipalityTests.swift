@@ -28,10 +28,10 @@ import Testing
             for permission in Permission.all {
                 let allowed = Set(world.subjects.filter { world.decide(viewer, permission, about: $0) == .allowed })
                 let expected: Set<Subject> = own.contains(permission) ? [.oneself, .anySchool] : permission.everyone ? [.oneself] : []
-                #expect(allowed == expected, "\(permission.name)")
+                expectEqual(allowed, expected, "\(permission.name)")
                 let atHome = entitlement.decide(
                     permission, about: .school(municipality), place: .init(schoolID: municipality, classID: nil))
-                #expect((atHome == .allowed) == own.contains(permission), "\(permission.name)")
+                expectEqual(atHome == .allowed, own.contains(permission), "\(permission.name)")
             }
         }
     }
@@ -45,7 +45,7 @@ import Testing
         let all = RightsChanged(personID: .v7(), version: 1, roles: Role.allCases.map { RoleHeld(schoolID: place, role: $0) }, children: [])
         let written = try EventCoding.encoder.encode(all)
         let known = try EventCoding.decoder.decode(Earlier.self, from: written).roles.map(\.role)
-        #expect(known.count == 16 && known == Role.ofSchools.dropLast().map(\.rawValue))
+        expect(known.count == 16 && known == Role.ofSchools.dropLast().map(\.rawValue))
         try expectEqual(EventCoding.decoder.decode(RightsChanged.self, from: written).roles.map(\.role), Role.allCases)
         let later = String(decoding: written, as: UTF8.self).replacingOccurrences(of: "authorisedBody", with: "mayor")
         try expectEqual(
@@ -74,7 +74,7 @@ import Testing
             let (all, inside) = try await database.read {
                 (try Directory.schools(in: $0), try Directory.schools(ofMunicipality: town, in: $0))
             }
-            #expect(all.map(\.registerID) == [register] && inside == (register == town ? all : []), "version \(version)")
+            expect(all.map(\.registerID) == [register] && inside == (register == town ? all : []), "version \(version)")
         }
         try await expect(database.read { try Directory.school(named: "Район", in: $0) } == nil)
         try await expectEqual(database.read { try Directory.school(town, in: $0)?.isMunicipality }, true)

@@ -33,6 +33,6 @@ import Testing
             try Directory.apply([Told(RightsChanged(personID: mother, version: 1, roles: [], children: grants))], in: tx)
             return try Directory.children(of: viewer, .seeDiary, at: Date(), in: tx).map(\.id)
         }
-        #expect(found == named)
+        expectEqual(found, named)
     }
 }

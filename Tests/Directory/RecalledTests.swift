@@ -55,7 +55,7 @@ import Testing
                     }.map { "\(permission.name) about \($0)" }
                 }
             }
-            #expect(differences == [], "seed \(seed), \(viewer)")
+            expectEqual(differences, [], "seed \(seed), \(viewer)")
         }
     }
 
@@ -73,21 +73,21 @@ import Testing
             let pupils = try Directory.pupils(ofClasses: world.allClasses, in: tx)
             let classes = try Directory.classes(ofSchools: world.schools, in: tx)
             let beside = try Directory.groups(beside: world.children.map(\.id), on: World.today, in: tx)
-            #expect(classes.mapValues { $0.map(\.id) } == world.classes)
+            expectEqual(classes.mapValues { $0.map(\.id) }, world.classes)
             for id in world.allClasses {
                 let expected = world.children.filter { $0.schoolClass == id && !$0.hasLeft }
-                #expect(Set(pupils[id]?.map(\.id) ?? []) == Set(expected.map(\.id)))
+                expectEqual(Set(pupils[id]?.map(\.id) ?? []), Set(expected.map(\.id)))
                 let taught = groups.filter { $0.groupID == id || $0.classIDs.contains(id) }.flatMap { byGroup[$0.groupID] ?? [] }
-                #expect(Set(teachers[id] ?? []) == Set(taught))
+                expectEqual(Set(teachers[id] ?? []), Set(taught))
             }
             for group in groups {
                 let learners = world.learners[group.groupID]
                 // A membership that has ended counts for its days wherever the pupil is by now.
                 let past = group.members.filter { isPast && $0.until == World.today && ($0.from ?? World.today) <= World.today }
                 let expected = learners?.union(past.map(\.personID))
-                #expect(Set(members[group.groupID]?.map(\.id) ?? []) == expected, "seed \(seed), \(group.kind)")
+                expectEqual(Set(members[group.groupID]?.map(\.id) ?? []), expected, "seed \(seed), \(group.kind)")
                 guard group.kind != .wholeClass else { continue }
-                #expect(Set(beside.filter { $0.value[group.groupID] != nil }.keys) == learners, "seed \(seed), \(group.kind)")
+                expectEqual(Set(beside.filter { $0.value[group.groupID] != nil }.keys), learners, "seed \(seed), \(group.kind)")
             }
         }
     }
@@ -118,13 +118,13 @@ import Testing
                 let (zone, schoolClass) = try (Directory.zone(of: school, in: tx), Directory.schoolClass(home, in: tx))
                 let (past, stays) = try (Directory.pastClasses(of: child, in: tx), Directory.stays(ofPupils: [child], in: tx))
                 let groups = try Directory.groups(of: child, on: World.today, in: tx)
-                #expect(powers.may(.seeDiary, child) && decision == .allowed)
-                #expect(siblings.map(\.id) == [child] && record?.className == ClassName(grade: 7, letter: "Б"))
-                #expect(zone.identifier == "Asia/Omsk" && schoolClass?.schoolID == school)
-                #expect(past.isEmpty && stays.map(\.classID) == [home] && groups.map(\.id) == [home])
+                expect(powers.may(.seeDiary, child) && decision == .allowed)
+                expect(siblings.map(\.id) == [child] && record?.className == ClassName(grade: 7, letter: "Б"))
+                expect(zone.identifier == "Asia/Omsk" && schoolClass?.schoolID == school)
+                expect(past.isEmpty && stays.map(\.classID) == [home] && groups.map(\.id) == [home])
             }
         }
-        #expect(log.statements.count == 3, "\(log.statements.map(\.text))")
+        expectEqual(log.statements.count, 3, "\(log.statements.map(\.text))")
     }
 
     /// Over 100 pupils have their names read by school, fewer one by one.
@@ -154,7 +154,7 @@ import Testing
             try await database.read { try Directory.children(ids, in: $0) },
         ]
         for pupils in lists {
-            #expect(pupils.map { $0.name?.surname } == filed.map { $0.surname })
+            expectEqual(pupils.map { $0.name?.surname }, filed.map { $0.surname })
             #expect(pupils.allSatisfy { $0.className == name })
         }
     }

@@ -28,7 +28,7 @@ import Testing
         try expectEqual(EventCoding.decoder.decode(EarlierGrant.self, from: written).topics.count, 7)
         try expectEqual(EventCoding.decoder.decode(Guardianship.self, from: written).topics, Topic.allCases)
         let later = try grant(.v7(), #""topics": ["meals"], "furtherTopics": ["sleep", "remarks"], "isPrimary": false"#)
-        #expect(later.topics == [.meals, .remarks])
+        expectEqual(later.topics, [.meals, .remarks])
     }
 
     @Test(
@@ -43,7 +43,7 @@ import Testing
         let adult = UUID.v7()
         let child = UUID.v7()
         let told = try grant(child, fields)
-        #expect(told.topics.contains(.remarks) == reads)
+        expectEqual(told.topics.contains(.remarks), reads)
         let rights = Told(RightsChanged(personID: adult, version: 1, roles: [], children: [told]))
         try await database.transaction { try Directory.apply([rights], in: $0) }
         func readers() async throws -> [UUID] {

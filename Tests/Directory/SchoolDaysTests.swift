@@ -37,8 +37,8 @@ import Testing
         let entered = try terms(("2026-09-01", "2026-10-25"), ("2027-03-30", "2027-05-31"))
         let monday = try day("2026-11-23")
         for days in [SchoolDays(), SchoolDays(SchoolDaysChanged(schoolID: school, version: 1, terms: entered))] {
-            #expect(days.byCalendar(monday) == nil)
-            #expect((0...6).map { days.isSchoolDay(monday + $0) } == [true, true, true, true, true, false, false])
+            expectNil(days.byCalendar(monday))
+            expectEqual((0...6).map { days.isSchoolDay(monday + $0) }, [true, true, true, true, true, false, false])
         }
     }
 
@@ -54,6 +54,6 @@ import Testing
             let days = try await database.read { try Directory.schoolDays(of: school, in: $0) }
             answers.append("\(written.count) \(days.isSchoolDay(monday))")
         }
-        #expect(answers == ["1 false", "0 false", "0 false", "1 true"])
+        expectEqual(answers, ["1 false", "0 false", "0 false", "1 true"])
     }
 }

@@ -82,15 +82,15 @@ import Testing
                 let expected = model.compactMapValues { $0.last { $0.from <= day }?.schoolClass }
                 let byClass = try Directory.pupils(ofClasses: classes, on: today + day, in: tx)
                 let listed = byClass.flatMap { schoolClass, pupils in pupils.map { [$0.id, schoolClass] } }
-                #expect(
+                expect(
                     Set(listed) == Set(expected.map { [$0.key, $0.value] }) && listed.count == expected.count, "seed \(seed), day \(day)")
                 for id in schools {
                     let pupils = try Directory.pupils(ofSchool: id, on: today + day, in: tx).map(\.id).sorted()
-                    #expect(pupils == expected.filter { school(of: $0.value) == id }.keys.sorted(), "seed \(seed), day \(day)")
+                    expectEqual(pupils, expected.filter { school(of: $0.value) == id }.keys.sorted(), "seed \(seed), day \(day)")
                 }
                 for id in model.keys {
                     let home = try Directory.groups(of: id, on: today + day, in: tx).first?.id
-                    #expect(home == expected[id], "seed \(seed), day \(day)")
+                    expectEqual(home, expected[id], "seed \(seed), day \(day)")
                 }
             }
         }
@@ -146,8 +146,8 @@ import Testing
         try await expectEqual(places(of: leaver, in: [4, 5, 10]), [classes[0], nil, nil])
         try await expectEqual(places(of: newcomer, in: [9, 10]), [nil, classes[1]])
         let coming = try #require(try await database.read { try Directory.comingYear(at: schools[0], in: $0) })
-        #expect(coming.classOfPupil == [child: classes[1], newcomer: classes[1], repeater: classes[0]])
-        #expect(coming.leavers == [leaver, graduate])
+        expectEqual(coming.classOfPupil, [child: classes[1], newcomer: classes[1], repeater: classes[0]])
+        expectEqual(coming.leavers, [leaver, graduate])
         try await schedule(change, version: 2, in: 10, nil)
         try await expectEqual(places(of: child, in: [10, 12]), [classes[0], classes[2]])
         try await expectEqual(places(of: graduate, in: [10]), [classes[0]])
@@ -183,7 +183,7 @@ import Testing
                     let condition = Directory.giverHasRights("\(father)", about: "\(child)", on: "\(day)")
                     let isHeld: Bool = known.hold(of: father, about: child, on: day)
                     let inSQL: [Bool] = try tx.rows("select \(condition)", as: Bool.self)
-                    #expect(inSQL == [isHeld])
+                    expectEqual(inSQL, [isHeld])
                     return isHeld
                 }
             }

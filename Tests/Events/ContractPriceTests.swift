@@ -15,18 +15,18 @@ import Testing
     @Test("CE-4, CE-5, CE-6, CE-8: the autumn is bounded by the balance, the spring by the normative cost") func twoYears() throws {
         let autumn = try price(from: "2026-08-20", balance: 333_333)
         let spring = try price(from: "2027-01-01", balance: 1_100_000)
-        #expect([autumn.from.iso, autumn.until.iso, spring.until.iso] == ["2026-09-01", "2026-12-31", "2027-05-31"])
-        #expect([autumn.price, autumn.normativeCost, autumn.balanceLeft].map(\.kopecks) == [482_637, 386_109, 0])
-        #expect(autumn.months.map(\.certificate.kopecks) == [81_969, 83_788, 83_788, 83_788])
-        #expect(autumn.months.map(\.parents.kopecks) == [36_717, 37_529, 37_529, 37_529])
-        #expect([spring.price, spring.normativeCost, spring.balanceLeft].map(\.kopecks) == [597_362, 477_890, 622_110])
-        #expect(spring.months.map(\.certificate.kopecks) == [98_110, 94_945, 94_945, 94_945, 94_945])
-        #expect(spring.months.map(\.parents.kopecks) == [24_528, 23_736, 23_736, 23_736, 23_736])
+        expectEqual([autumn.from.iso, autumn.until.iso, spring.until.iso], ["2026-09-01", "2026-12-31", "2027-05-31"])
+        expectEqual([autumn.price, autumn.normativeCost, autumn.balanceLeft].map(\.kopecks), [482_637, 386_109, 0])
+        expectEqual(autumn.months.map(\.certificate.kopecks), [81_969, 83_788, 83_788, 83_788])
+        expectEqual(autumn.months.map(\.parents.kopecks), [36_717, 37_529, 37_529, 37_529])
+        expectEqual([spring.price, spring.normativeCost, spring.balanceLeft].map(\.kopecks), [597_362, 477_890, 622_110])
+        expectEqual(spring.months.map(\.certificate.kopecks), [98_110, 94_945, 94_945, 94_945, 94_945])
+        expectEqual(spring.months.map(\.parents.kopecks), [24_528, 23_736, 23_736, 23_736, 23_736])
     }
 
     @Test("CE-4, CE-8: without a rate the certificate may pay the price, and a single month takes all of it") func withoutRate() throws {
         let december = try price(from: "2026-12-31", rate: nil, balance: 1_000_000)
-        #expect(december.months.map { [$0.certificate.kopecks, $0.parents.kopecks] } == [[3_956, 0]])
+        expectEqual(december.months.map { [$0.certificate.kopecks, $0.parents.kopecks] }, [[3_956, 0]])
         try expect(price(from: "2027-06-01", balance: 1_000_000).months.isEmpty)
     }
 
@@ -40,7 +40,7 @@ import Testing
                     wholePrice: sum, hours: hours, rate: sum, groupFrom: first, groupUntil: last, from: from, freeBalance: sum)
                 let months = price.months
                 #expect(months.count <= 12 && months.allSatisfy { $0.certificate >= .zero && $0.parents >= .zero })
-                #expect(months.map(\.certificate).total == price.certificatePart && months.map(\.parents).total == price.parentsPart)
+                expect(months.map(\.certificate).total == price.certificatePart && months.map(\.parents).total == price.parentsPart)
             }
         }
     }

@@ -121,14 +121,14 @@ private struct Shelf: Page {
             let files = typed.enumerated().map { (name: $1, content: Data([0, 13, 10, 45, 45, UInt8($0)])) }
             try await expectEqual(visitor.send(files).status, .seeOther)
             let kept = try await kept()
-            #expect(kept.map { Array($0.name.unicodeScalars) } == typed.map { Array($0.unicodeScalars) })
+            expectEqual(kept.map { Array($0.name.unicodeScalars) }, typed.map { Array($0.unicodeScalars) })
             for (file, sent) in zip(kept, files) {
                 let answer = try await visitor.get(file.id)
-                #expect(Data(answer.body.readableBytesView) == sent.content)
-                #expect(answer.headers[.contentType] == "application/octet-stream" && answer.headers[Self.options] == "nosniff")
+                expectEqual(Data(answer.body.readableBytesView), sent.content)
+                expect(answer.headers[.contentType] == "application/octet-stream" && answer.headers[Self.options] == "nosniff")
                 let disposition = try #require(answer.headers[.contentDisposition])
                 let encoded = try #require(disposition.firstMatch(of: /^attachment; filename="[^"]*"; filename\*=UTF-8''(\S+)$/)?.output.1)
-                #expect(String(encoded).removingPercentEncoding.map { Array($0.unicodeScalars) } == Array(sent.name.unicodeScalars))
+                expectEqual(String(encoded).removingPercentEncoding.map { Array($0.unicodeScalars) }, Array(sent.name.unicodeScalars))
             }
             try await expectEqual(visitor.get(.v7()).status, .notFound)
         }
@@ -148,19 +148,19 @@ private struct Shelf: Page {
         try await story { visitor in
             let large = Data(count: AttachedFile.mostOfOne + 1)
             let refused = try await visitor.send([("малый.txt", Data("a".utf8)), ("большой.bin", large)])
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             #expect(String(buffer: refused.body).contains("«большой.bin» — слишком большой файл: можно не больше 10\u{a0}МБ."))
             try await expect(kept().isEmpty)
             try await expectEqual(visitor.send([("ровно.bin", large.dropLast())]).status, .seeOther)
             let many = try await visitor.send((1...10).map { ("\($0).txt", Data("a".utf8)) })
-            #expect(many.status == .unprocessableContent && String(buffer: many.body).contains("не больше 10 файлов"))
+            expect(many.status == .unprocessableContent && String(buffer: many.body).contains("не больше 10 файлов"))
             try await database.execute("update attached_file set size = \(AttachedFile.mostOfPerson - 3)")
             try await expectEqual(visitor.send([("два.txt", Data("ab".utf8))]).status, .seeOther)
             let full = try await visitor.send([("ещё.txt", Data("ab".utf8))])
-            #expect(full.status == .unprocessableContent && String(buffer: full.body).contains("не больше 300\u{a0}МБ"))
+            expect(full.status == .unprocessableContent && String(buffer: full.body).contains("не больше 300\u{a0}МБ"))
             // More than a form may bring is not read to its end.
             let flood = try await visitor.send((1...3).map { ("\($0).bin", large.dropLast()) })
-            #expect(flood.status == .contentTooLarge)
+            expectEqual(flood.status, .contentTooLarge)
         }
     }
 

@@ -30,7 +30,7 @@ import Testing
                     try #require(changed.isEmpty, "seed \(seed): \(office.trail.suffix(4))")
                 }
             }
-            #expect(office.succeeded == Set(OtherOffice.Act.allCases), "seed \(seed)")
+            expectEqual(office.succeeded, Set(OtherOffice.Act.allCases), "seed \(seed)")
             #expect(office.accounts.count > 2)
             for account in office.accounts {
                 // Every service decides by these rights.
@@ -42,7 +42,7 @@ import Testing
                 try await expectEqual(office.browser.get("/identity/people/\(person.id.text)").status, .notFound, "\(person.number)")
                 for page in ["/identity/people.json?q=\(person.number)", "/identity/staff.json", "/identity/audit.json"] {
                     let seen = try await office.browser.get(page)
-                    #expect(
+                    expect(
                         seen.status == .ok && !seen.body.lowercased().contains(person.id.text), "seed \(seed): \(person.number) at \(page)")
                 }
             }

@@ -51,10 +51,10 @@ import Testing
 
     @Test("a lesson on the eighth day or at the sixteenth hour is named, not stored") func outsideTheWeek() throws {
         let cycle = try FileTimetable(Data(asc(monday + #"<card lessonid="l" period="1" days="00000001"/>"#).utf8))
-        #expect(cycle.lessons.map(\.weekday) == [1] && cycle.left.map(\.reason) == [.noDay])
+        expect(cycle.lessons.map(\.weekday) == [1] && cycle.left.map(\.reason) == [.noDay])
         let rows = (0..<16).map { "7Б;Пн;\(6 + $0):00;Алгебра" }.joined(separator: "\n")
         let day = try FileTimetable(Data("Класс;День;Урок;Предмет\n\(rows)".utf8))
-        #expect(day.lessons.count == 14 && day.left.map(\.reason) == [.noHour, .noHour])
+        expect(day.lessons.count == 14 && day.left.map(\.reason) == [.noHour, .noHour])
     }
 
     @Test("questions in UTF-16 are read as their text, without the character 0") func questions() async throws {

@@ -95,7 +95,7 @@ import Testing
                 try await school.database.transaction { try Directory.apply(classes, in: $0) }
                 counts.append(try await statements(director, "/journal/my-class"))
             }
-            #expect(counts[0] > 0 && counts[0] == counts[1])
+            expect(counts[0] > 0 && counts[0] == counts[1])
         }
     }
 
@@ -118,7 +118,7 @@ import Testing
         let together = try await due(during: spans)
         var apart: [[String]] = []
         for span in spans { apart += try await due(during: [span]) }
-        #expect(together == [["20: гербарий", "20: § 12", "20: § 4"], [], ["27: § 5"]])
-        #expect(apart == together)
+        expectEqual(together, [["20: гербарий", "20: § 12", "20: § 4"], [], ["27: § 5"]])
+        expectEqual(apart, together)
     }
 }

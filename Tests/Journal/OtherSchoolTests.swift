@@ -47,7 +47,7 @@ import Testing
     @Test("LS-6: the token of the form that adds a lesson reaches no lesson of another school") func addedLesson() async throws {
         try await story { [self] client in
             let written = try await school.reader(school.biologist, client).post(school.lesson, ["topic": "Клетка", "was-topic": ""])
-            #expect(written.status == .seeOther)
+            expectEqual(written.status, .seeOther)
             let own = lesson(.v7(), of: school.schoolClass, by: school.stranger)
             try await expectEqual(school.reader(school.director, client).post("\(root)/substitutions", own).status, .seeOther)
             func kept() async throws -> [String] {
@@ -59,7 +59,7 @@ import Testing
             }
             let before = try await kept()
             let ids = try await school.database.rows("select id from lesson union all select lesson_id from lesson_change", as: UUID.self)
-            #expect(ids.count == 2)
+            expectEqual(ids.count, 2)
             let head = try await school.reader(other.head, client)
             for id in ids {
                 let form = lesson(id, of: other.schoolClass, by: other.head, on: "2026-11-17")
@@ -67,7 +67,7 @@ import Testing
                 try await expectEqual(head.post("\(otherRoot)/substitutions", form).status, .seeOther)
                 // As his token it names the lesson that he has added.
                 let page = try await head.get("/journal/lessons/\(id.text).json")
-                #expect(page.status == .ok && page.body.contains("«А»"))
+                expect(page.status == .ok && page.body.contains("«А»"))
                 #expect(!page.body.contains("Клетка") && !page.body.contains(school.masha.text))
             }
             let byToken = "/journal/lessons/\(own["id"] ?? "").json"
@@ -86,7 +86,7 @@ import Testing
             try await expectEqual(head.get(page).status, .ok)
             let id = school.school
             let taken = try await school.database.read { try Directory.group(id, in: $0) }
-            #expect(taken == nil)
+            expectNil(taken)
         }
     }
 
@@ -116,7 +116,7 @@ import Testing
                 try NameIndex.say([teacher: other.head.text, schoolClass: other.schoolClass.text], school: school.school, in: tx)
                 return try NameIndex(school.school, in: tx)
             }
-            #expect(names.teacher(teacher.text) == .unknown && names.schoolClass(schoolClass.text) == .unknown)
+            expect(names.teacher(teacher.text) == .unknown && names.schoolClass(schoolClass.text) == .unknown)
             #expect(names.can(teacher, mean: school.stranger.text) && names.can(schoolClass, mean: school.schoolClass.text))
         }
     }
@@ -141,14 +141,14 @@ import Testing
                 for path in ["/journal/lessons/\(id.text)", offer] { try await expectEqual(teacher.get(path).status, status, "\(path)") }
                 try await expectEqual(teacher.get("/journal/course-offers").body.contains(offer), isHere)
                 let saved = try await teacher.post("/journal/lessons/\(id.text)", ["topic": "Свет", "was-topic": ""])
-                #expect(saved.status == (isHere ? .seeOther : .notFound))
+                expectEqual(saved.status, isHere ? .seeOther : .notFound)
                 let (groups, named) = try await school.database.read { [school] tx in
                     (
                         try Directory.groups(taughtBy: school.biologist, on: today, in: tx),
                         try Directory.teachers(ofPlace: school.schoolClass, on: today, in: tx).map(\.personID)
                     )
                 }
-                #expect(groups.isEmpty != isHere && named.contains(school.biologist) == isHere)
+                expect(groups.isEmpty != isHere && named.contains(school.biologist) == isHere)
             }
         }
     }

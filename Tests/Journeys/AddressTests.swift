@@ -30,7 +30,7 @@ import Testing
         let inStatement = "«/journal/children/{}/» is put together by hand"
         for (path, text) in swift {
             for problem in check.problems(inSwift: text, isShared: path.hasPrefix("Shared/")) {
-                #expect(path == "Services/Journal/WhatIsKept.swift" && problem.contains(inStatement), "\(path):\(problem)")
+                expect(path == "Services/Journal/WhatIsKept.swift" && problem.contains(inStatement), "\(path):\(problem)")
             }
         }
         for (path, text) in templates {
@@ -58,15 +58,16 @@ import Testing
             (#"link("\(address)?page=\(page)")"#, "«{}?page={}» is put together by hand; use Routes.address"),
         ] as [(String, String?)]) func swift(source: String, problem: String?)
     {
-        #expect(example.problems(inSwift: source) == (problem.map { ["1: \($0)"] } ?? []))
+        expectEqual(example.problems(inSwift: source), problem.map { ["1: \($0)"] } ?? [])
     }
 
     @Test("the check finds a wrong address in a template") func template() {
         let right = #"<a href="/shop/orders/{{id}}{{#page}}?page={{.}}{{/page}}"><form action="{{address}}/withdrawal">"#
-        #expect(example.problems(inTemplate: right) == [])
+        expectEqual(example.problems(inTemplate: right), [])
         let wrong = #"<a href="/shop/order/{{id}}"><form action="{{address}}/withdraw"><p data-live="{{#on}}/shop/live{{/on}}">"#
-        #expect(
-            example.problems(inTemplate: wrong) == [
+        expectEqual(
+            example.problems(inTemplate: wrong),
+            [
                 "«/shop/order/{}» is no route", "«{}/withdraw» is no route", "«/shop/live» is no route",
             ])
     }

@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 /// A page without what may differ between two looks at it. The walk of strangers compares thousands, so this reads bytes.
@@ -34,8 +35,8 @@ enum ComparablePage {
         let asked = UUID().uuidString.lowercased()
         let other = UUID().uuidString.lowercased()
         let page = #"<body data-pocket="a1" id="b">9:05, 14:30; счёт 3:2 \#(asked) \#(other):"#
-        #expect(ComparablePage.text(of: page, at: "/children/\(asked)/diary") == #"<body id="b">, ; счёт 3:2 - \#(other):"#)
+        expectEqual(ComparablePage.text(of: page, at: "/children/\(asked)/diary"), #"<body id="b">, ; счёт 3:2 - \#(other):"#)
         let aroundMidnight = ["Данные на 30 сентября, 23:59.", "Данные на 1 октября, 0:00."]
-        #expect(aroundMidnight.map { ComparablePage.text(of: $0, at: "/") } == ["Данные на , .", "Данные на , ."])
+        expectEqual(aroundMidnight.map { ComparablePage.text(of: $0, at: "/") }, ["Данные на , .", "Данные на , ."])
     }
 }

@@ -38,7 +38,7 @@ import Testing
                 if isImport || route.file != nil { #expect(route.isHeavy, "\(route.path) does not wait its turn") }
                 if isImport {
                     #expect(route.isLong != nil, "\(route.path) is not declared by book.markImport")
-                    #expect(route.inputs?.definitions.contains { $0.name == "text" } == true, "\(route.path) takes no pasted cells")
+                    expectEqual(route.inputs?.definitions.contains { $0.name == "text" }, true, "\(route.path) takes no pasted cells")
                 }
                 guard let file = route.file else {
                     #expect(!route.path.contains(".") || route.path.hasSuffix(".ics"), "\(route.path) is not declared by book.file")
@@ -52,7 +52,7 @@ import Testing
                 }
             }
         }
-        #expect(NamedPaper.allCases.filter { !contents.contains(.names($0)) } == [])
+        expectEqual(NamedPaper.allCases.filter { !contents.contains(.names($0)) }, [])
     }
 
     @Test("A paper of the staff is logged once, with its class or pupil and no name; a family's, HEAD and a refusal are not")
@@ -74,7 +74,7 @@ import Testing
         try await Application(router: router).test(.router) { [school] client in
             for (method, address, reader, status) in requests {
                 let answer = try await client.execute(uri: address, method: method, headers: school.head(of: reader))
-                #expect(answer.status == status, "\(reader) at \(address)")
+                expectEqual(answer.status, status, "\(reader) at \(address)")
             }
         }
         struct Message: Decodable { let data: RecordExport }
@@ -82,10 +82,10 @@ import Testing
             "select convert_from(body, 'UTF8') from outbox where type = \(RecordExport.name) order by seq", as: String.self
         ).map { try EventCoding.decoder.decode(Message.self, from: Data($0.utf8)).data }
         let name = ClassName(grade: 7, letter: "Б").text
-        #expect(lines.map(\.paper) == ["reportCard", "classBook", "subjectPages", "report", "report"])
-        #expect(lines.map(\.fileName) == ["results.pdf", "book.pdf", "register.pdf", "report.xlsx", "view.xlsx"])
-        #expect(lines.map(\.classes) == [nil, name, name, nil, nil])
-        #expect(lines.map(\.pupilID) == [world.child, nil, nil, nil, nil])
+        expectEqual(lines.map(\.paper), ["reportCard", "classBook", "subjectPages", "report", "report"])
+        expectEqual(lines.map(\.fileName), ["results.pdf", "book.pdf", "register.pdf", "report.xlsx", "view.xlsx"])
+        expectEqual(lines.map(\.classes), [nil, name, name, nil, nil])
+        expectEqual(lines.map(\.pupilID), [world.child, nil, nil, nil, nil])
         #expect(lines.allSatisfy { $0.schoolID == world.school && $0.takenBy == school.staff })
     }
 }

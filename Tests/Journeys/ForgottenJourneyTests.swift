@@ -134,7 +134,7 @@ import Testing
             for service in six.members.keys { try await Self.wait(six, service, for: 0, "select count(*) from outbox") }
 
             let named = try await Self.places(of: Self.words, six)
-            #expect(named == Set(Self.keptNames.keys))
+            expectEqual(named, Set(Self.keptNames.keys))
             let identifiers = people.leavers.flatMap { [$0.text, $0.uuidString] }
             let unlisted = try await Self.places(of: identifiers, six).filter { !Self.keepsIdentifier($0) }
             #expect(unlisted.isEmpty, "\(unlisted.sorted())")

@@ -79,7 +79,7 @@ import Testing
                 try await access.database.transaction { [outbox = access.outbox] tx in
                     let arrival = RecordReadings.Arrival(reading: reading, receivedAt: moment, sentAt: moment, isStored: false)
                     let recorded = try RecordReadings(arrivals: [arrival]).run(in: tx, outbox: outbox)
-                    #expect(recorded.passages == 1)
+                    expectEqual(recorded.passages, 1)
                 }
                 try await eventually("she is told of child \(number + 1)") { try server.told.count == number + 1 }
                 waits.append(try server.told[number].at - moment.timeIntervalSince1970)

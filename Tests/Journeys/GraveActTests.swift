@@ -15,9 +15,9 @@ import Testing
         func check<S: SchoolService>(_ service: S.Type) async throws {
             let routes = S.routes(try await S.parts(database: TestDatabase.current.database)).routes
             let exports = routes.filter { $0.path.contains("{school}") && $0.path.hasSuffix(".zip") }
-            #expect(!exports.isEmpty && exports.filter { !$0.asksAgain }.map(\.path) == [])
+            expect(!exports.isEmpty && exports.filter { !$0.asksAgain }.map(\.path) == [])
             let forms = routes.filter { $0.asksAgain && $0.method == .post }.map(\.path)
-            #expect(forms.filter { GraveAct.title(at: $0) == nil } == [], "the button after the proof names the act")
+            expectEqual(forms.filter { GraveAct.title(at: $0) == nil }, [], "the button after the proof names the act")
         }
         try await check(IdentityService.self)
         try await check(LedgerService.self)

@@ -48,7 +48,7 @@ import Testing
             try await expectEqual(get("/test/light", "staff").status, .noContent)
             try await expectEqual(get("/test/menu", "mother").status, .ok)
             let refused = try await get("/test/menu", "staff")
-            #expect(refused.status == .tooManyRequests && refused.headers[.retryAfter] == "60")
+            expect(refused.status == .tooManyRequests && refused.headers[.retryAfter] == "60")
             host.turns.end(school.staff)
             for paper in papers { try await expectEqual(paper.value, .ok) }
         }
@@ -69,7 +69,7 @@ import Testing
         try await serve { _, _, get in
             for path in ["/test/undeclared", "/test/list"] {
                 let answer = try await get(path, "staff")
-                #expect(answer.status == .internalServerError, "\(path)")
+                expectEqual(answer.status, .internalServerError, "\(path)")
             }
             try await expectEqual(get("/test/menu", "staff").status, .ok)
         }

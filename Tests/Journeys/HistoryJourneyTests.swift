@@ -80,7 +80,7 @@ import Testing
                 let words = try ImportPupilList(
                     list: .remarks, table: try NamedRows(text: "pupil_number,date,text,for\nP1,\(yesterday),Вчерашнее замечание,parents\n")
                 ).run(school: school, at: now, in: tx, outbox: outbox)
-                #expect(marks.taken == 2 && words.taken == 1, "\(marks) \(words)")
+                expect(marks.taken == 2 && words.taken == 1, "\(marks) \(words)")
             }
             try await access.database.transaction { [outbox = access.outbox] tx in
                 _ = try RegisterDevice(school: school, name: "hall", place: "Вчерашний вход", direction: nil).run(in: tx, outbox: outbox)
@@ -95,8 +95,8 @@ import Testing
                 try await notifier.database.rows("select count(*) from notice", as: Int.self) == [4]
             }
             let earlier = try await notifier.database.read { try Notice.of([child], on: yesterday, in: $0) }
-            #expect(earlier.map(\.kind).sorted { $0.rawValue < $1.rawValue } == [.entered, .mark, .remark])
-            #expect(earlier.first { $0.kind == .mark }.map { zone.timeOfDay(of: $0.at).text } == "23:55")
+            expectEqual(earlier.map(\.kind).sorted { $0.rawValue < $1.rawValue }, [.entered, .mark, .remark])
+            expectEqual(earlier.first { $0.kind == .mark }.map { zone.timeOfDay(of: $0.at).text }, "23:55")
             // No republication waits for what belongs to none.
             try await expectEqual(notifier.database.rows("select count(*) from republished", as: Int.self), [0])
 

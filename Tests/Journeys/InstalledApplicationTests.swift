@@ -24,7 +24,7 @@ import Testing
     func worker() async throws {
         try await withClient(of: NotifierService.self) { client in
             let worker = try await client.execute(uri: "/notifier/assets/worker.js", method: .get)
-            #expect(worker.headers[.serviceWorkerAllowed] == "/" && worker.headers[.cacheControl] == "no-cache")
+            expect(worker.headers[.serviceWorkerAllowed] == "/" && worker.headers[.cacheControl] == "no-cache")
             let text = String(buffer: worker.body)
             let named = text.matches(of: /"(\/notifier\/assets\/[^"]+)"/).map { String($0.output.1) }
             #expect(named.count >= 4 && !text.contains("[[asset"))
@@ -47,9 +47,9 @@ import Testing
     private func expectManifest<S: SchoolService>(_ address: String, of service: S.Type, id: String) async throws {
         try await withClient(of: service) { client in
             let file = try await client.execute(uri: address, method: .get)
-            #expect(file.headers[.cacheControl] == "no-cache")
+            expectEqual(file.headers[.cacheControl], "no-cache")
             let manifest = try JSONDecoder().decode(Manifest.self, from: Data(file.body.readableBytesView))
-            #expect(manifest.id == id && manifest.icons.count == 3)
+            expect(manifest.id == id && manifest.icons.count == 3)
             for icon in manifest.icons {
                 try await expectEqual(client.execute(uri: icon.src, method: .get).status, .ok, "\(icon.src)")
             }

@@ -81,7 +81,7 @@ import Testing
         let first = try #require(files.first)
         let before = try await made(list, of: [], in: database)
         let clean = try await made(list, of: [first], in: database)
-        #expect(clean.refused == [] && clean.there != before.there, "\(list.name): \(clean)")
+        expect(clean.refused == [] && clean.there != before.there, "\(list.name): \(clean)")
         var verdicts: [String: Verdict] = [:]
         for file in files {
             let form = String(file.lastPathComponent.prefix(2))
@@ -110,7 +110,7 @@ import Testing
             let made: Made = try await made(list, from: [file], in: database)
             return OtherShapes.Outcome(stored: made.there, refused: made.refused, said: (try? list.account(of: file)) ?? [])
         }
-        #expect(misread == [], "\(list.name)")
+        expectEqual(misread, [], "\(list.name)")
     }
 
     private func lines(
@@ -130,7 +130,7 @@ import Testing
         defer { try? FileManager.default.removeItem(at: folder) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "save_lists.py").path
         let (end, said) = try await ChildProcess.outcome(try TestServers.python, [script, folder.path])
-        #expect(end == .exited(0), "\(said)")
+        expectEqual(end, .exited(0), "\(said)")
 
         let school = FormedSchool()
         let names = try FileManager.default.contentsOfDirectory(atPath: folder.appending(path: "pupils").path).sorted()
@@ -142,7 +142,7 @@ import Testing
         lines += try await self.lines(JournalService.migrations, in: folder) { try await school.journal($0) }
         lines += try await self.lines(LedgerService.migrations, in: folder) { try await school.ledger($0) }
         let saved = try FileManager.default.contentsOfDirectory(atPath: folder.path)
-        #expect(Set(lines.map(\.list)) == Set(saved), "a list has no importer here, or an importer no list")
+        expectEqual(Set(lines.map(\.list)), Set(saved), "a list has no importer here, or an importer no list")
 
         print(Self.table(lines, forms: names))
         for line in lines {

@@ -71,7 +71,7 @@ import Testing
         try await expect(watcher.get(refused).body.contains("ждёт своей очереди"))
         try await expectEqual(staff.get("/test/lists/b").status, .tooManyRequests)
         try await expectEqual(staff.get("/test/lists/usual").status, .noContent)
-        #expect(work.begun.withLock { $0 } == 1)
+        expectEqual(work.begun.withLock { $0 }, 1)
 
         work.allowed.withLock { $0 = 2 }
         try await eventually { try await watcher.get(first).body == "1" }
@@ -110,7 +110,7 @@ import Testing
                 rows, Data(String(repeating: String(repeating: "a\t", count: 200) + "\n", count: count / 10).utf8),
                 ZipWriter.zip([("users.csv", rows)]), ZipWriter.zip([("content.xml", Data("<table>\(row)</table>".utf8))]),
             ]
-            #expect(files.map { LongList.isLong($0) } == [isLong, isLong, isLong, isLong])
+            expectEqual(files.map { LongList.isLong($0) }, [isLong, isLong, isLong, isLong])
         }
     }
 
@@ -121,7 +121,7 @@ import Testing
             let report = try ImportBooks(school: UUID(), table: NamedRows(table), maximumNumbers: 10).run(in: tx, at: Date())
             return [report.copies] + report.bad.map(\.line)
         }
-        #expect(found == [7, 3, 4])
+        expectEqual(found, [7, 3, 4])
     }
 
     @Test("Pasted cells are loaded like a file, a long list through the background; refused cells stay in their field")
@@ -142,7 +142,7 @@ import Testing
                 try await expectEqual(database.rows("select count(*) from web_deferred_response", as: Int.self), [deferred])
             }
             let both: Browser.Seen = try await staff.post(address, ["text": "<b>\tЛосев"], file: "file", named: "a.csv", Data("a".utf8))
-            #expect(both.status == .unprocessableContent && both.body.contains("Оставьте что-то одно"))
+            expect(both.status == .unprocessableContent && both.body.contains("Оставьте что-то одно"))
             #expect(both.body.contains("&lt;b&gt;\tЛосев</textarea>"))
             try await expect(staff.post(address, ["text": " \t\r\n"]).body.contains("Выберите файл"))
         }

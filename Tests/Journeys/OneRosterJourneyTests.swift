@@ -48,7 +48,7 @@ import Testing
         init(_ six: SixServices, _ lists: [(name: String, text: String)]) async throws {
             let identity = six.member("identity")
             let report = try await ImportRoster(roster: try Roster(files: lists)).run(identity.database, identity.outbox)
-            #expect(report.badLines == [])
+            expectEqual(report.badLines, [])
             let schools: [UUID] = try await identity.database.rows("select id from school where code = 'new'", as: UUID.self)
             school = try #require(schools.first)
             self.identity = identity
@@ -88,7 +88,7 @@ import Testing
                 let roster = try Roster(zip, known: try KnownPeople(of: school, in: tx), today: SchoolZone.moscow.day(of: Date()))
                 return try ImportRoster(roster: roster, scope: ImportScope(school: school, by: curator)).run(in: tx, identity.outbox).report
             }
-            #expect(report.badLines == [])
+            expectEqual(report.badLines, [])
             return [report.pupils, report.guardians, report.staff].map { $0.added + $0.changed }.reduce(0, +)
         }
 
@@ -96,7 +96,7 @@ import Testing
         func bringGroups(_ file: TableFile) async throws -> Bool {
             let table = try Table(file, as: [GroupList.kind])
             let outcome = try await journal.database.transaction { try ImportGroups(table, school: school, at: Date(), in: $0).run(in: $0) }
-            #expect(outcome.bad == [])
+            expectEqual(outcome.bad, [])
             return outcome.isNews
         }
 
@@ -130,7 +130,7 @@ import Testing
         defer { try? FileManager.default.removeItem(at: file) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Deploy/read_oneroster.py").path
         let (end, said) = try await ChildProcess.outcome(try TestServers.python, ["-W", "ignore", script, file.path])
-        #expect(end == .exited(0), "\(said)")
+        expectEqual(end, .exited(0), "\(said)")
         return said
     }
 
@@ -177,8 +177,8 @@ import Testing
             let marks = String(decoding: try Archive(tables)?.content(of: "marks.csv") ?? Data(), as: UTF8.self)
             #expect(marks.contains("Ученикова2 ") && !marks.contains("Чужая"))
             let manifest = String(decoding: try Archive(bare)?.content(of: "manifest.csv") ?? Data(), as: UTF8.self)
-            #expect(manifest.ranges(of: ",bulk").count == 8)
-            #expect(manifest.ranges(of: ",absent").count == 13)
+            expectEqual(manifest.ranges(of: ",bulk").count, 8)
+            expectEqual(manifest.ranges(of: ",absent").count, 13)
             let zip = try #require(try OneRoster(bare, name: "school.zip"))
             #expect(!zip.rows(.users).contains { $0["familyName"].hasPrefix("Чуж") })
 
@@ -186,7 +186,7 @@ import Testing
             try await expectEqual(old.bringPeople(zip), 0, "its own export changes nothing in a school")
             try await expectEqual(old.bringGroups(try GroupList.table(of: zip)), false)
             let before = try await old.picture()
-            #expect(before.count == 102, "28 pupils, 40 parents, 3 teachers, and 31 places in groups")
+            expectEqual(before.count, 102, "28 pupils, 40 parents, 3 teachers, and 31 places in groups")
 
             try await SixServices.with(hears: { Self.hears($0) }) { second in
                 let new = try await Installation(second, [("school.csv", Self.schools)] + curator)

@@ -38,7 +38,7 @@ import Testing
                 stored: (outcome.stored ?? []).map { "\($0.cells)" }, refused: outcome.bad.map { "\($0.why)" },
                 said: outcome.account?.lines ?? [])
         }
-        #expect(misread == [])
+        expectEqual(misread, [])
     }
 
     @Test("A timetable as a wall chart and as a list", arguments: Seeds.of(0..<8)) func timetable(seed: Int) async throws {
@@ -52,7 +52,7 @@ import Testing
                     stored: file.lessons.map { "\($0.classes) \($0.weekday) \($0.number) \($0.subject) \($0.teachers)" },
                     refused: file.left.map(\.what), said: file.account.lines)
             }
-            #expect(misread == [])
+            expectEqual(misread, [])
         }
     }
 
@@ -64,7 +64,7 @@ import Testing
                 stored: list.questions.map { "\($0.text) \($0.points) \($0.options.map(\.words))" },
                 refused: list.refused.map { "\($0.why)" }, said: list.account.lines)
         }
-        #expect(misread == [])
+        expectEqual(misread, [])
     }
 
     @Test("A lesson plan", arguments: Seeds.of(0..<8)) func plan(seed: Int) async throws {
@@ -73,7 +73,7 @@ import Testing
             let plan = try PlanFile(data, name: name, grade: 7)
             return Outcome(stored: plan.lines.map { "\($0)" }, refused: [], said: plan.account.lines)
         }
-        #expect(misread == [])
+        expectEqual(misread, [])
     }
 
     @Test("Books, loans, free meals and certificates", arguments: Seeds.of(0..<8)) func tables(seed: Int) async throws {
@@ -89,7 +89,7 @@ import Testing
                 let stored: [String] = table.rows.map { row in kind.columns.map { row[$0.key] }.joined(separator: "|") }
                 return Outcome(stored: stored, refused: table.damage.map(\.reason), said: table.account.lines)
             }
-            #expect(misread == [], "\(kind.name)")
+            expectEqual(misread, [], "\(kind.name)")
         }
     }
 }

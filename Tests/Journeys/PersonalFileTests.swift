@@ -65,7 +65,7 @@ extension KeptReading {
             for reader in [world.mother, world.aunt, world.neighbour] { try tx.putDigest(to: reader, of: [(world.child, "mark-letter")]) }
         }
         let pupil = try await marks(book, .by(world.child, of: world.child, isPupil: true))
-        #expect(pupil == ["sent", "photo", "got", "sheet", "five", "course", "address"])
+        expectEqual(pupil, ["sent", "photo", "got", "sheet", "five", "course", "address"])
         try await expectEqual(marks(book, .by(world.mother, of: world.child)), ["five", "remark", "mothers"])
         try await expectEqual(marks(book, .by(world.mother, of: world.mother)), ["asked", "answered", "order", "mothers", "letter"])
         for reader in [world.aunt, world.neighbour] { try await expect(marks(book, .by(reader, of: reader)).isEmpty) }
@@ -107,10 +107,10 @@ extension KeptReading {
         try await expectEqual(marks(book, .by(world.mother, of: world.child)), ["note", "certificate", "diploma"])
         try await expectEqual(marks(book, .by(world.child, of: world.child, isPupil: true)), ["diploma", "test"])
         let files = try await file(book, .by(world.mother, of: world.child)).parts.filter { $0.table == "attached_file" }.flatMap(\.rows)
-        #expect(files.count == 2)
+        expectEqual(files.count, 2)
         for row in files {
             let folder = row["name"]?.contains("certificate") == true ? "absence" : "achievements"
-            #expect(row["address"] == "/journal/children/\(world.child.text)/\(folder)/\(row["thing_id"] ?? "")/files/\(row["id"] ?? "")")
+            expectEqual(row["address"], "/journal/children/\(world.child.text)/\(folder)/\(row["thing_id"] ?? "")/files/\(row["id"] ?? "")")
         }
     }
 

@@ -115,7 +115,7 @@ import Testing
         try await expect(walk(JournalService.self, world, things, club: club) >= 10, "his own pages open")
         let told = try await database.rows(
             "select type from outbox where convert_from(body, 'UTF8') like \("%\(Self.secret)%")", as: String.self)
-        #expect(Set(told) == [RemarkChanged.name], "no other event has it")
+        expectEqual(Set(told), [RemarkChanged.name], "no other event has it")
     }
 
     @Test("Notifier: feed, day, letters and alerts", .database(NotifierService.migrations), arguments: Seeds.of(0..<3))

@@ -97,18 +97,18 @@ private func roundTrips(of work: () async throws -> Void) async throws -> Int {
                 try sell.run(now: Date() + 3600, in: $0, outbox: canteen.outbox)
             }
         }
-        #expect(atTill == 5)
+        expectEqual(atTill, 5)
         try await expectEqual(ledger.hear(canteen.said()), [2, 0])
         let accepted: [Delivery] = try await ledger.said()
-        #expect(awaited.completed == nil)
+        expectNil(awaited.completed)
         // What follows a commit tells the other copies; a test beside this one may have done it already.
         let ending: [Int] = try await canteen.hear(accepted)
-        #expect(ending[0] == 3 && ending[1] <= 1, "\(ending)")
+        expect(ending[0] == 3 && ending[1] <= 1, "\(ending)")
         let stored: Sale? = try await Sale.sale(id, canteen.database)
-        #expect(stored?.state == .completed)
-        #expect(awaited.completed == stored)
+        expectEqual(stored?.state, .completed)
+        expectEqual(awaited.completed, stored)
         let telling: [Int] = try await notifier.hear(accepted + canteen.said())
-        #expect(telling[0] == 3 && telling[1] <= 1, "\(telling)")
+        expect(telling[0] == 3 && telling[1] <= 1, "\(telling)")
         try await expectEqual(notifier.database.rows("select kind from notice", as: String.self), ["purchase"])
         try await expectEqual(notifier.database.rows("select balance_kopecks from child_account", as: Int.self), [8_500])
     }

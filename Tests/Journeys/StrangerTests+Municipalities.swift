@@ -27,7 +27,7 @@ extension StrangerTests {
                     if isHis || permission.everyone { continue }
                     let address = PathParameters.filled(route.path, day: "2026-11-20") { _ in nil }
                     let seen = try await knock(client, route.method, address, token)
-                    #expect(seen.status == (route.isStart ? .seeOther : .notFound), "\(said): \(seen.status)")
+                    expectEqual(seen.status, route.isStart ? .seeOther : .notFound, "\(said): \(seen.status)")
                     #expect(!seen.namesChild, "\(said) reads the name")
                     continue
                 }
@@ -35,7 +35,7 @@ extension StrangerTests {
                 if isHis, case .resolved = about { continue }
                 let seen = try await knock(client, route.method, real, token)
                 try await expectEqual(seen, knock(client, route.method, imagined, token), "\(said) is answered otherwise than for nothing")
-                #expect(isOwn(about) || seen.status == .notFound, "\(said): \(seen.status)")
+                expect(isOwn(about) || seen.status == .notFound, "\(said): \(seen.status)")
                 #expect(!seen.namesChild, "\(said) reads the name")
             }
         }
@@ -69,13 +69,13 @@ extension StrangerTests {
                     return try await self.knock(client, route.method, try #require(address), token)
                 }
                 let seen = try await knock(at: world.municipality)
-                #expect(seen.status == .notFound, "\(said): \(seen.status)")
+                expectEqual(seen.status, .notFound, "\(said): \(seen.status)")
                 try await expectEqual(seen, knock(at: .v7()), "\(said) is answered otherwise than for nothing")
                 guard person == world.farOfficial else { continue }
                 let own = try await knock(at: world.otherMunicipality)
                 #expect(!own.namesChild && own.status.code < 500, "\(said), by its own register: \(own.status)")
                 if ["{child}", "{person}", "{role}"].contains(where: route.path.contains) {
-                    #expect(own.status == .notFound, "\(said), by its own register: \(own.status)")
+                    expectEqual(own.status, .notFound, "\(said), by its own register: \(own.status)")
                 }
             }
         }

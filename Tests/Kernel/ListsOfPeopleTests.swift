@@ -16,7 +16,7 @@ import Testing
             ["Ишин", "И\u{306}ошин", "Йулдашев"],
         ])
     func order(_ names: [String]) {
-        #expect(names.reversed().sortedByName() == names)
+        expectEqual(names.reversed().sortedByName(), names)
     }
 
     @Test("whoever has no name comes last") func nameless() {
@@ -46,8 +46,8 @@ import Testing
     @Test("neither somebody who is given twice nor the erased are namesakes") func noNamesakes() {
         let id = UUID()
         let name = PersonName(surname: "Агеев", given: "Иван", patronymic: "Ильич")
-        #expect(NameLabels([.init(id, name), .init(id, name)]).distinction(of: id) == nil)
+        expectNil(NameLabels([.init(id, name), .init(id, name)]).distinction(of: id))
         let erased = PersonName(surname: "", given: "")
-        #expect(NameLabels([.init(id, erased), .init(UUID(), erased)]).distinction(of: id) == nil)
+        expectNil(NameLabels([.init(id, erased), .init(UUID(), erased)]).distinction(of: id))
     }
 }

@@ -1,4 +1,5 @@
 import Kernel
+import Support
 import Testing
 
 @Suite("Marks and how they are typed") struct MarkValueTests {
@@ -11,7 +12,7 @@ import Testing
         ])
     func scales(text: String, scale: MarkValue.Scale, isFailing: Bool) throws {
         let value = try #require(MarkValue(text))
-        #expect(value.scale == scale && value.isFailing == isFailing && value.text == text && MarkValue.hasFailing(text) == isFailing)
+        expect(value.scale == scale && value.isFailing == isFailing && value.text == text && MarkValue.hasFailing(text) == isFailing)
     }
 
     @Test(
@@ -22,22 +23,22 @@ import Testing
             ("3, 2", true), ("5 4", false),
         ])
     func others(text: String, hasFailing: Bool) {
-        #expect(MarkValue(text) == nil && MarkValue.hasFailing(text) == hasFailing)
+        expect(MarkValue(text) == nil && MarkValue.hasFailing(text) == hasFailing)
     }
 
     @Test("a plus or a minus is shown and not counted") func signs() {
-        #expect(MarkValue("5-")?.number == 5 && MarkValue("4+")?.number == 4 && MarkValue("4+")?.text == "4+")
+        expect(MarkValue("5-")?.number == 5 && MarkValue("4+")?.number == 4 && MarkValue("4+")?.text == "4+")
         #expect(MarkValue.hasFailing("2+") && MarkValue.hasFailing("4-/2+") && !MarkValue.hasFailing("3-"))
-        for text in ["+", "-", "6+", "0-", "5--", "5+-", "15-", "зач+"] { #expect(MarkValue(text) == nil) }
+        for text in ["+", "-", "6+", "0-", "5--", "5+-", "15-", "зач+"] { expectNil(MarkValue(text)) }
         let cells = ["5-", "4+/3-", "2+→4-", "5-, 4", "+", "2-4", "н/а", ""]
-        #expect(cells.map(MarkValue.plain) == ["5", "4/3", "2→4", "5, 4", "+", "2-4", "н/а", ""])
+        expectEqual(cells.map(MarkValue.plain), ["5", "4/3", "2→4", "5, 4", "+", "2-4", "н/а", ""])
     }
 
     @Test("a mark is what one types: digits, and a З that looks like a 3") func given() {
-        #expect(MarkValue.given.map(\.text) == ["5", "4", "3", "2"])
-        for value in MarkValue.given { #expect(MarkValue(given: value.text) == value) }
-        #expect(MarkValue(given: "З")?.number == 3 && MarkValue(given: "з")?.number == 3)
-        for text in ["1", "6", "57", "", "зач", "5/5"] { #expect(MarkValue(given: text) == nil) }
+        expectEqual(MarkValue.given.map(\.text), ["5", "4", "3", "2"])
+        for value in MarkValue.given { expectEqual(MarkValue(given: value.text), value) }
+        expect(MarkValue(given: "З")?.number == 3 && MarkValue(given: "з")?.number == 3)
+        for text in ["1", "6", "57", "", "зач", "5/5"] { expectNil(MarkValue(given: text)) }
     }
 
     @Test(
@@ -49,10 +50,10 @@ import Testing
         ])
     func typing(typed: String, meant: String) {
         let known = ["н", "нб", "оп", "уп"]
-        #expect(RussianTyping.read(typed, where: known.contains) == meant)
+        expectEqual(RussianTyping.read(typed, where: known.contains), meant)
     }
 
     @Test("nothing is guessed") func nothing() {
-        for text in ["", "пять", "hh", "5", "x", "нн", "on time"] { #expect(RussianTyping.read(text, where: ["н", "нб"].contains) == nil) }
+        for text in ["", "пять", "hh", "5", "x", "нн", "on time"] { expectNil(RussianTyping.read(text, where: ["н", "нб"].contains)) }
     }
 }

@@ -1,4 +1,5 @@
 import Kernel
+import Support
 import Testing
 
 @Suite("Payment codes") struct PaymentCodeTests {
@@ -13,7 +14,7 @@ import Testing
         let code: PaymentCode = try code("ООО «Питание»", encoding)
         #expect(code.text.hasPrefix(encoding == .windows1251 ? "ST00011|Name=ООО «Питание»|" : "ST00012|Name=ООО «Питание»|"))
         let read: String? = encoding == .windows1251 ? Windows1251.decode(code.bytes) : String(decoding: code.bytes, as: UTF8.self)
-        #expect(read == code.text)
+        expectEqual(read, code.text)
     }
 
     @Test("what cannot be written in the letters of the code is refused by its field")
@@ -26,9 +27,9 @@ import Testing
     func letters() {
         for byte in UInt8.min...UInt8.max {
             let text: String? = Windows1251.decode([byte])
-            #expect((text == nil) == (byte == 0x98))
-            if let text { #expect(Windows1251.encode(text) == [byte]) }
+            expectEqual(text == nil, byte == 0x98)
+            if let text { expectEqual(Windows1251.encode(text), [byte]) }
         }
-        #expect(Windows1251.encode("日") == nil)
+        expectNil(Windows1251.encode("日"))
     }
 }

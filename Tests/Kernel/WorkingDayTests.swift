@@ -27,7 +27,7 @@ import Testing
         }
         let off: String = listed { $0.weekday < 6 && !$0.isWorkingDay && !$0.isPublicHoliday }
         let working: String = listed { $0.weekday > 5 && $0.isWorkingDay }
-        #expect(off == weekdaysOff)
-        #expect(working == workingWeekends)
+        expectEqual(off, weekdaysOff)
+        expectEqual(working, workingWeekends)
     }
 }

@@ -79,7 +79,7 @@ import Testing
             let accountant = try await cabinet.accountant()
             try await expectEqual(accountant.post("/ledger/subsidies", Self.subsidy).status, .seeOther)
             let again = try await accountant.post("/ledger/subsidies", Self.subsidy.merging(["certificate": "1577-720-574"]) { $1 })
-            #expect(again.status == .unprocessableContent && again.body.contains("По этой справке у ребёнка уже есть дотация."))
+            expect(again.status == .unprocessableContent && again.body.contains("По этой справке у ребёнка уже есть дотация."))
             let list = """
                 account,title,certificate,issuer,valid_from,valid_until,pays_for,amount,every
                 0270-000-001,Питание,1577-720-574,УСЗН,2026-11-01,2027-05-31,collective,100,schoolDay
@@ -88,7 +88,7 @@ import Testing
             let areNew = try await school.database.transaction { tx in
                 try NamedRows(text: list).rows.map { try ImportSubsidies.enter($0, in: tx, nil, at: school.now) }
             }
-            #expect(areNew == [false, true])
+            expectEqual(areNew, [false, true])
         }
     }
 
@@ -104,7 +104,7 @@ import Testing
             @discardableResult
             func send(_ reader: Browser, _ path: String, _ form: [String: String]) async throws -> String {
                 let seen = try await reader.post(path, form)
-                #expect(seen.status == .seeOther, "\(path)")
+                expectEqual(seen.status, .seeOther, "\(path)")
                 return seen.location ?? ""
             }
             func stored(_ query: SQL) async throws -> [Money] { try await school.database.rows(query, as: Money.self) }

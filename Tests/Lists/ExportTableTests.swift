@@ -13,9 +13,9 @@ import Testing
         let columns: [String] = ["Нули", "Длинный", "Буква", "Запятая", "Телефон"]
         let file: (name: String, content: Data) = try ExportTable("cards", columns: columns, rows: [row]).xlsx()
         let read: [[String]]? = try TableFile(file.content, name: file.name).grids().first?.rows.map(\.cells)
-        #expect(read == [columns, row])
+        expectEqual(read, [columns, row])
         let sheet: Data = try #require(try Archive(file.content)?.content(of: "xl/worksheets/sheet1.xml"))
-        #expect(String(decoding: sheet, as: UTF8.self).ranges(of: "t=\"s\"").count == 10)
+        expectEqual(String(decoding: sheet, as: UTF8.self).ranges(of: "t=\"s\"").count, 10)
     }
 
     @Test("EX-3: a statement's values are written as a Russian school reads them", .database([ListTables.migrations]))
@@ -33,6 +33,6 @@ import Testing
         let expected: [[String]] = [
             ["-0,05", "", "да", "2026-11-21 01:30", "банк"], ["1200,00", "2026-09-01", "", "2026-11-21 01:30", "x"],
         ]
-        #expect(table.rows == expected)
+        expectEqual(table.rows, expected)
     }
 }

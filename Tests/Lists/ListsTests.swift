@@ -59,7 +59,7 @@ import Web
         }
         try await expectEqual(DeleteOldLists(context: JobContext(database, Outbox(service: "test"))).round(), 2)
         let kept = try await database.rows("select file_name from brought_list order by 1", as: String.self)
-        #expect(kept == ["fresh", "waiting"])
+        expectEqual(kept, ["fresh", "waiting"])
     }
 
     @Test("every text of the pages has its Russian") func catalogue() throws {

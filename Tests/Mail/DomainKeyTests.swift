@@ -29,7 +29,7 @@ import Testing
         let subjects = ["Маша: пятница, 20 ноября — оценки, обед и всё, что случилось за день", "Plain  with   spaces ", "x"]
         for (number, subject) in subjects.enumerated() { try await mailer.send(letter(number, subject: subject)) }
         let taken = try await server.taken(3)
-        #expect(taken.map(\.isSigned) == [true, true, true])
+        expectEqual(taken.map(\.isSigned), [true, true, true])
         // Another's key signs for nobody.
         let stranger = Mailer(relay, signedBy: try await self.key(), logger: Logger(label: "mail"))
         try await stranger.send(letter(1, subject: "x"))

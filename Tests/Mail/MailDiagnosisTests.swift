@@ -26,19 +26,19 @@ import Testing
     ]
 
     @Test("words go before the status, and what is said of the sender before what is said of the recipient") func words() {
-        for (answer, diagnosis) in Self.answers { #expect(MailDiagnosis(answer) == diagnosis, "\(answer)") }
+        for (answer, diagnosis) in Self.answers { expectEqual(MailDiagnosis(answer), diagnosis, "\(answer)") }
     }
 
     @Test("a bounce's own status counts where the answer tells nothing") func reported() {
-        #expect(MailDiagnosis("550 go away", reported: DeliveryStatus(in: "5.1.1")) == .noMailbox)
-        #expect(MailDiagnosis("550 go away", reported: DeliveryStatus(in: "5.0.0")) == .unknown)
-        #expect(MailDiagnosis("550 5.7.25 go away", reported: DeliveryStatus(in: "5.1.1")) == .sender)
+        expectEqual(MailDiagnosis("550 go away", reported: DeliveryStatus(in: "5.1.1")), .noMailbox)
+        expectEqual(MailDiagnosis("550 go away", reported: DeliveryStatus(in: "5.0.0")), .unknown)
+        expectEqual(MailDiagnosis("550 5.7.25 go away", reported: DeliveryStatus(in: "5.1.1")), .sender)
     }
 
     @Test("spam and limits block the sender at every step", arguments: [MailRefusal.Step.door, .sender, .recipient, .content])
     func blocks(step: MailRefusal.Step) {
         for (answer, diagnosis) in Self.answers where diagnosis == .spam || diagnosis == .limit {
-            #expect(MailRefusal(step: step, code: 550, text: answer).failure == .blocked(code: 550, text: answer))
+            expectEqual(MailRefusal(step: step, code: 550, text: answer).failure, .blocked(code: 550, text: answer))
         }
     }
 
@@ -47,11 +47,11 @@ import Testing
             ("Ivan@ПРИМЕР.РФ", "Ivan@xn--e1afmkfd.xn--p1ai"), ("a@ёлка.рф", "a@xn--80atc1g.xn--p1ai"), ("a@Example.org", "a@example.org"),
             ("a@е\u{308}лка.рф", "a@xn--80atc1g.xn--p1ai"), ("a@xn--e1afmkfd.xn--p1ai", "a@xn--e1afmkfd.xn--p1ai"),
         ] {
-            #expect(EmailAddress(typed).map { MailAddress($0.text).address } == sent)
+            expectEqual(EmailAddress(typed).map { MailAddress($0.text).address }, sent)
         }
         // The first has 62 letters, and more than 63 in punycode.
         for typed in ["a@\(String(repeating: "яю", count: 31)).рф", "иван@пример.рф", "a@при мер.рф", "a@пример..рф", "a@при%41мер.рф"] {
-            #expect(EmailAddress(typed) == nil, "\(typed)")
+            expectNil(EmailAddress(typed), "\(typed)")
         }
     }
 

@@ -38,13 +38,13 @@ import Testing
         try await publish(at: 4)
         let log: StatementLog = StatementLog()
         try await expectEqual(log.noting { try await relay.turn().moved }, 1)
-        #expect(log.roundTrips == 1)
+        expectEqual(log.roundTrips, 1)
         try await expectEqual(stored(), [4, 5])
-        #expect(relay.oldestAge == nil)
+        expectNil(relay.oldestAge)
 
         try await expectEqual(relay.turn().moved, 0)
         try await expectEqual(stored(), [])
-        #expect(relay.oldestAge == nil)
+        expectNil(relay.oldestAge)
 
         try await publish(ConfirmedRows.limit, at: 6)
         try await expectEqual(relay.turn().moved, ConfirmedRows.limit)

@@ -20,7 +20,7 @@ import Testing
         _ = try await browser.get("/notifier/unread")
         let log = StatementLog()
         let status = try await log.noting { try await browser.get(path).status }
-        #expect(status == .ok && !log.statements.isEmpty, "\(path)")
+        expect(status == .ok && !log.statements.isEmpty, "\(path)")
         return log.statements
     }
 
@@ -104,7 +104,7 @@ import Testing
             }
             let further = try await mother.json("/notifier/messages/new")["further"] as? [[String: Any]] ?? []
             let titles = further.compactMap { $0["title"] as? String }.filter { $0.hasPrefix("Ученики") && !$0.contains("Шахматы") }
-            #expect(titles == ["Ученики, «Астрономия»", "Ученики, «Плавание»", "Ученики, «Хор»"])
+            expectEqual(titles, ["Ученики, «Астрономия»", "Ученики, «Плавание»", "Ученики, «Хор»"])
         }
     }
 
@@ -119,10 +119,10 @@ import Testing
             let members = try AudienceMembers(of: all, on: school.today, in: tx)
             for audience in all {
                 let alone = try audience.members(on: school.today, in: tx)
-                #expect(members.of(audience) == alone, "\(audience.key)")
+                expectEqual(members.of(audience), alone, "\(audience.key)")
             }
-            #expect(members.of(Audience(.pupils, school.schools[0])).count == 6)
-            #expect(members.of(Audience(.classTeachers, school.classes[0].id)).map(\.personID) == [school.person(.classTeacher).id])
+            expectEqual(members.of(Audience(.pupils, school.schools[0])).count, 6)
+            expectEqual(members.of(Audience(.classTeachers, school.classes[0].id)).map(\.personID), [school.person(.classTeacher).id])
         }
     }
 

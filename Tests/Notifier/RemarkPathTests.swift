@@ -99,7 +99,7 @@ import Web
                 let sent = try await browsers.of(teacher).post(
                     "/notifier/messages",
                     [("to", Recipient(audience, one).key), ("subject", "\(word) \(number)"), ("text", "Вот \(word) x\(number)")])
-                #expect(sent.status == .seeOther, "seed \(seed), message \(number)")
+                expectEqual(sent.status, .seeOther, "seed \(seed), message \(number)")
             }
             let parts = try await school.parts()
             let sender = SendAlerts(
@@ -114,7 +114,7 @@ import Web
             let letters = try await school.database.rows(
                 "select person_id, kind, subject || body_text || body_html from letter", as: UUID.self, String.self, String.self)
             let told = letters.filter { $0.2.contains(secret) }
-            #expect(Set(told.map { $0.1 }) == ["message", "alert"], "seed \(seed): parents get both")
+            expectEqual(Set(told.map { $0.1 }), ["message", "alert"], "seed \(seed): parents get both")
             #expect(told.allSatisfy { !pupils.contains($0.0) }, "seed \(seed)")
             let pings = try await school.database.rows("select person_id, title || body || path from ping", as: UUID.self, String.self)
             // Whoever holds a telephone reads what it shows: there it stands for nobody.

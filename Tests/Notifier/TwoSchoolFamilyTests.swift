@@ -69,7 +69,7 @@ import Testing
                 #expect(!page.contains(children[0].name.listed), "\(path)")
             }
             let phones = try await school.database.read { [mother] in try ContactAddress.phones(of: [mother.id], in: $0)[mother.id] }
-            #expect(school.schools.map { phones?.of($0) } == [nil, "+79160000001"])
+            expectEqual(school.schools.map { phones?.of($0) }, [nil, "+79160000001"])
         }
     }
 
@@ -96,7 +96,7 @@ import Testing
             let evening = max(Date(), SchoolZone.moscow.date(today, TimeOfDay(hour: 23, minute: 0) ?? .midnight))
             for count in [applied.count, 0] {
                 let built = try await school.database.transaction { try digests.build(at: evening, in: $0) }
-                #expect(built.letters.count == count)
+                expectEqual(built.letters.count, count)
             }
             for kind in [LetterKind.alert, .digest] {
                 for index in 0...1 {
@@ -114,7 +114,7 @@ import Testing
             let heads = (0...1).map { school.person(.director, of: $0) }
             let to = heads.enumerated().map { ("to", "administration \(school.schools[$0].text) \($1.id.text)") }
             let sent = try await browsers.of(mother).post("/notifier/messages", to + [("text", "Вопрос")])
-            #expect(sent.status == .seeOther)
+            expectEqual(sent.status, .seeOther)
             for (index, head) in heads.enumerated() {
                 for path in [sent.location, "/notifier/messages", "/notifier/messages/log"] {
                     let page = try await browsers.of(head).get(path).body
@@ -129,7 +129,7 @@ import Testing
         try await story { [self] browsers in
             let page = try await browsers.of(mother).get("/notifier/messages/new").body
             for number in 1...2 { #expect(page.contains("Администрация · Школа \(number)")) }
-            #expect(page.components(separatedBy: "Администрация · ")[0].ranges(of: "Учителя").count == 2)
+            expectEqual(page.components(separatedBy: "Администрация · ")[0].ranges(of: "Учителя").count, 2)
             let other = try await browsers.of(school.mother(1)).get("/notifier/messages/new").body
             #expect(other.contains("Администрация") && !other.contains("Администрация · "))
         }
@@ -145,7 +145,7 @@ import Testing
                 let classTeacher = try #require(school.people.first { $0.roles.contains { $0.role == .classTeacher && $0.classID == own } })
                 let page = try await hers.get("/notifier/messages/new", cookies: ["__Host-child=\(child.id.text)"]).body
                 let first = try #require(page.firstMatch(of: /name="to" value="([^"]+)"/))
-                #expect(first.1 == "teachers \(own.text) \(classTeacher.id.text)")
+                expectEqual(first.1, "teachers \(own.text) \(classTeacher.id.text)")
             }
         }
     }
@@ -162,7 +162,7 @@ import Testing
             let page = try await hers.get("/notifier/messages/new").body
             #expect(page.contains("некому писать") && !page.contains("action=\"/notifier/messages\""))
             let home = try await hers.get("/notifier/home")
-            #expect(home.status == .ok && !home.body.contains("дневник, посещаемость и питание") && !home.body.contains("Записку об"))
+            expect(home.status == .ok && !home.body.contains("дневник, посещаемость и питание") && !home.body.contains("Записку об"))
         }
     }
 
@@ -181,7 +181,7 @@ import Testing
                 try await expectEqual(his.get("/notifier/messages/new").body.contains(schoolClass.text), isHere)
                 try await expectEqual(hers.get("/notifier/messages/new").body.contains(teacher.id.text), isHere)
                 let sent = try await his.post("/notifier/messages", [("to", "pupils \(schoolClass.text)"), ("text", "Всем")])
-                #expect(sent.status == (isHere ? .seeOther : .notFound))
+                expectEqual(sent.status, isHere ? .seeOther : .notFound)
             }
         }
     }
@@ -196,7 +196,7 @@ import Testing
                 try await school.database.transaction { try Notice.tell([notice], in: $0) }
             }
             let kept = try await school.database.read { try Notice.these([id], in: $0) }
-            #expect(kept.map(\.attendance?.subject) == ["Предмет0"])
+            expectEqual(kept.map(\.attendance?.subject), ["Предмет0"])
         }
     }
 }

@@ -23,7 +23,7 @@ import Web
             let held = try await director.post(
                 "/notifier/events",
                 [("headline", "Ярмарка"), ("day", written), ("begins", "9-30"), ("ends", "11 00"), ("place", "Двор"), ("people", "Все")])
-            #expect(held.status == .seeOther)
+            expectEqual(held.status, .seeOther)
             let form = try await director.get(String(held.location.prefix { $0 != "?" }) + "/change").body
             for value in [day.iso, "09:30", "11:00"] { #expect(form.contains("value=\"\(value)\""), "\(value)") }
         }
@@ -38,7 +38,7 @@ import Web
             let refused = try await director.post(
                 "/notifier/announcements",
                 [("headline", "Собрание"), ("text", "В актовом зале"), ("people", "guardians"), ("until", until), ("class", "7Б")])
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             #expect(refused.body.contains("Выберите из списка") && refused.body.contains("В актовом зале"))
             try await expectEqual(school.database.rows("select count(*) from announcement", as: Int.self), [0])
         }
@@ -50,10 +50,10 @@ import Web
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))
             let refused = try await mother.post("/notifier/appeals", [("subject", "Обеды"), ("text", "Почему без супа?")])
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             #expect(refused.body.contains("id=\"addressee-wrong\"") && refused.body.contains("Почему без супа?"))
             let search = try await mother.get("/notifier/messages?words=" + String(repeating: "a", count: 201))
-            #expect(search.status == .ok && search.body.contains("не больше 200 знаков"))
+            expect(search.status == .ok && search.body.contains("не больше 200 знаков"))
         }
     }
 }

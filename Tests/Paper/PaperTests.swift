@@ -55,14 +55,14 @@ import Testing
             let pdf = try await paper([part]).bytes(.pdf, visit)
 
             let words = try await PrintedText.words(of: pdf).joined()
-            #expect(words.map(\.text).filter { $0.hasPrefix("ж") }.sorted() == written.sorted())
+            expectEqual(words.map(\.text).filter { $0.hasPrefix("ж") }.sorted(), written.sorted())
             #expect(words.allSatisfy { $0.left > 40 && $0.right < (isWide ? 802 : 555) && $0.bottom < (isWide ? 580 : 826) })
             let pages = try await PrintedText.pages(of: pdf)
             for (place, page) in pages.enumerated() {
                 let wanted = [
                     "Школа № 12", "7Б", "2026/2027", "09.12.2026", "Соколова М. И.", "Ученик", "Страница \(place + 1) из \(pages.count)",
                 ]
-                #expect(wanted.filter { !page.contains($0) } == [])
+                expectEqual(wanted.filter { !page.contains($0) }, [])
             }
         }
     }
@@ -74,9 +74,9 @@ import Testing
             Paper.Part("7Б", blocks: Array(repeating: .text("ж\(number)"), count: lines), signatures: [head])
         }
         let pages = try await PrintedText.words(of: paper(parts, binding: .halves).bytes(.pdf, visit))
-        #expect(pages.map { $0.count { $0.text.hasPrefix("ж") } } == [20, 3, 30, 3])
+        expectEqual(pages.map { $0.count { $0.text.hasPrefix("ж") } }, [20, 3, 30, 3])
         #expect(pages[0].filter { $0.text.hasPrefix("ж") }.allSatisfy { ($0.bottom > 421) == ($0.text == "ж1") })
-        #expect(pages[0].count { $0.text == "Соколова" } == 2)
+        expectEqual(pages[0].count { $0.text == "Соколова" }, 2)
     }
 
     @Test("AR-3, AR-6: a spread has one number and begins on an even sheet; the contents lead to it; the last sheet counts all")
@@ -88,9 +88,9 @@ import Testing
             .init("Темы", side: .right, blocks: []),
         ]
         let pages = try await PrintedText.pages(of: paper(parts, binding: .book(certifiedBy: head)).bytes(.pdf, visit))
-        #expect(pages.map { $0.firstMatch(of: /Страница (\d+)/).flatMap { Int($0.1) } } == [nil, 2, 3, 4, 5, 6, 6, 7, 7, 8])
+        expectEqual(pages.map { $0.firstMatch(of: /Страница (\d+)/).flatMap { Int($0.1) } }, [nil, 2, 3, 4, 5, 6, 6, 7, 7, 8])
         #expect(pages[0].contains(paper([]).title) && pages[0].contains(paper([]).school))
-        #expect(pages[1].matches(of: /(Сведения|Алгебра|Химия) +(\d+)/).map { Int($0.2) } == [3, 6, 7])
+        expectEqual(pages[1].matches(of: /(Сведения|Алгебра|Химия) +(\d+)/).map { Int($0.2) }, [3, 6, 7])
         #expect(pages[4].contains("оставлен пустым") && pages[5].contains("Алгебра"))
         #expect(pages[9].contains(/сторон: 10.*листов: 5/) && pages[9].contains("М. П.") && pages[9].contains("Соколова"))
     }
@@ -104,7 +104,7 @@ import Testing
         let pages = try await PrintedText.pages(of: paper([.init(blocks: [.table(table)])]).bytes(.pdf, visit))
         let counts = pages.map { $0.matches(of: /Ученик\d+/).count }
         let rests = Set(counts.map { $0 % rowsOfPupil })
-        #expect(counts.count > 1 && counts.reduce(0, +) == rows.count && rests == [0], "\(counts)")
+        expect(counts.count > 1 && counts.reduce(0, +) == rows.count && rests == [0], "\(counts)")
     }
 
     @Test("A class of 30 stays on one landscape sheet")
@@ -145,7 +145,7 @@ import Testing
             "A2 Школа", "A3 Период", "A4 По состоянию на", "A5 Дней", "C5 17", "A7 Кто", "B7 Бюджет: Сумма", "C7 Балл",
             "A8 =1+1", "B8 820", "C8 4.05", "A10 Директор",
         ]
-        #expect(wanted.filter { cell in !cells.contains { $0.hasPrefix(cell + "|") } } == [], "\(cells)")
+        expectEqual(wanted.filter { cell in !cells.contains { $0.hasPrefix(cell + "|") } }, [], "\(cells)")
     }
 
     @Test("In the XLSX every cell of a table has borders, «н/а» is aligned as marks are, and totals are bold")
@@ -164,7 +164,7 @@ import Testing
             "A5 Белова|left framed", "B5 н/а|center framed", "C5 |right framed",
             "A6 Всего|left framed bold", "B6 |center framed bold", "C6 2|right framed bold",
         ]
-        #expect(cells == wanted)
+        expectEqual(cells, wanted)
     }
 
     @Test("A form's cells stand in their places, and its table has borders") func form() async throws {
@@ -173,7 +173,7 @@ import Testing
         ]
         let form = Spreadsheet(name: "1", cells: placed, widths: [12, 8], tableFrom: "A3")
         let cells = try await cells(ofXLSX: form.xlsx())
-        #expect(cells == ["A1 Школа|", "A3 Блюдо|framed", "B3 |framed", "A4 |framed", "B4 71.09|framed"])
+        expectEqual(cells, ["A1 Школа|", "A3 Блюдо|framed", "B3 |framed", "A4 |framed", "B4 71.09|framed"])
     }
 
     /// Returns place, value and look of each cell that has a value or borders, as an independent reader finds them.

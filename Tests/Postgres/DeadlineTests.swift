@@ -41,8 +41,8 @@ import Testing
                 }
             }
         }
-        #expect(error?.isConnectionLost == true)
-        #expect(error?.message == "the server at 127.0.0.1:\(cable.port) has stopped answering")
+        expectEqual(error?.isConnectionLost, true)
+        expectEqual(error?.message, "the server at 127.0.0.1:\(cable.port) has stopped answering")
         try await expectEqual(database.rows("select 3::bigint", as: Int.self), [3])
         await database.close()
     }
@@ -83,16 +83,16 @@ import Testing
         try await expectEqual(database.rows("show statement_timeout", as: String.self), ["1s"])
         cable.cut()
         let error = await #expect(throws: PostgresError.self) { try await database.execute("select 1") }
-        #expect(error?.isConnectionLost == true)
+        expectEqual(error?.isConnectionLost, true)
         await database.close()
     }
 
     @Test("the deadline follows a timeout that the operator sets himself") func operatorsTimeout() {
         let ours = "-c statement_timeout=30000 -c idle_in_transaction_session_timeout=7000"
-        #expect(Opening.statementTimeout(in: ours) == .seconds(30))
-        #expect(Opening.statementTimeout(in: "\(ours) -c statement_timeout=5min") == .seconds(300))
-        #expect(Opening.statementTimeout(in: "\(ours) --statement-timeout=90s") == .seconds(90))
-        #expect(Opening.statementTimeout(in: "\(ours) -c statement_timeout=0") == nil)
+        expectEqual(Opening.statementTimeout(in: ours), .seconds(30))
+        expectEqual(Opening.statementTimeout(in: "\(ours) -c statement_timeout=5min"), .seconds(300))
+        expectEqual(Opening.statementTimeout(in: "\(ours) --statement-timeout=90s"), .seconds(90))
+        expectNil(Opening.statementTimeout(in: "\(ours) -c statement_timeout=0"))
     }
 
     @Test("hosts keep their addresses and ports when their order changes") func order() {
@@ -100,10 +100,10 @@ import Testing
         let two = "two.\(UUID())"
         let three = "three.\(UUID())"
         let given = ["host": "\(one),\(two),\(three)", "hostaddr": "10.0.0.1,10.0.0.2,10.0.0.3", "port": "5432"]
-        #expect(ServerOrder.sorted(given) == given)
+        expectEqual(ServerOrder.sorted(given), given)
         ServerOrder.noteSilent(Server(host: one, port: "5432"))
         ServerOrder.noteConnected(Server(host: three, port: "5432"))
         let expected = ["host": "\(three),\(two),\(one)", "hostaddr": "10.0.0.3,10.0.0.2,10.0.0.1", "port": "5432"]
-        #expect(ServerOrder.sorted(given) == expected)
+        expectEqual(ServerOrder.sorted(given), expected)
     }
 }

@@ -64,9 +64,9 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
                     return seen
                 }
             }
-            #expect(seen == first + 1)
-            #expect(log.roundTrips == 2)
-            #expect(log.statements.count == 4)
+            expectEqual(seen, first + 1)
+            expectEqual(log.roundTrips, 2)
+            expectEqual(log.statements.count, 4)
         }
         try await expectEqual(stored(), [11, 12, 21, 22])
     }
@@ -78,7 +78,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             try await log.noting {
                 try await database.transaction { tx in for id in ids { try tx.executeLater(insert(id)) } }
             }
-            #expect(log.roundTrips == trips)
+            expectEqual(log.roundTrips, trips)
         }
         try await expectEqual(stored(), Array(0...201))
     }
@@ -100,15 +100,15 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
                 try tx.executeLater(insert(1))
                 try follow(tx)
             }
-            #expect(error?.constraint == "thing_pkey")
+            expectEqual(error?.constraint, "thing_pkey")
         }
         let atCommit: PostgresError? = try await failure { tx in
             try tx.execute(insert(2, late: 7))
             try tx.executeLater(insert(3, late: 7))
         }
-        #expect(atCommit?.constraint == "thing_late_key")
+        expectEqual(atCommit?.constraint, "thing_late_key")
         let fired: Int = signals.value.load(ordering: .relaxed)
-        #expect(fired == 0)
+        expectEqual(fired, 0)
         try await database.transaction { try $0.executeLater(insert(5)) }
         try await expectEqual(stored(), [1, 5])
         try await expectEqual(session(), before)
@@ -123,13 +123,13 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
                 _ = try? tx.execute(insert(2))
                 if writesOn { try tx.executeLater(insert(3)) }
             }
-            #expect(error?.sqlState == "25P02")
+            expectEqual(error?.sqlState, "25P02")
         }
         let error: PostgresError? = try await failure { tx in
             try tx.executeLater(insert(1))
             do { try tx.execute(insert(2)) } catch is PostgresError { throw Undone() }
         }
-        #expect(error?.isDuplicate == true)
+        expectEqual(error?.isDuplicate, true)
         try await expectEqual(stored(), [1])
     }
 
@@ -158,7 +158,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             try tx.savepoint { try tx.executeLater(insert(7)) }
             return caught
         }
-        #expect(caught == ["outer", "last", "own"])
+        expectEqual(caught, ["outer", "last", "own"])
         try await expectEqual(stored(), [1, 4, 5, 7])
     }
 
@@ -196,8 +196,8 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             try tx.executeLater(insert(2))
         }
         let count: Int = runs.value.load(ordering: .relaxed)
-        #expect(error?.isConnectionLost == true)
-        #expect(count == 1)
+        expectEqual(error?.isConnectionLost, true)
+        expectEqual(count, 1)
         try await expect(stored().isEmpty)
     }
 }

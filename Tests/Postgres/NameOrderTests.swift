@@ -44,7 +44,7 @@ private let noTables = [Migrations("names", files: [("001-nothing", "select 1")]
                     ) as given (id, surname, given_name, patronymic)) p
                 order by \(SQL.nameOrder(of: "p")), p.id
                 """, as: UUID.self)
-            #expect(found == expected, "seed \(seed), \(collation)")
+            expectEqual(found, expected, "seed \(seed), \(collation)")
         }
     }
 }

@@ -29,7 +29,7 @@ import Testing
             select array[current_setting('tcp_keepalives_idle'), current_setting('tcp_keepalives_interval'),
                 current_setting('tcp_keepalives_count'), current_setting('tcp_user_timeout')]
             """, as: [String].self)[0]
-        #expect(asked == ["10", "5", "3", "15000"])
+        expectEqual(asked, ["10", "5", "3", "15000"])
     }
 
     @Test("cancelling a statement waits for no server that does not answer", .timeLimit(.minutes(1)), arguments: [false, true])
@@ -79,7 +79,7 @@ import Testing
             select array[current_setting('work_mem'), current_setting('idle_in_transaction_session_timeout'),
                 current_setting('search_path'), current_setting('statement_timeout')]
             """, as: [String].self)[0]
-        #expect(found == ["8MB", "7s", "mine", "15s"])
+        expectEqual(found, ["8MB", "7s", "mine", "15s"])
         await single.close()
     }
 
@@ -90,7 +90,7 @@ import Testing
             let error = await #expect(throws: PostgresError.self) { try await single.execute("select 1") }
             await single.close()
             // Whatever the reason, no message is to blame for it.
-            #expect(error?.isConnectionLost == true)
+            expectEqual(error?.isConnectionLost, true)
             return error?.sqlState
         }
         await expectEqual(code(conninfo("password", "wrong")), "28P01")
@@ -100,7 +100,7 @@ import Testing
         try await database.transaction { try $0.script("create role \(role) login password 'x' connection limit 0") }
         await expectEqual(code("\(conninfo) user=\(role) password=x"), "53300")
         try await database.transaction { try $0.script("drop role \(role)") }
-        #expect(Opening.sqlState(in: "ВАЖНО:  53300: оставшиеся слоты подключений зарезервированы") == "53300")
+        expectEqual(Opening.sqlState(in: "ВАЖНО:  53300: оставшиеся слоты подключений зарезервированы"), "53300")
     }
 
     @Test("a pooler that lends sessions by the transaction is noticed; one that keeps them, and the server itself, are not")

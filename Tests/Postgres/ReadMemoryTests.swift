@@ -29,9 +29,9 @@ private let things = [
                 let found = try await database.read { tx in
                     try (pairs + pairs).map { try tx.first("select array[\($0[0]), \($0[1])]", as: [String?].self) }
                 }
-                #expect(found == pairs + pairs)
+                expectEqual(found, pairs + pairs)
             }
-            #expect(count == pairs.count)
+            expectEqual(count, pairs.count)
         }
     }
 
@@ -53,9 +53,9 @@ private let things = [
             let found = try await database.read { tx in
                 try [[tx.first(three, as: Int.self) ?? 0], tx.rows(three, as: Int.self), tx.records(three) { try $0["n", as: Int.self] }]
             }
-            #expect(found == [[1], [1, 2, 3], [1, 2, 3]])
+            expectEqual(found, [[1], [1, 2, 3], [1, 2, 3]])
         }
-        #expect(count == 1)
+        expectEqual(count, 1)
     }
 
     @Test("what may change within a snapshot, is run for its effect or is very large is sent each time") func notRemembered() async throws {
@@ -70,7 +70,7 @@ private let things = [
             }
             #expect(tokens[0] != tokens[1])
         }
-        #expect(count == 8)
+        expectEqual(count, 8)
     }
 
     @Test("a script may change a setting, so nothing is remembered past it") func scripts() async throws {
@@ -80,7 +80,7 @@ private let things = [
                 return try tx.first("select to_char(timestamptz '2026-11-20 09:00Z', 'HH24')", as: String.self)
             }
         }
-        #expect(hours == ["09", "12"])
+        expectEqual(hours, ["09", "12"])
     }
 
     @Test("a read does not see what is committed meanwhile, so memory and server agree") func oneSnapshot() async throws {
@@ -89,7 +89,7 @@ private let things = [
         async let counts = database.read { tx in
             let before = try tx.first("select count(*) from thing", as: Int.self)
             begun.continuation.yield()
-            #expect(written.wait(timeout: .now() + 20) == .success)
+            expectEqual(written.wait(timeout: .now() + 20), .success)
             return [before, try tx.first("select count(id) from thing", as: Int.self)]
         }
         for await _ in begun.stream { break }
@@ -110,7 +110,7 @@ private let things = [
                 return try tx.first("select count(*) from thing", as: Int.self)
             }
         }
-        #expect(counts == [2, 3])
+        expectEqual(counts, [2, 3])
     }
 
     @Test("plans are kept for the read that asks for it, however its first statement travels") func keptPlans() async throws {
@@ -124,7 +124,7 @@ private let things = [
             try tx.pipeline([mode, mode])
             return try tx.rows(mode, as: String.self)
         }
-        #expect(afterPipeline == ["force_generic_plan"])
+        expectEqual(afterPipeline, ["force_generic_plan"])
     }
 
     @Test("the log has statements by themselves and in a pipeline, with their values") func log() async throws {
@@ -135,6 +135,6 @@ private let things = [
         }
         var replayed: [Int] = []
         for statement in log.statements { replayed += try await database.rows(statement, as: Int.self) }
-        #expect(replayed == [7, 8, 9])
+        expectEqual(replayed, [7, 8, 9])
     }
 }

@@ -21,7 +21,7 @@ import Testing
             for one in taken.suffix(15) {
                 let named: Set<UUID> = Set(things.filter { recent.mayHold([$0], after: one.version, at: now) })
                 #expect(named.isSuperset(of: now - one.time >= .seconds(180) ? Set(things) : one.changed))
-                if now - one.time < .seconds(60) { #expect(named == one.changed) }
+                if now - one.time < .seconds(60) { expectEqual(named, one.changed) }
             }
         }
     }

@@ -36,7 +36,7 @@ private let noTables = [Migrations("records", files: [("001-nothing", "select 1"
         let sums = try await database.records("select n, n * 10 as a, n * 100 as b from generate_series(1, 4) n") { row in
             try row["n", as: Int.self].isMultiple(of: 2) ? row["b", as: Int.self] + row["n"] : row["a"]
         }
-        #expect(sums == [10, 202, 30, 404])
+        expectEqual(sums, [10, 202, 30, 404])
     }
 
     @Test("a column that is missing, doubled, null or of another type is named") func mismatches() async throws {
@@ -60,6 +60,6 @@ private let noTables = [Migrations("records", files: [("001-nothing", "select 1"
                 try transaction.first("select \(row["n", as: Int.self]) * 2", as: Int.self)
             }
         }
-        #expect(doubled == [2, 4, 6])
+        expectEqual(doubled, [2, 4, 6])
     }
 }

@@ -19,7 +19,7 @@ import Testing
                 let failure = await #expect(throws: PublishFailure.self) {
                     try await publisher.publish(numbered(number..<number + 1, to: exchange))
                 }
-                #expect(failure == .nacked([0], returned: []))
+                expectEqual(failure, .nacked([0], returned: []))
                 // A second refusal cannot come over this connection.
                 if number == 0 { cable.cut() }
             }
@@ -60,9 +60,9 @@ import Testing
         let nodes = ["one", "two", "three"].map { BrokerConfiguration.Node(host: "\($0).\(UUID())", port: 5672) }
         FailedNodes.note(BrokerError(.refused, "password"), of: nodes[0])
         FailedNodes.note(BrokerError(.notFound, "queue"), of: nodes[0])
-        #expect(FailedNodes.last(among: nodes) == nodes)
+        expectEqual(FailedNodes.last(among: nodes), nodes)
         FailedNodes.note(BrokerError(.unreachable, "nobody"), of: nodes[0])
-        #expect(FailedNodes.last(among: nodes) == [nodes[1], nodes[2], nodes[0]])
+        expectEqual(FailedNodes.last(among: nodes), [nodes[1], nodes[2], nodes[0]])
     }
 
     @Test("heartbeats are quicker where there is another node to turn to, unless the operator sets them") func heartbeats() throws {

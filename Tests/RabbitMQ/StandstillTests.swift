@@ -31,7 +31,7 @@ extension PrivateNodeTests {
                 back = try await channel.get(from: "canteen.ledger")
                 return back != nil
             }
-            #expect(back?.messageID == "canteen.ledger 0")
+            expectEqual(back?.messageID, "canteen.ledger 0")
             if let back { try await channel.acknowledge(back) }
             try await eventually("the others can be seen") { try await channel.state(ofQueue: "unrouted").messages == 40 }
             try await channel.purge("unrouted")
@@ -53,7 +53,7 @@ extension PrivateNodeTests {
             configuration.password = "wrong"
             let refused = BrokerChannel(configuration)
             let error = await #expect(throws: BrokerError.self) { _ = try await refused.state(ofQueue: "unrouted") }
-            #expect(error?.kind == .refused)
+            expectEqual(error?.kind, .refused)
             silent.close()
         }
 
@@ -105,7 +105,7 @@ extension PrivateNodeTests {
                 try await eventually("longer than the socket would wait") { .now - start > .seconds(6) }
                 try await node.control("set_vm_memory_high_watermark", "absolute", "1GB")
                 try await waiting.value
-                #expect(log.count(of: "The publisher has no connection to the broker.") == 0)
+                expectEqual(log.count(of: "The publisher has no connection to the broker."), 0)
                 await publisher.close()
             }
         }
@@ -128,8 +128,8 @@ extension PrivateNodeTests {
                         if case .recovering(_, let reason) = consumer.status { error = reason }
                         return error != nil
                     }
-                    #expect(error?.kind == .channelClosed, "\(String(describing: error))")
-                    #expect(error?.message.contains("timed out") == true)
+                    expectEqual(error?.kind, .channelClosed, "\(String(describing: error))")
+                    expectEqual(error?.message.contains("timed out"), true)
                 }
                 await publisher.close()
             }

@@ -27,7 +27,7 @@ import Testing
         let users = BrokerUsers(database: database, management: management, broker: place, edgeExchange: "school.edge", logger: logger)
         for changed in [1, 0] {
             let failed = await #expect(throws: ItemsFailed.self) { try await users.round() }
-            #expect(failed.map { Array($0.errors.keys) } == ["device \(RoundSeed.poisoned)"] && failed?.changed == changed)
+            expect(failed.map { Array($0.errors.keys) } == ["device \(RoundSeed.poisoned)"] && failed?.changed == changed)
         }
         try await database.execute("update device set ended = true")
         try await expectEqual(users.round(), 1)

@@ -17,7 +17,7 @@ import Testing
 
             let failed = await #expect(throws: ItemsFailed.self) { try await ListedRounds.run(seed.round, of: service, parts) }
             let errors: [String] = (failed?.errors ?? [:]).map { "\($0.key): \($0.value)" }
-            #expect(errors.count == 1 && errors[0].contains(/\s11111111-\S+: poisoned/), "\(errors)")
+            expect(errors.count == 1 && errors[0].contains(/\s11111111-\S+: poisoned/), "\(errors)")
             try await expectEqual(seed.servedSchools(in: own.database), [RoundSeed.healthy])
 
             try await RoundSeed.heal(own.database)
@@ -38,6 +38,6 @@ import Testing
             }
         }
         let listed: [String] = try RoundSeed.all().map(\.round) + ListedRounds.unseeded.values.joined()
-        #expect(declared.symmetricDifference(listed) == [])
+        expectEqual(declared.symmetricDifference(listed), [])
     }
 }

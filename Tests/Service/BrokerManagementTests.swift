@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Service
@@ -8,8 +9,8 @@ import Testing
 
     @Test("one address names several hosts, which share user and password") func list() throws {
         let management = try BrokerManagement(address: "https://admin:p%40ss@mq1:15671, mq2,[::1]:15673/")
-        #expect(management.hosts.map(\.string) == ["https://mq1:15671", "https://mq2", "https://[::1]:15673"])
-        #expect(management.authorization == "Basic " + Data("admin:p@ss".utf8).base64EncodedString())
+        expectEqual(management.hosts.map(\.string), ["https://mq1:15671", "https://mq2", "https://[::1]:15673"])
+        expectEqual(management.authorization, "Basic " + Data("admin:p@ss".utf8).base64EncodedString())
     }
 
     @Test(
@@ -32,12 +33,12 @@ import Testing
                 if host.host != living { throw Away() }
             }
         }
-        #expect(asked == ["mq1", "mq2", "mq2", "mq2", "mq3", "mq1"])
+        expectEqual(asked, ["mq1", "mq2", "mq2", "mq2", "mq3", "mq1"])
     }
 
     @Test("when none answers, the error names each") func none() async throws {
         let management = try BrokerManagement(address: "http://a:hidden@mq1:1,mq2:2")
         let failure = try await #require(throws: BrokerManagement.Failure.self) { try await management.ask { _ -> Int in throw Away() } }
-        #expect(failure.description == "http://mq1:1: Away(); http://mq2:2: Away()")
+        expectEqual(failure.description, "http://mq1:1: Away(); http://mq2:2: Away()")
     }
 }

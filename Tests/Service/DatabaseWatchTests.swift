@@ -108,16 +108,16 @@ private struct Copy {
             async let first = copies[0].look()
             async let second = copies[1].look()
             let verdicts = try await [first, second]
-            #expect(verdicts.count { $0 == .unchanged } == 1, "\(verdicts)")
+            expectEqual(verdicts.count { $0 == .unchanged }, 1, "\(verdicts)")
             let epoch = copies[0].outbox.epoch
-            #expect(epoch > 1 && copies[1].outbox.epoch == epoch)
+            expect(epoch > 1 && copies[1].outbox.epoch == epoch)
             try await expectEqual(copies[0].reactions(), [epoch])
             try await expectEqual(
                 database.rows("select \(lostWrite) between lost_from and lost_until from reaction", as: Bool.self), [true])
-            #expect(copies.map { $0.log.count(of: Copy.wentBack) }.reduce(0, +) == 1)
+            expectEqual(copies.map { $0.log.count(of: Copy.wentBack) }.reduce(0, +), 1)
             for copy in copies {
                 let readiness = await copy.concern()
-                #expect(readiness.ready && readiness.checks.first?.ok == false)
+                expect(readiness.ready && readiness.checks.first?.ok == false)
             }
             expectEqual([try await copies[0].republish(), try await copies[1].republish(), try await copies[0].republish()], [1, 0, 0])
             try await expectEqual(database.rows("select distinct routing_key from outbox", as: String.self), [PupilChanged.name])
@@ -178,18 +178,18 @@ private struct Copy {
                 try await database.rows("select sync_state from pg_stat_replication order by 1", as: String.self) == ["async", "sync"]
             }
             try await copy.look()
-            #expect(metrics.last("zvonok_database_standbys") == 2)
+            expectEqual(metrics.last("zvonok_database_standbys"), 2)
             try await database.execute("alter system reset synchronous_standby_names")
             try await promote(server)
             try await expectEqual(copy.look(), .wentBack(because: "the timeline changed, and commits had not waited for every standby"))
-            #expect(copy.outbox.epoch > 1 && metrics.last("zvonok_database_standbys") == 0)
+            expect(copy.outbox.epoch > 1 && metrics.last("zvonok_database_standbys") == 0)
         }
     }
 
     @Test("A commit that may wait for pg_receivewal instead has not waited for the standby", arguments: ["*", "pg_receivewal, a", "a"])
     func logReceiver(names: String) {
         let standbys = Standbys(connected: ["a"], synchronousNames: names, synchronousCommit: "on", logReceivers: 1)
-        #expect((standbys.warning == nil) == (names == "a"))
+        expectEqual(standbys.warning == nil, names == "a")
     }
 
     @Test(
@@ -244,6 +244,6 @@ private struct Copy {
             (["a", "b"], "FIRST 2 (a, b)", "remote_apply", false), (["db-1", "DB2"], "2 (\"db-1\",db2)", "on", false),
         ] as [([String], String, String, Bool)])
     func standbys(connected: [String], names: String, commit: String, warns: Bool) {
-        #expect((Standbys(connected: connected, synchronousNames: names, synchronousCommit: commit).warning != nil) == warns)
+        expectEqual(Standbys(connected: connected, synchronousNames: names, synchronousCommit: commit).warning != nil, warns)
     }
 }

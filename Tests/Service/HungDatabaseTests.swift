@@ -26,9 +26,9 @@ struct HungDatabaseTests {
         try await eventually("the relay has failed") { relay.oldestAge != nil }
 
         let readiness = await Readiness.examine(readinessChecks(BellService.self, parts, relay: relay, loops: []))
-        #expect(readiness.checks.filter { !$0.ok }.map(\.name) == ["database", "outbox"])
-        #expect(readiness.checks.first?.detail.contains("no answer within") == true)
-        #expect(readiness.checks.last?.detail.contains("cannot be read from the database") == true)
+        expectEqual(readiness.checks.filter { !$0.ok }.map(\.name), ["database", "outbox"])
+        expectEqual(readiness.checks.first?.detail.contains("no answer within"), true)
+        expectEqual(readiness.checks.last?.detail.contains("cannot be read from the database"), true)
         #expect(!readiness.checks.contains { $0.detail.contains("broker") })
         running.cancel()
         _ = await running.result

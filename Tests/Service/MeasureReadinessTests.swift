@@ -10,7 +10,7 @@ import Testing
         let checks = [ReadinessCheck("database") { "answers" }, ReadinessCheck("letters", isVital: false) { throw NotReady("3 wait") }]
         let metrics = NotedMetrics()
         _ = try await withMetricsFactory(metrics) { try await MeasureReadiness(checks: checks, logger: Logger(label: "test")).round() }
-        #expect(metrics.last("zvonok_check_ok{check=database}") == 1)
-        #expect(metrics.last("zvonok_check_ok{check=letters}") == 0)
+        expectEqual(metrics.last("zvonok_check_ok{check=database}"), 1)
+        expectEqual(metrics.last("zvonok_check_ok{check=letters}"), 0)
     }
 }

@@ -42,17 +42,17 @@ import Testing
             """
         async let applied: [String] = migrate(file)
         try await eventually { log.count(of: Self.waits) > 0 }
-        #expect(log.values(of: "file", with: Self.waits).first == "bell/002-second")
-        #expect(log.values(of: "heldBy", with: Self.waits).first?.contains(/session \d+, application «old copy»/) == true)
+        expectEqual(log.values(of: "file", with: Self.waits).first, "bell/002-second")
+        expectEqual(log.values(of: "heldBy", with: Self.waits).first?.contains(/session \d+, application «old copy»/), true)
         try await database.execute("insert into go_on default values")
         try await request
         try await expectEqual(applied, ["bell/001-first", "bell/002-second"])
-        #expect(log.values(of: "file", with: Self.retries) == ["bell/002-second"])
+        expectEqual(log.values(of: "file", with: Self.retries), ["bell/002-second"])
     }
 
     @Test("deadlocks are retried a bounded number of times, other errors never", arguments: [("40P01", 9), ("22012", 0)])
     func givesUp(state: String, retries: Int) async {
         await #expect(throws: Migrations.Failure.self) { try await migrate("do $$ begin raise sqlstate '\(state)'; end $$") }
-        #expect(log.count(of: Self.retries) == retries)
+        expectEqual(log.count(of: Self.retries), retries)
     }
 }

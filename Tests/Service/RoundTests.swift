@@ -27,7 +27,7 @@ import Testing
                 }
             }
         }
-        #expect(served == Array(ids.dropFirst()) && failed?.changed == 20 && failed?.errors.count == 1)
+        expect(served == Array(ids.dropFirst()) && failed?.changed == 20 && failed?.errors.count == 1)
     }
 
     @Test(
@@ -41,7 +41,7 @@ import Testing
                 try await database.execute("update item set done = done + 1 where \(chosen.allows("id"))")
             }
         }
-        #expect(failed.map { Set($0.errors.keys) } == Set(broken.map { "item \($0.text)" }))
+        expectEqual(failed.map { Set($0.errors.keys) }, Set(broken.map { "item \($0.text)" }))
         try await expect(database.rows("select id from item where done <> 1 and not is_broken", as: UUID.self).isEmpty)
     }
 
@@ -49,7 +49,7 @@ import Testing
         let failed = await #expect(throws: ItemsFailed.self) {
             try await Round.together("item", due: "select unnest(\(ids))", in: database) { _ in throw Broken() }
         }
-        #expect(failed.map { Array($0.errors.keys) } == ["every item"])
+        expectEqual(failed.map { Array($0.errors.keys) }, ["every item"])
     }
 
     @Test("a database that is away ends the round, and no item is blamed") func outage() async throws {
@@ -61,13 +61,13 @@ import Testing
                 return try await away.execute("select")
             }
         }
-        #expect(tried == 1)
+        expectEqual(tried, 1)
     }
 
     @Test("cancellation ends the round") func cancellation() async {
         let round: Task<Int, any Error> = Task {
             try await Round.each("school", of: ids, in: database) { id in
-                #expect(id == ids[0])
+                expectEqual(id, ids[0])
                 withUnsafeCurrentTask { $0?.cancel() }
                 throw Broken()
             }
@@ -86,11 +86,11 @@ import Testing
             items.note(errors, at: start)
             items.note(errors, at: start)
             items.note([:], at: start + .seconds(29))
-            #expect(series().count == 21 && series().contains(#"zvonok_round_failing_items{work="w",item="others"} 5"#))
+            expect(series().count == 21 && series().contains(#"zvonok_round_failing_items{work="w",item="others"} 5"#))
             items.note(["school 34": Broken()], at: start + .seconds(30))
         }
-        #expect(series().map { $0.drop { $0 != "," } } == [#",item="others"} 0"#, #",item="school 34"} 1"#])
-        #expect(log.count(of: "an item failed; the round went on") == 25 && log.count(of: "an item fails no more") == 24)
+        expectEqual(series().map { $0.drop { $0 != "," } }, [#",item="others"} 0"#, #",item="school 34"} 1"#])
+        expect(log.count(of: "an item failed; the round went on") == 25 && log.count(of: "an item fails no more") == 24)
     }
 
     private struct HalfBroken: RepeatedWork {
@@ -105,11 +105,11 @@ import Testing
     @Test("a round with a failed item counts as ended, and comes again later and later") func running() async throws {
         let metrics = NotedMetrics()
         try await Task { try await withMetricsFactory(metrics) { try await HalfBroken().run() } }.value
-        #expect(metrics.last("zvonok_round_failing_items{work=w,item=school 1}") == 1)
-        #expect(metrics.sum("zvonok_round_changes_total{work=w}") == 2 && metrics.sum("zvonok_round_failures_total{work=w}") == 0)
+        expectEqual(metrics.last("zvonok_round_failing_items{work=w,item=school 1}"), 1)
+        expect(metrics.sum("zvonok_round_changes_total{work=w}") == 2 && metrics.sum("zvonok_round_failures_total{work=w}") == 0)
         let pauses: [Int64] = [1, 2, 6, 7, 99].map {
             RepeatedWorkRules.pause(.seconds(3600), afterFailures: 0, inPart: $0).components.seconds
         }
-        #expect(pauses == [1, 4, 1024, 3600, 3600])
+        expectEqual(pauses, [1, 4, 1024, 3600, 3600])
     }
 }

@@ -1,6 +1,7 @@
 import Logging
 import Service
 import ServiceLifecycle
+import Support
 import Testing
 
 @Suite("Names in a group of services") struct ServiceNameTests {
@@ -12,6 +13,6 @@ import Testing
 
     @Test("the log gets a service's type and nothing that it holds") func names() {
         let group = ServiceGroupConfiguration(naming: [Sender()], logger: Logger(label: "test"))
-        #expect(group.services.map(\.serviceName) == ["Sender"])
+        expectEqual(group.services.map(\.serviceName), ["Sender"])
     }
 }

@@ -31,7 +31,7 @@ import Testing
         let other = try await copy(named: name)
         try await database.execute("insert into database_heartbeat values (\(UUID()), 1, \(Date() + (hasHeartbeat ? 600 : -600)))")
         let passed: Void? = try? await database.read { try RunningCopy.refuseIncompatible(of: "bell", in: $0) }
-        #expect((passed == nil) == isRefused)
+        expectEqual(passed == nil, isRefused)
         await other.close()
     }
 
@@ -49,7 +49,7 @@ import Testing
         await old.close()
         try await eventually { try await published() == ["bell.peers.all"] }
         let readiness = await Readiness.examine([round.concern], limit: .seconds(60))
-        #expect(readiness.ready && readiness.checks.first?.detail == "waits for identity (1 state; not upgraded or not started)")
+        expect(readiness.ready && readiness.checks.first?.detail == "waits for identity (1 state; not upgraded or not started)")
     }
 
     @Test("a kind of state that cannot be finished is named, and keeps no other waiting") func poisoned() async throws {
@@ -60,13 +60,13 @@ import Testing
         try await database.execute("update needed_state set run_id = gen_random_uuid(), owner_epoch = 1, sent = 1, all_sent_at = now()")
         try await database.execute("insert into republished select run_id, queue || '/' || state, gen_random_uuid() from needed_state")
         let failed = await #expect(throws: ItemsFailed.self) { try await round.round() }
-        #expect(failed?.errors.keys.sorted() == ["bell.pupils/\(PupilChanged.name)"])
+        expectEqual(failed?.errors.keys.sorted(), ["bell.pupils/\(PupilChanged.name)"])
         try await expectEqual(
             database.rows("select state from needed_state where done_at is not null", as: String.self), [ClassChanged.name])
     }
 
     @Test("versions are compared by their numbers", arguments: [(nil, true), ("0.4.0", true), ("0.9.0", false), ("0.10.0", false)])
     func order(version: String?, isOlder: Bool) {
-        #expect(Peer(service: "bell", version: version, revisions: [:], waitsFor: []).isOlder(than: "0.9.0") == isOlder)
+        expectEqual(Peer(service: "bell", version: version, revisions: [:], waitsFor: []).isOlder(than: "0.9.0"), isOlder)
     }
 }

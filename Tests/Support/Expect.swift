@@ -1,8 +1,8 @@
 import Foundation
 public import Testing
 
-// `#expect` cannot show the values of a condition that contains `try` or `await`, and its expansion is slow to compile. These
-// functions take its place there: `try await expectEqual(mother.get(path).status, .ok)`.
+// `#expect` cannot show the values of a condition that contains `try` or `await`, and its expansion is slow to compile, most of all
+// around `==`. These functions take its place in both cases: `try await expectEqual(mother.get(path).status, .ok)`.
 
 /// Records an issue, with the line of source code, unless the condition holds. The test goes on.
 public func expect(
@@ -29,6 +29,15 @@ public func expectEqual<Element: Equatable>(
 ) {
     guard actual != expected else { return }
     recordFailure(comparing: (actual, expected), comment(), fileID: fileID, filePath: filePath, line: line)
+}
+
+/// Records an issue, with the line of source code and the value, unless the value is nil. The test goes on.
+public func expectNil<Value>(
+    _ actual: Value?, _ comment: @autoclosure () -> Comment? = nil,
+    fileID: StaticString = #fileID, filePath: StaticString = #filePath, line: Int = #line
+) {
+    guard let actual else { return }
+    recordFailure(comparing: (actual, Value?.none as Any), comment(), fileID: fileID, filePath: filePath, line: line)
 }
 
 private func recordFailure(comparing pair: (Any, Any)?, _ comment: Comment?, fileID: StaticString, filePath: StaticString, line: Int) {

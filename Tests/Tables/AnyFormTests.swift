@@ -14,8 +14,8 @@ import Testing
         let table = try Table(try disguise.file(of: pupils), as: [ListedPupil.kind])
         // A sign that the old tables lack comes back as its neighbour.
         let read = try table.pupils.map { "\($0)".replacing("\\'", with: "’") }
-        #expect(read == pupils.map { "\($0)" }, "\(disguise.steps)")
-        #expect(table.damage == [], "\(disguise.steps)")
+        expectEqual(read, pupils.map { "\($0)" }, "\(disguise.steps)")
+        expectEqual(table.damage, [], "\(disguise.steps)")
     }
 
     static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Files")
@@ -23,7 +23,7 @@ import Testing
     @Test("A workbook with a title, merged classes, a hidden row, dates and numbers as numbers", arguments: ["xlsx", "xls", "ods"])
     func workbooks(_ form: String) throws {
         let file = try TableFile(Data(contentsOf: Self.folder.appending(path: "pupils.\(form)")), name: "pupils.\(form)")
-        #expect(file.form.rawValue == form)
+        expectEqual(file.form.rawValue, form)
         let table = try Table(file, as: [ListedPupil.kind])
         try expectEqual(
             table.pupils,
@@ -34,7 +34,7 @@ import Testing
                 try ListedPupil("000007", "Ветрова Анна Михайловна", "2014-01-09", "6А"),
                 try ListedPupil("000008", "Ёлкин Семён Петрович", "2014-06-15", "6А"),
             ])
-        #expect(table.rows.map(\.line) == [6, 7, 8, 9, 10])
+        expectEqual(table.rows.map(\.line), [6, 7, 8, 9, 10])
         let notes = table.account.lines.joined(separator: "\n")
         for told in ["Row 12 (", "It is a total", "hidden them: 7", "«Выбывшие»"] { #expect(notes.contains(told), "\(told) in \(notes)") }
     }
@@ -43,6 +43,6 @@ import Testing
     func capitals(_ table: String) throws {
         let text = "НОМЕР;ФАМИЛИЯ;ИМЯ;ДАТА РОЖДЕНИЯ;КЛАСС\n1;ЩУКИНА;ЗОЯ;14.05.2013;7Б\n"
         let read = try Table(TableFile(Disguise.encoded(text, table), name: "list.csv"), as: [ListedPupil.kind])
-        #expect(read.rows.map { $0["surname"] } == ["ЩУКИНА"])
+        expectEqual(read.rows.map { $0["surname"] }, ["ЩУКИНА"])
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @Suite("What the reader of lists says") struct TablesCatalogueTests {
@@ -13,7 +14,7 @@ import Testing
                 let text = String(match.output.1)
                 let entry = try #require(catalogue.firstRange(of: "\nmsgid \"\(text)\"\nmsgstr \""), "\(text)")
                 let russian = catalogue[entry.upperBound...].prefix { $0 != "\n" }
-                #expect(russian.count > 5 && russian.matches(of: /%@/).count == text.matches(of: /%@/).count, "\(text)")
+                expect(russian.count > 5 && russian.matches(of: /%@/).count == text.matches(of: /%@/).count, "\(text)")
                 count += 1
             }
         }

@@ -31,8 +31,8 @@ import Testing
         let backslashes = SampleBook.zip(book.parts.map { ($0.name.replacing("/", with: "\\"), $0.text) })
         for file in [book.xlsx, backslashes] {
             let table = try Table(TableFile(file, name: ""), as: [ShapesTests.menu])
-            #expect(table.rows.map { $0["dish"] } == ["Суп", "Чай_x0041_"])
-            #expect(table.damage.map { $0.reason.prefix(22) } == ["A cell shows the error", "A formula has no value"])
+            expectEqual(table.rows.map { $0["dish"] }, ["Суп", "Чай_x0041_"])
+            expectEqual(table.damage.map { $0.reason.prefix(22) }, ["A cell shows the error", "A formula has no value"])
         }
     }
 
@@ -48,9 +48,9 @@ import Testing
         let own = [(name: "xl/styles.xml", text: styles), (name: "xl/sharedStrings.xml", text: "<sst><si/><si>\(run)</si></sst>")]
         let file = try TableFile(SampleBook.zip(book.parts.filter { $0.name != "xl/styles.xml" } + own), name: "")
         let table = try Table(file, as: [ShapesTests.menu])
-        #expect(table.rows.map { $0["dish"] } == ["Суп", "Щи", "Сок", "Сок", "Чай"])
-        #expect(table.notes.map(\.values) == [["Обед", "3, 4, 5"]])
-        #expect(file.accountOfGrids.guesses.map(\.values) == [["Обед", "3, 4, 5"], ["Архив", "1"]])
+        expectEqual(table.rows.map { $0["dish"] }, ["Суп", "Щи", "Сок", "Сок", "Чай"])
+        expectEqual(table.notes.map(\.values), [["Обед", "3, 4, 5"]])
+        expectEqual(file.accountOfGrids.guesses.map(\.values), [["Обед", "3, 4, 5"], ["Архив", "1"]])
     }
 
     @Test("An inline string is read once, wherever a cached value stands beside it") func inlineAndCached() throws {
@@ -61,7 +61,7 @@ import Testing
             "<c t='str'><v>Пробина</v><v>Пробина</v></c>",
         ]
         let read: [Sheet] = try TableFile(SampleBook(cells.joined(separator: ";")).xlsx, name: "list.xlsx").grids()
-        #expect(read.first?.rows.first?.cells == Array(repeating: "Пробина", count: 5))
+        expectEqual(read.first?.rows.first?.cells, Array(repeating: "Пробина", count: 5))
     }
 
     @Test("The same in ODS, with its hidden sheets and merged cells") func ods() throws {
@@ -77,8 +77,8 @@ import Testing
             </table-row></table></document>
             """
         let row = try #require(try cells(SampleBook.zip([("content.xml", content)])).first)
-        #expect(row.prefix(6) == ["a\nb", "a\nb", "25%", "1016.13", "1250", "13:30"])
-        #expect(row.map { Sheet.fault(of: $0) != nil }.suffix(3) == [false, true, true])
+        expectEqual(row.prefix(6), ["a\nb", "a\nb", "25%", "1016.13", "1250", "13:30"])
+        expectEqual(row.map { Sheet.fault(of: $0) != nil }.suffix(3), [false, true, true])
     }
 
     @Test("HTML and SpreadsheetML are read under any name", arguments: [String.Encoding.utf16, .windowsCP1251])
@@ -104,7 +104,7 @@ import Testing
     @Test("A stray quotation mark is named and joins no rows", arguments: ["\"Лес\" и степь", "Лес\""])
     func quote(last: String) throws {
         let table = try Table(TableFile(text: "Блюдо;Цена\n\"Суп;1\nЧай;2\n\(last);3\n\"в две\nстроки\";4\n"), as: [ShapesTests.menu])
-        #expect(table.damage.map(\.line) == [2] && table.rows.map { $0["dish"] } == ["Чай", last, "в две строки"])
+        expect(table.damage.map(\.line) == [2] && table.rows.map { $0["dish"] } == ["Чай", last, "в две строки"])
     }
 
     @Test("A huge merged range costs nothing; an endless stream and a large file are refused unread") func limits() throws {

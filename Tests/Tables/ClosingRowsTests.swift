@@ -49,8 +49,8 @@ struct ClosingRowsTests {
         let book: SampleBook = SampleBook([sheet])
         for data in [book.xlsx, book.ods, book.odt] {
             let read: Table = try Table(try TableFile(data, name: "list"), as: [Self.books])
-            #expect(read.rows.map { "\($0["title"])|\($0["class"])|\($0["copies"])" } == expected)
-            #expect(read.damage.isEmpty && read.account.unused.count == sheet.rows.count - 1 - expected.count)
+            expectEqual(read.rows.map { "\($0["title"])|\($0["class"])|\($0["copies"])" }, expected)
+            expect(read.damage.isEmpty && read.account.unused.count == sheet.rows.count - 1 - expected.count)
             #expect(!read.account.lines.joined().contains("differs"))
         }
     }
@@ -72,7 +72,7 @@ struct ClosingRowsTests {
         ])
     func people(last: String, stays: Bool) throws {
         let read: Table = try table("№;ФИО;Дата рождения\n1;Лосев Ян;02.03.2013\n2;Ли Мэй;03.03.2013\n" + last, as: ShapesTests.family)
-        #expect(read.rows.count == (stays ? 3 : 2))
+        expectEqual(read.rows.count, stays ? 3 : 2)
     }
 
     @Test(
@@ -83,7 +83,7 @@ struct ClosingRowsTests {
         ] as [(String, String?)])
     func dates(other: String, day: String?) throws {
         let read: Table = try table("Название;Дата;Срок\nЛес;02/11/2015\nСтепь;" + other)
-        #expect(read.rows[0]["day"] == (day ?? "02/11/2015") && (read.rows[0].refusal(of: "day") == nil) == (day != nil))
-        #expect(read.account.lines.contains { $0.contains("slashes") } == (day != nil))
+        expect(read.rows[0]["day"] == (day ?? "02/11/2015") && (read.rows[0].refusal(of: "day") == nil) == (day != nil))
+        expectEqual(read.account.lines.contains { $0.contains("slashes") }, day != nil)
     }
 }

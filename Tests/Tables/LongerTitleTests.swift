@@ -18,8 +18,8 @@ import Testing
     @Test("Words that leave the meaning alone are dropped, and that is said") func dropped() throws {
         let read: Table = try table(
             "№ п/п;Фамилия, имя обучающегося;Класс;Категория семьи;Срок действия справки;Номер справки\n1;Агеев Иван;5А;ОВЗ;май;7")
-        #expect(read.places == ["name": 1, "class": 2, "category": 3, "until": 4] && read.doubts.isEmpty)
-        #expect(read.account.guesses.map(\.values.last) == ["ФИО", "категория", "срок действия"])
+        expect(read.places == ["name": 1, "class": 2, "category": 3, "until": 4] && read.doubts.isEmpty)
+        expectEqual(read.account.guesses.map(\.values.last), ["ФИО", "категория", "срок действия"])
         for title in ["Ф.И. учащегося", "Ф.И.О. ребёнка полностью", "Фамилия и имя воспитанника (по списку)"] {
             try expectEqual(table("Класс;\(title)\n5А;Агеев Иван").places["name"], 1, "\(title)")
         }
@@ -45,10 +45,10 @@ import Testing
     @Test("A title with unknown further words is asked about until the school has answered") func asked() throws {
         let text = "ФИО;Категория по приказу\nАгеев Иван;ОВЗ"
         let read: Table = try table(text)
-        #expect(read.places["category"] == nil && read.doubts.map(\.titles) == [["Категория по приказу"]])
+        expect(read.places["category"] == nil && read.doubts.map(\.titles) == [["Категория по приказу"]])
         for key in ["category", ""] {
             let answered: Table = try table(text, as: Self.meals.calling(["Категория по приказу": key]))
-            #expect(answered.doubts.isEmpty && answered.rows[0]["category"] == (key.isEmpty ? "" : "ОВЗ"))
+            expect(answered.doubts.isEmpty && answered.rows[0]["category"] == (key.isEmpty ? "" : "ОВЗ"))
         }
     }
 }

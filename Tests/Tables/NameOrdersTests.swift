@@ -19,7 +19,7 @@ import Testing
     func column(title: String, cells: String, surnames: String) {
         let column = NameColumn(cells.split(separator: ", ").map(String.init), title: title)
         let read: [String] = column.names.map { $0?.surname ?? "-" } + column.questions.map { _ in "?" }
-        #expect(read.joined(separator: " ") == surnames)
+        expectEqual(read.joined(separator: " "), surnames)
     }
 
     @Test("In either order, or in both, every name comes out right once the questions are answered")

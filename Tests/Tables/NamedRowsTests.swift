@@ -11,9 +11,9 @@ import Testing
     func quoted() throws {
         let table = try NamedRows(
             text: "\u{feff}\"school\",name\r\n7,\"Школа \"\"Набережная\"\", корпус 2\"\r\n\r\n8,\"в две\nстроки\"\r\n9,конец")
-        #expect(table.columns == ["school", "name"])
-        #expect(table.rows.map { $0["name"] } == ["Школа \"Набережная\", корпус 2", "в две\nстроки", "конец"])
-        #expect(table.rows.map(\.line) == [2, 4, 6])
+        expectEqual(table.columns, ["school", "name"])
+        expectEqual(table.rows.map { $0["name"] }, ["Школа \"Набережная\", корпус 2", "в две\nстроки", "конец"])
+        expectEqual(table.rows.map(\.line), [2, 4, 6])
         #expect(table.damage.isEmpty)
     }
 
@@ -26,30 +26,30 @@ import Testing
     @Test("A row with another number of cells and an open quotation mark are named by their lines")
     func damage() throws {
         let table = try NamedRows(text: "name,price\nчай\nсок,35\nхлеб,2,3\n\"плов,90\nборщ,80\n")
-        #expect(table.rows.map(\.line) == [3])
-        #expect(table.damage.map(\.line).sorted() == [2, 4, 5])
-        #expect(table.damage.last?.reason == "3 fields where the header has 2")
+        expectEqual(table.rows.map(\.line), [3])
+        expectEqual(table.damage.map(\.line).sorted(), [2, 4, 5])
+        expectEqual(table.damage.last?.reason, "3 fields where the header has 2")
     }
 
     @Test("A recognised list and its text as written give the same rows")
     func same() throws {
         let text = "Name,price,Group\n\"Чай, чёрный\",\"20\",\"два\nряда\"\n  сок ,35.50,\n"
         for table in [try NamedRows(text: text), try NamedRows(Data(text.utf8), name: "prices.csv", as: products)] {
-            #expect(table.columns == ["name", "price", "group"] && table.damage.isEmpty && table.refusal == nil)
-            #expect(table.rows.map(\.line) == [2, 4])
-            #expect(
-                table.rows.map { row in table.columns.map { row[$0] } } == [["Чай, чёрный", "20", "два\nряда"], ["сок", "35.50", ""]])
+            expect(table.columns == ["name", "price", "group"] && table.damage.isEmpty && table.refusal == nil)
+            expectEqual(table.rows.map(\.line), [2, 4])
+            expectEqual(
+                table.rows.map { row in table.columns.map { row[$0] } }, [["Чай, чёрный", "20", "два\nряда"], ["сок", "35.50", ""]])
         }
     }
 
     @Test("A text that is no list of the kind reaches its importer as written, with the reason")
     func unrecognised() throws {
         let other = try NamedRows(Data("name,weight\nчай,200\n".utf8), name: "prices.csv", as: products)
-        #expect(other.columns == ["name", "weight"] && other.rows.map(\.line) == [2] && other.refusal != nil)
+        expect(other.columns == ["name", "weight"] && other.rows.map(\.line) == [2] && other.refusal != nil)
         let empty = try NamedRows(Data(), name: "prices.csv", as: products)
         #expect(empty.columns.isEmpty && empty.rows.isEmpty && empty.damage.isEmpty)
         let control = try NamedRows(Data("name,price\nча\u{1f}й,20\n".utf8), name: "prices.csv", as: products)
-        #expect(control.rows.map { $0["price"] } == ["20"])
+        expectEqual(control.rows.map { $0["price"] }, ["20"])
     }
 
     @Test("Too many bytes or rows are refused, whether the header is known or not", arguments: ["name;price\n", "a;b\n"])

@@ -26,8 +26,8 @@ import Testing
     @Test("EX-5: columns are found by name, also in a folder; what is not read is named", arguments: ["", "выгрузка/"])
     func reading(folder: String) async throws {
         let zip = try #require(try await read(Self.files.merging(["results.csv": "x"]) { $1 }, in: folder))
-        #expect(!zip.hasRoles && zip.rows(.users).map(zip.number(of:)) == ["1001", "u2"])
-        #expect(zip.row("u1", of: .users)?.list("agentSourcedIds") == ["u2", "u3"] && zip.row("u3", of: .users) == nil)
+        expect(!zip.hasRoles && zip.rows(.users).map(zip.number(of:)) == ["1001", "u2"])
+        expect(zip.row("u1", of: .users)?.list("agentSourcedIds") == ["u2", "u3"] && zip.row("u3", of: .users) == nil)
         let said = zip.account.lines.joined(separator: "\n")
         #expect(said.contains("results.csv): Marks and works are not taken") && said.contains("users.csv, row 4"))
         try await expect(read(["письмо.txt": "x"]) == nil)
@@ -43,8 +43,8 @@ import Testing
         ]
         let zip: OneRoster = try #require(try await read(files, in: "выгрузка/"))
         let agents: [[String]] = zip.rows(.users).map { $0.list("agentSourcedIds") }
-        #expect(agents == [["u2"], []])
-        #expect(zip.row("u1", of: .demographics)?["birthDate"] == "2013-05-14")
+        expectEqual(agents, [["u2"], []])
+        expectEqual(zip.row("u1", of: .demographics)?["birthDate"], "2013-05-14")
         #expect(zip.account.lines.joined().contains("has no manifest.csv"))
     }
 
@@ -72,10 +72,10 @@ import Testing
         ]
         let content: Data = try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) })
         let schools: [String] = try await OneRoster.schools(in: content).map(\.id)
-        #expect(schools == ["A", "B"])
+        expectEqual(schools, ["A", "B"])
         let zip: OneRoster = try #require(try await OneRoster.read(content, name: "district.zip", school: "A"))
         let kept: [[String]] = [OneRosterFile.users, .roles, .classes, .enrollments].map { zip.rows($0).map(\.id) }
-        #expect(kept == [["p1", "a1"], ["r1", "r4"], ["c1"], ["e1"]])
+        expectEqual(kept, [["p1", "a1"], ["r1", "r4"], ["c1"], ["e1"]])
         #expect(zip.account.lines.joined().contains("only «Первая» is read. People left out: 2."))
     }
 
@@ -93,7 +93,7 @@ import Testing
         files["enrollments.csv"] = "sourcedId,classSourcedId,userSourcedId,role,endDate\ne1,c1,u1,student,2027-06-01\n"
         let zip: OneRoster = try #require(try await read(files))
         let row: OneRoster.Row = try #require(zip.rows(.enrollments).first)
-        #expect(zip.lastDay(of: row)?.iso == last)
+        expectEqual(zip.lastDay(of: row)?.iso, last)
     }
 
     @Test(
@@ -112,6 +112,6 @@ import Testing
         var files = Self.files
         files[file] = files[file]?.replacing(old, with: new)
         let refusal = await #expect(throws: FileRefused.self) { try await read(files) }
-        #expect(refusal?.description.contains(words) == true, "\(String(describing: refusal))")
+        expectEqual(refusal?.description.contains(words), true, "\(String(describing: refusal))")
     }
 }

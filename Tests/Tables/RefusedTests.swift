@@ -16,7 +16,7 @@ import Testing
             ("PK\u{3}\u{4}", "damaged"), ("", "empty"),
         ] {
             let refused = #expect(throws: FileRefused.self, "\(word)") { try TableFile(text: beginning) }
-            #expect(refused?.description.contains(word) == true, "\(beginning): \(refused?.description ?? "")")
+            expectEqual(refused?.description.contains(word), true, "\(beginning): \(refused?.description ?? "")")
         }
         #expect(throws: FileRefused.self) { try TableFile(Data([0, 1, 2, 0, 0, 3, 255, 0, 7]), name: "picture.csv") }
         #expect(throws: FileRefused.self) { try TableFile(Data(count: TableLimits.bytes + 1), name: "large.csv") }
@@ -28,9 +28,9 @@ import Testing
         let row = "<table-row><table-cell formula='\(name)\(name)'><p>1</p></table-cell></table-row>"
         let xml = "<table name='\(name)'>\(row)</table>"
         let workbook = try? TableFile(SampleBook.zip([("content.xml", xml)]), name: "")
-        #expect((workbook != nil) == (length == 8192))
+        expectEqual(workbook != nil, length == 8192)
         let events: Void? = try? XMLReader.read(Data("<table name='\(name)'/>".utf8)) { _ in }
-        #expect((events != nil) == (length == 8192))
+        expectEqual(events != nil, length == 8192)
     }
 
     @Test("A sheet that is cut off is refused, like any other XML") func cutOff() {
@@ -59,9 +59,9 @@ import Testing
     @Test("Missing columns are named as people call them; a list without a header is told so")
     func header() throws {
         let missing = #expect(throws: FileRefused.self) { try table("Фамилия;Имя;Номер\nЛосев;Фёдор;1\n") }
-        #expect(missing?.description == "Columns are missing: «дата рождения».")
+        expectEqual(missing?.description, "Columns are missing: «дата рождения».")
         let none = #expect(throws: FileRefused.self) { try table("1;Лосев;Фёдор\n2;Котов;Илья\n") }
-        #expect(none?.description.contains("20 rows") == true)
+        expectEqual(none?.description.contains("20 rows"), true)
         let classes = TableKind("classes", [.init("school", isRequired: true), .init("class", "класс", isRequired: true)])
         let both = [ListedPupil.kind, classes]
         // What asks for more is meant, and a title that holds two words of another list is no header.
@@ -80,21 +80,21 @@ import Testing
 
             """
         let rows = try table(text).rows
-        #expect(rows.map { $0["pupil_number"] } == ["412", "7,91612E+10"])
-        #expect(rows[0].refusal(of: "birth_date")?.description.contains("month first") == true)
-        #expect(rows[0]["birth_date"] == "03/04/2013")
-        #expect(rows[0].refusal(of: "pupil_number") == nil)
+        expectEqual(rows.map { $0["pupil_number"] }, ["412", "7,91612E+10"])
+        expectEqual(rows[0].refusal(of: "birth_date")?.description.contains("month first"), true)
+        expectEqual(rows[0]["birth_date"], "03/04/2013")
+        expectNil(rows[0].refusal(of: "pupil_number"))
         for column in ["birth_date", "pupil_number", "class"] { #expect(rows[1].refusal(of: column) != nil, "\(column)") }
     }
 
     @Test("A line with more fields than the header, and a quotation mark that is never closed, are damage and no misread")
     func shifted() throws {
         let shifted = try table("Номер,Фамилия,Имя,Дата рождения\n1,Лосев,Фёдор,Ильич,2013-05-14\n2,Котов,Илья,2013-05-14,\n3,Ли\n")
-        #expect(shifted.rows.map(\.line) == [3])
-        #expect(shifted.damage.map(\.line) == [2, 4])
-        #expect(shifted.damage.map(\.why.description) == ["5 fields where the header has 4", "2 fields where the header has 4"])
+        expectEqual(shifted.rows.map(\.line), [3])
+        expectEqual(shifted.damage.map(\.line), [2, 4])
+        expectEqual(shifted.damage.map(\.why.description), ["5 fields where the header has 4", "2 fields where the header has 4"])
         let open = try table("Номер,Фамилия,Имя,Дата рождения\n1,\"Лосев,Фёдор,2013-05-14\n2,Котов,Илья,2013-05-14\n")
-        #expect(open.rows.isEmpty && open.damage.map(\.line) == [2])
+        expect(open.rows.isEmpty && open.damage.map(\.line) == [2])
     }
 
     @Test("A class stands above its pupils, beside the first of them, or beside each; one that is forgotten is not guessed")
@@ -102,13 +102,13 @@ import Testing
         let above = try table(
             "Номер;Фамилия;Имя;Дата рождения\n7 «Б» класс;;;\n1;Лосев;Фёдор;14.05.2013\n2;Котов;Илья;14.05.2013\nКласс: 8А;;;\n3;Ли;Мэй;14.05.2012\n"
         )
-        #expect(above.rows.map { $0["class"] } == ["7Б", "7Б", "8А"])
+        expectEqual(above.rows.map { $0["class"] }, ["7Б", "7Б", "8А"])
         let beside = try table(
             "Класс;Номер;Фамилия;Имя;Дата рождения\n7Б;1;Лосев;Фёдор;14.05.2013\n;2;Котов;Илья;14.05.2013\n;3;Ли;Мэй;14.05.2013\n")
-        #expect(beside.rows.map { $0["class"] } == ["7Б", "7Б", "7Б"])
+        expectEqual(beside.rows.map { $0["class"] }, ["7Б", "7Б", "7Б"])
         let forgotten = try table(
             "Класс;Номер;Фамилия;Имя;Дата рождения\n7Б;1;Лосев;Фёдор;14.05.2013\n7Б;2;Котов;Илья;14.05.2013\n;3;Ли;Мэй;14.05.2013\n;4;Ли;Ян;14.05.2013\n"
         )
-        #expect(forgotten.rows.map { $0["class"] } == ["7Б", "7Б", "", ""])
+        expectEqual(forgotten.rows.map { $0["class"] }, ["7Б", "7Б", "", ""])
     }
 }

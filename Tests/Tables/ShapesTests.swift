@@ -36,22 +36,22 @@ import Testing
 
     @Test("The class comes from a sheet's name, a title, a merged cell or two columns") func classes() throws {
         let sheets = try table(Self.perClass)
-        #expect(values(sheets, "class", "name", "phone") == ["7Б|Ли Мэй|11", "5А|Ким Ян|22"])
-        #expect(sheets.rows.map { "\(sheets.place(ofLine: $0.line))" } == ["Sheet «7Б», row 2", "Sheet «5 А класс», row 2"])
+        expectEqual(values(sheets, "class", "name", "phone"), ["7Б|Ли Мэй|11", "5А|Ким Ян|22"])
+        expectEqual(sheets.rows.map { "\(sheets.place(ofLine: $0.line))" }, ["Sheet «7Б», row 2", "Sheet «5 А класс», row 2"])
         expectEqual(values(try table(Self.blocks), "class", "name"), ["7Б|Ли Мэй", "5А|Ким Ян"])
         expectEqual(values(try table(Self.merged), "class"), ["7Б", "7Б", "5А"])
         for header in ["Класс;Литера", "Параллель;Буква", "Параллель;Класс", "Класс;"] {
             let two = try table(SampleBook("\(header);ФИО\n7;б;Ли Мэй"))
-            #expect(values(two, "class") == ["7Б"] && two.account.isEmpty, "\(header)")
+            expect(values(two, "class") == ["7Б"] && two.account.isEmpty, "\(header)")
         }
     }
 
     @Test("A title that names no class ends the class above it") func unknownTitle() throws {
         let read = try table(SampleBook("№;ФИО\n7Б\n1;Ли Мэй\nПятый А\n1;Ким Ян\n2"))
-        #expect(read.rows.map { $0.refusal(of: "class") != nil } == [false, true])
-        #expect(read.account.unused.map(\.place.description) == ["Column «№»", "Row 4", "Row 6"])
+        expectEqual(read.rows.map { $0.refusal(of: "class") != nil }, [false, true])
+        expectEqual(read.account.unused.map(\.place.description), ["Column «№»", "Row 4", "Row 6"])
         for none in ["1", "2 смена", "1-4 классы", "Лист1", "Школа № 5 А", "7А и 7Б", "2026/27 учебный год", "на 1 сентября"] {
-            #expect(ClassTitle.find(in: none) == nil, "\(none)")
+            expectNil(ClassTitle.find(in: none), "\(none)")
         }
     }
 
@@ -61,7 +61,7 @@ import Testing
         unmerged.sheets[0].merges = []
         for book in [Self.twoRows, unmerged, flat] {
             let read = try table(book)
-            #expect(values(read, "name", "phone", "mother", "mother_phone", "father", "father_phone") == ["Ли Мэй|1|Ли Ада|2|Ли Ян|3"])
+            expectEqual(values(read, "name", "phone", "mother", "mother_phone", "father", "father_phone"), ["Ли Мэй|1|Ли Ада|2|Ли Ян|3"])
             #expect(read.doubts.isEmpty && read.account.unused.isEmpty)
         }
     }
@@ -71,7 +71,7 @@ import Testing
         let book = SampleBook("ФИО;Телефон;\(second)\nЛи Мэй;1;2")
         let titles = try #require(try table(book).doubts.first).titles
         let answered = try table(book, as: Self.family.calling([titles[0]: "", titles[1]: "mother_phone"]))
-        #expect(answered.doubts.isEmpty && values(answered, "phone", "mother_phone") == ["|2"])
+        expect(answered.doubts.isEmpty && values(answered, "phone", "mother_phone") == ["|2"])
         let both = TableKind("both", [.init("one", "номер"), .init("other", "номер")])
         try expectEqual(table(SampleBook("Номер\n7"), as: both).doubts.count, 1)
     }
@@ -80,9 +80,9 @@ import Testing
         let text =
             "Приём пищи;Блюдо;Калорийность;Цена;Примечание\nОбед;Всего один суп;220 ккал;40 руб.;Итого\n;Чай;2 кДж\nОбед;Итого за обед;222;40"
         let read = try table(SampleBook(text, merges: ["A2:A3", "D2:D3"]), as: Self.menu)
-        #expect(values(read, "meal", "dish", "kcal", "price") == ["Обед|Всего один суп|220|40", "Обед|Чай|2 кДж|"])
-        #expect(read.totals.map(\.line) == [4] && read.account.guesses.count == 3)
-        #expect(read.account.guesses.last?.values == ["4", "222", "220"])
+        expectEqual(values(read, "meal", "dish", "kcal", "price"), ["Обед|Всего один суп|220|40", "Обед|Чай|2 кДж|"])
+        expect(read.totals.map(\.line) == [4] && read.account.guesses.count == 3)
+        expectEqual(read.account.guesses.last?.values, ["4", "222", "220"])
         #expect(!Totals.isLabel("Всего один день") && !Totals.isLabel("Итоги года") && Totals.isLabel("Всего учащихся: 25"))
     }
 
@@ -92,20 +92,21 @@ import Testing
         ])
         book.sheets[1].hiddenColumns = [1]
         let read = try table(book)
-        #expect(values(read, "name", "phone") == ["Ли Мэй|1"] && read.damage.map(\.line) == [3])
-        #expect(
-            read.account.lines == [
+        expect(values(read, "name", "phone") == ["Ли Мэй|1"] && read.damage.map(\.line) == [3])
+        expectEqual(
+            read.account.lines,
+            [
                 "not used: Sheet «Старый» (ФИО · Ким Ян): It is hidden.", "note: The column «Телефон» is read although it is hidden.",
             ])
     }
 
     @Test("A reader of grids gets merged cells filled in, and what it leaves is named") func grid() throws {
         let sheet = try #require(try TableFile(SampleBook("1;Труд\n2;;;звонок", merges: ["B1:C2"]).xlsx, name: "").grids().first)
-        #expect(sheet.spread.rows.map(\.cells) == [["1", "Труд", "Труд"], ["2", "Труд", "Труд", "звонок"]])
+        expectEqual(sheet.spread.rows.map(\.cells), [["1", "Труд", "Труд"], ["2", "Труд", "Труд", "звонок"]])
         var account = CellAccount()
         account.skipRest(
             of: sheet, used: [.init(row: 1, column: 0), .init(row: 2, column: 0), .init(row: 2, column: 2)], why: Sentence("No"))
-        #expect(account.unused.map(\.excerpt) == ["звонок"])
+        expectEqual(account.unused.map(\.excerpt), ["звонок"])
     }
 
     @Test("Nothing that is added to a sample vanishes unmentioned", arguments: [perClass, blocks, twoRows, merged])
@@ -115,7 +116,7 @@ import Testing
             return (read.rows.flatMap { read.shown($0).map(\.value) } + read.damage.flatMap(\.cells) + read.account.lines).joined(
                 separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
     }
 
     @Test("An importer that says nothing fails that test") func silent() async {

@@ -35,7 +35,7 @@ import Testing
             "Учитель ___ в класс", "Страница истории", "Лист", "Дата основания Москвы", "Всего 3 дня до лета",
         ])
     func data(cell: String) {
-        #expect(StatedTotal([cell]) == nil && SideRow([cell]) == nil && SideRow(section: [cell]) == nil)
+        expect(StatedTotal([cell]) == nil && SideRow([cell]) == nil && SideRow(section: [cell]) == nil)
     }
 
     @Test("A book stays a book, and what signs or closes the list does not become one") func signatures() throws {
@@ -54,8 +54,8 @@ import Testing
             «___» ________ 2026 г.
             Страница 1 из 1
             """)
-        #expect(read.rows.map(\.line) == [4, 5, 7] && read.damage.isEmpty)
-        #expect(read.account.groups.map(\.place.description) == ["Rows 2, 6", "Row 3", "Rows 8, 9, 10, 11", "Row 12"])
+        expect(read.rows.map(\.line) == [4, 5, 7] && read.damage.isEmpty)
+        expectEqual(read.account.groups.map(\.place.description), ["Rows 2, 6", "Row 3", "Rows 8, 9, 10, 11", "Row 12"])
     }
 
     @Test("A joined warning names each row once, and their common sheet once") func joinedPlaces() {
@@ -66,7 +66,7 @@ import Testing
         ]
         for entry in entries { account.skip(row: entry.row, of: entry.sheet, cells: ["55"], why: Sentence(entry.why)) }
         let places: [String] = account.groups.map(\.place.description)
-        #expect(places == ["Sheet «5А», rows 1, 2", "Sheet «5А», row 3", "Rows 4 («5А»), 4 («5Б»)"])
+        expectEqual(places, ["Sheet «5А», rows 1, 2", "Sheet «5А», row 3", "Rows 4 («5А»), 4 («5Б»)"])
     }
 
     @Test("A total may count the filled cells of a column that it names") func filledCells() throws {
@@ -91,15 +91,15 @@ import Testing
             Всего;;;23
             Всего наименований: 4
             """)
-        #expect(read.account.groups.map(\.place.description).suffix(2) == ["Rows 4, 6, 7, 8", "Rows 9, 10"])
-        #expect(read.account.guesses.map(\.values) == [["9", "23", "22"], ["10", "4", "3"]])
+        expectEqual(read.account.groups.map(\.place.description).suffix(2), ["Rows 4, 6, 7, 8", "Rows 9, 10"])
+        expectEqual(read.account.guesses.map(\.values), [["9", "23", "22"], ["10", "4", "3"]])
     }
 
     @Test("Guesses that differ only in their row are one") func repeated() {
         var account = CellAccount()
         for (row, hours) in [("3", "2"), ("5", "4"), ("8", "2")] { account.guess(Sentence("Row %@ has %@ h.", row, hours)) }
-        #expect(account.repeatedGuesses.map(\.sentence.description) == ["Row 3 has 2 h.", "Row 5 has 4 h."])
-        #expect(account.repeatedGuesses.map(\.rows) == [["8"], []])
+        expectEqual(account.repeatedGuesses.map(\.sentence.description), ["Row 3 has 2 h.", "Row 5 has 4 h."])
+        expectEqual(account.repeatedGuesses.map(\.rows), [["8"], []])
     }
 
     @Test("Samples mean the same with such rows, with an empty cell and in Word", arguments: Seeds.of(0..<12))
@@ -115,7 +115,7 @@ import Testing
                 let stored: [String] = table.rows.map { row in kind.columns.map { row[$0.key] }.joined(separator: "|") }
                 return OtherShapes.Outcome(stored: stored, refused: table.damage.map(\.reason), said: table.account.lines)
             }
-            #expect(misread == [])
+            expectEqual(misread, [])
         }
     }
 }

@@ -1,4 +1,5 @@
 import Tables
+import Support
 import Testing
 
 @Suite("Spellings of numbers and pasted texts") struct SpellingsTests {
@@ -18,7 +19,7 @@ import Testing
         for (value, read, kept) in cases {
             for written in Array(read.keys) + kept {
                 let found: [String] = try table("title;figure\nГлобус;\(written)", value).rows.map { $0["figure"] }
-                #expect(found == [read[written] ?? written])
+                expectEqual(found, [read[written] ?? written])
             }
         }
     }
@@ -26,9 +27,9 @@ import Testing
     @Test("A Markdown fence is no row, and quoted code keeps its own") func fences() throws {
         for text in ["```csv\r\ntitle;figure\r\nГлобус;1\r\n```\r\n", "Вот список\ntitle;figure\nГлобус;1\n```\n```"] {
             let read: Table = try table(text, .count)
-            #expect(read.rows.map(\.line) == [3] && read.damage.isEmpty)
+            expect(read.rows.map(\.line) == [3] && read.damage.isEmpty)
         }
-        for text in ["Что выведет код?\n```\nprint(1)\n```", "`", "```"] { #expect(CodeFence.removed(from: text) == text) }
-        #expect(CodeFence.removed(from: "```\n```") == "\n")
+        for text in ["Что выведет код?\n```\nprint(1)\n```", "`", "```"] { expectEqual(CodeFence.removed(from: text), text) }
+        expectEqual(CodeFence.removed(from: "```\n```"), "\n")
     }
 }

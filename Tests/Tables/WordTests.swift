@@ -38,7 +38,7 @@ import Testing
         ]
         let read: [String] = try cells(
             "<w:tbl><w:tblGrid>\(grid)</w:tblGrid><w:tr>\(rows.joined(separator: "</w:tr><w:tr>"))</w:tr></w:tbl>")
-        #expect(read == ["Класс|ФИО|Телефон", "7Б|Лосев Ян|1", "7Б|Котов Лев|2", "|Ли Мэй|3", "Итого|Итого|3", "Конец|Конец"])
+        expectEqual(read, ["Класс|ФИО|Телефон", "7Б|Лосев Ян|1", "7Б|Котов Лев|2", "|Ли Мэй|3", "Итого|Итого|3", "Конец|Конец"])
     }
 
     @Test("Paragraphs, breaks, automatic numbers, tracked changes and tables within a cell") func texts() throws {
@@ -65,7 +65,7 @@ import Testing
             table("Мерина Ада;06.03.2014"), paragraph("Директор ______ Зуева"), paragraph("Список висит у входа."),
         ]
         let (rows, said) = try pupils(body.joined())
-        #expect(rows == ["7Б Лосев Ян", "7Б Котов Лев", "7Б Ли Мэй", "5А Пробин Ян", "6А Мерина Ада"])
+        expectEqual(rows, ["7Б Лосев Ян", "7Б Котов Лев", "7Б Ли Мэй", "5А Пробин Ян", "6А Мерина Ада"])
         for words in ["It agrees with", "It is a signature", "Text outside the tables (Список висит у входа.)"] {
             #expect(said.contains(words), "\(words) in \(said)")
         }
@@ -89,7 +89,7 @@ import Testing
     @Test("A merged cell whose text is repeated in its rows has it once") func repeatedText() throws {
         let rows: [String] = [cell("а") + cell("3", "<w:vMerge w:val='restart'/>"), cell("б") + cell("3", "<w:vMerge/>")]
         let sheets: [Sheet] = try file("<w:tbl><w:tr>\(rows[0])</w:tr><w:tr>\(rows[1])</w:tr></w:tbl>").grids()
-        #expect(sheets.flatMap(\.rows).map(\.cells) == [["а", "3"], ["б"]] && sheets.flatMap(\.merges).count == 1)
+        expect(sheets.flatMap(\.rows).map(\.cells) == [["а", "3"], ["б"]] && sheets.flatMap(\.merges).count == 1)
     }
 
     @Test("A document without a table, an old one and one that would unfold are refused with the cause") func refused() {
@@ -100,8 +100,8 @@ import Testing
         let old = Data([0xD0, 0xCF, 0x11, 0xE0] + "WordDocument".utf8.flatMap { [$0, 0] })
         #expect(refusal(old, "list.doc").contains("old Word file"))
         let rows = String(repeating: "<w:tr/>", count: 50_001)
-        #expect(refusal(SampleBook.docx("<w:tbl>\(rows)</w:tbl>")) == TableBudget.page.refusal.description)
+        expectEqual(refusal(SampleBook.docx("<w:tbl>\(rows)</w:tbl>")), TableBudget.page.refusal.description)
         let huge = "<w:gridSpan w:val='9223372036854775807'/>"
-        #expect(refusal(SampleBook.docx("<w:tbl><w:tr>\(cell("а", huge) + cell("б", huge))</w:tr></w:tbl>")) == "docx")
+        expectEqual(refusal(SampleBook.docx("<w:tbl><w:tr>\(cell("а", huge) + cell("б", huge))</w:tr></w:tbl>")), "docx")
     }
 }

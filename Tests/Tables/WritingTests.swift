@@ -7,9 +7,9 @@ import Testing
     @Test("text stays text, in a file for a spreadsheet as in one for a program") func csv() {
         let rows = [["=1+1", "-12,50"], [" @a", "-2+3"], ["a\"b", "c;d\n"], ["-", ""]]
         let people = "\u{FEFF}а;б\r\n'=1+1;\"-12,50\"\r\n' @a;'-2+3\r\n\"a\"\"b\";\"c;d\n\"\r\n-;\r\n"
-        #expect(CSV(.spreadsheet, columns: ["а", "б"], rows: rows).data == Data(people.utf8))
+        expectEqual(CSV(.spreadsheet, columns: ["а", "б"], rows: rows).data, Data(people.utf8))
         let programs = "а,б\r\n'=1+1,\"-12,50\"\r\n' @a,'-2+3\r\n\"a\"\"b\",\"c;d\n\"\r\n-,\r\n"
-        #expect(CSV(.plain, columns: ["а", "б"], rows: rows).data == Data(programs.utf8))
+        expectEqual(CSV(.plain, columns: ["а", "б"], rows: rows).data, Data(programs.utf8))
     }
 
     @Test("a ZIP's names are UTF-8, never clash and stay in its folder; a part is read up to a limit") func zip() async throws {
@@ -25,7 +25,7 @@ import Testing
         let read = try await ChildProcess.run("/usr/bin/python3", ["-X", "utf8", "-c", script, file.path])
         #expect(read.hasPrefix("[('год/7Б.csv', '12'), ('год/7б (2).csv', ''), ('_/a_b', '3')]"))
         let archive = try #require(Archive(bytes))
-        #expect(archive.names == ["год/7Б.csv", "год/7б (2).csv", "_/a_b"])
+        expectEqual(archive.names, ["год/7Б.csv", "год/7б (2).csv", "_/a_b"])
         try expectEqual(archive.content(of: "год/7Б.csv"), Data("12".utf8))
         try expect(archive.content(of: "none") == nil)
         #expect(throws: TableLimits.tooLarge) { try archive.content(of: "год/7Б.csv", limit: 1) }

@@ -143,22 +143,22 @@ private final class Clubs: Sendable {
         try await withClient { client in
             let sent = try await post(client, "/test/limit", "limit=%D0%BC%D0%BD%D0%BE%D0%B3%D0%BE-17", own)
             let place = try #require(sent.headers[.location])
-            #expect(sent.status == .seeOther && place.hasPrefix("/test/limit?refused=") && place.hasSuffix("#limit"))
+            expect(sent.status == .seeOther && place.hasPrefix("/test/limit?refused=") && place.hasSuffix("#limit"))
             let path = String(place.prefix { $0 != "#" })
             for _ in 1...2 {
                 let page = try await get(client, path, own)
                 let text = String(buffer: page.body)
-                #expect(page.status == .ok && text.contains("value=\"много-17\"") && text.contains("Напишите сумму."))
-                #expect(page.headers[.cacheControl]?.contains("no-store") == true && page.headers[.contentSecurityPolicy] != nil)
+                expect(page.status == .ok && text.contains("value=\"много-17\"") && text.contains("Напишите сумму."))
+                expect(page.headers[.cacheControl]?.contains("no-store") == true && page.headers[.contentSecurityPolicy] != nil)
             }
             // Another's, a wrong one: the page of the address, as if it had been asked for.
             for (path, reader) in [(path, other), ("/test/limit?refused=\(UUID().text)", own)] {
                 let page = try await get(client, path, reader)
-                #expect(page.status == .seeOther && page.headers[.location] == "/test/limit")
+                expect(page.status == .seeOther && page.headers[.location] == "/test/limit")
             }
             try await expectEqual(get(client, path, nil).headers[.location]?.hasPrefix("/identity/sign-in"), true)
             let kept = try await database.rows("select sealed from web_refused_page", as: Data.self)
-            #expect(
+            expect(
                 kept.count == 1 && kept.allSatisfy { $0.range(of: Data("много".utf8)) == nil && $0.range(of: Data("html".utf8)) == nil })
             try await expectEqual(post(client, "/test/limit", "limit=x", own, byBrowser: false).status, .unprocessableContent)
             try await expectEqual(get(client, "/test/entrance", nil).status, .notFound)
@@ -197,7 +197,7 @@ private final class Clubs: Sendable {
             try await expectEqual(get(client, place, "\(RefusedPages.cookie)=\(UUID().text)").status, .notFound)
             // The next one of the same browser needs no new name for it.
             let next = try await post(client, "/test/entrance", "limit=anna", cookie)
-            #expect(next.headers[.setCookie] == nil)
+            expectNil(next.headers[.setCookie])
             expect(String(buffer: try await get(client, try #require(next.headers[.location]), cookie).body).contains("value=\"anna\""))
             try await expectEqual(post(client, "/test/secret", "limit=x", cookie).status, .unprocessableContent)
             try await expectEqual(database.rows("select count(*) from web_refused_page", as: Int.self), [2])
@@ -229,13 +229,13 @@ private final class Clubs: Sendable {
                 for _ in 1...6 { group.addTask { try await post(client, "/test/things", "name=a&once=1", own).headers[.location] } }
                 return try await group.reduce(into: Set<String?>()) { $0.insert($1) }
             }
-            #expect(together == ["/test/things/1"] && made.now == 1)
+            expect(together == ["/test/things/1"] && made.now == 1)
             try await expectEqual(post(client, "/test/things", "once=1&name=a", own).headers[.location], "/test/things/1")
             for (body, reader, count) in [
                 ("name=b&once=1", own, 2), ("name=a&once=2", own, 3), ("name=a&once=1", other, 4), ("name=a", own, 5), ("name=a", own, 6),
             ] {
                 _ = try await post(client, "/test/things", body, reader)
-                #expect(made.now == count, "\(body)")
+                expectEqual(made.now, count, "\(body)")
             }
             for _ in 1...2 {
                 try await expectEqual(post(client, "/test/things", "name=&once=9", own, byBrowser: false).status, .unprocessableContent)
@@ -260,13 +260,13 @@ private final class Clubs: Sendable {
             let was = form["was"]?[0] ?? ""
             switch Form(values: form).edit(of: "f", was: "was", choice: "take", now: stands) {
             case .nothing:
-                #expect(tidy(typed) == tidy(was) || tidy(typed) == tidy(stands) || form["take"]?.last == "theirs")
+                expect(tidy(typed) == tidy(was) || tidy(typed) == tidy(stands) || form["take"]?.last == "theirs")
                 return
             case .write(let text):
-                #expect(text == tidy(typed) && tidy(was) == tidy(stands) && form["take"]?.last != "")
+                expect(text == tidy(typed) && tidy(was) == tidy(stands) && form["take"]?.last != "")
                 return
             case .conflict:
-                #expect(tidy(typed) != tidy(stands) && (tidy(was) != tidy(stands) || form["take"] == [""]))
+                expect(tidy(typed) != tidy(stands) && (tidy(was) != tidy(stands) || form["take"] == [""]))
                 form["was"] = [stands]
                 form["take"] = [[""], ["", "mine"], ["", "theirs"]].randomElement(using: &dice)
             }
@@ -274,7 +274,7 @@ private final class Clubs: Sendable {
     }
 
     @Test("a program that does not say what it saw writes as it always did") func program() {
-        #expect(Form(values: ["f": ["а"]]).edit(of: "f", was: "was", choice: "take", now: "б") == .write("а"))
-        #expect(Form(values: [:]).edit(of: "f", was: "was", choice: "take", now: "б") == .nothing)
+        expectEqual(Form(values: ["f": ["а"]]).edit(of: "f", was: "was", choice: "take", now: "б"), .write("а"))
+        expectEqual(Form(values: [:]).edit(of: "f", was: "was", choice: "take", now: "б"), .nothing)
     }
 }

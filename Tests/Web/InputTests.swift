@@ -54,14 +54,14 @@ private struct OutingInputs: Inputs {
             ("17 руб. 5 коп.", 1705),
             ("17 р 50 к", 1750), ("200 p", 20000),
         ])
-    func sums(text: String, kopecks: Int64) { #expect(read(inputs.price, text) == Money(kopecks: kopecks)) }
+    func sums(text: String, kopecks: Int64) { expectEqual(read(inputs.price, text), Money(kopecks: kopecks)) }
 
     @Test(
         "what only looks like a sum is refused with the range",
         arguments: ["200 $", "2 тыс", "50 коп", "17 р 50", "17,5 р 50 к", "р", "0", "-5", "5001", "nan", "17 р 500 к"])
     func noSums(text: String) {
         let said = errors { _ = try reader(["price": text]).read(inputs.price) }
-        #expect(said == ["price": "Укажите сумму больше нуля и не больше 5000\u{a0}₽."])
+        expectEqual(said, ["price": "Укажите сумму больше нуля и не больше 5000\u{a0}₽."])
     }
 
     @Test("numbers, days and times are read in their ordinary spellings, and nothing else is") func spellings() {
@@ -77,7 +77,7 @@ private struct OutingInputs: Inputs {
     @Test("a day beyond the range is refused with the range", arguments: ["9999-12-31", "31.12.9999", "0026-11-20"])
     func farDay(text: String) {
         let said = errors { _ = try reader(["from": text]).read(inputs.period.first) }
-        #expect(said == ["from": "Слишком далёкая дата: принимаются годы с 1900 по 2199."])
+        expectEqual(said, ["from": "Слишком далёкая дата: принимаются годы с 1900 по 2199."])
     }
 
     @Test("a refused form asks for the files that it had brought") func lostFiles() {
@@ -87,23 +87,23 @@ private struct OutingInputs: Inputs {
         }
         let elsewhere = FieldErrors(inputs.title, "Нет.")
         let own = FieldErrors(inputs.photo, "Велик.")
-        #expect(said(files: 0, elsewhere) == nil)
-        #expect(said(files: 1, elsewhere) == "Приложите файл ещё раз: браузер его не запомнил.")
-        #expect(said(files: 1, own) == "Велик.")
-        #expect(said(files: 2, own) == "Велик. Приложите файлы ещё раз: браузер их не запомнил.")
+        expectNil(said(files: 0, elsewhere))
+        expectEqual(said(files: 1, elsewhere), "Приложите файл ещё раз: браузер его не запомнил.")
+        expectEqual(said(files: 1, own), "Велик.")
+        expectEqual(said(files: 2, own), "Велик. Приложите файлы ещё раз: браузер их не запомнил.")
     }
 
     @Test("a text is tidied before its letters are counted") func texts() {
-        #expect(read(inputs.title, "  В \t\r\n музей\u{7}   ") == "В музей")
-        #expect(read(inputs.about, " раз\r\nдва\rтри \n") == "раз\nдва\nтри")
-        #expect(read(.secret("key", maximumLength: 5), " a  b") == " a  b")
+        expectEqual(read(inputs.title, "  В \t\r\n музей\u{7}   "), "В музей")
+        expectEqual(read(inputs.about, " раз\r\nдва\rтри \n"), "раз\nдва\nтри")
+        expectEqual(read(.secret("key", maximumLength: 5), " a  b"), " a  b")
     }
 
     @Test("a tick is what the page or a program says of it") func ticks() {
         #expect(["yes", "on", "true", "1"].allSatisfy { read(inputs.isPublic, $0) == true })
         #expect(["", "no", "false", "0"].allSatisfy { read(inputs.isPublic, $0) == false })
-        #expect(reader([:])[inputs.isPublic] == false)
-        #expect(read(inputs.isPublic, "perhaps") == nil)
+        expectEqual(reader([:])[inputs.isPublic], false)
+        expectNil(read(inputs.isPublic, "perhaps"))
     }
 
     @Test("all that is wrong is told at once") func allAtOnce() {
@@ -111,8 +111,9 @@ private struct OutingInputs: Inputs {
         let said = errors {
             _ = try form.read(inputs.title, inputs.about, inputs.places, inputs.kind, inputs.period, besides: FieldErrors(["form": "Нет."]))
         }
-        #expect(
-            said == [
+        expectEqual(
+            said,
+            [
                 "title": "Напишите не больше 10 знаков.", "places": "Целое число от 1 до 2000.", "kind": "Выберите из списка.",
                 "until": "Последний день раньше первого.", "form": "Нет.",
             ])
@@ -121,9 +122,9 @@ private struct OutingInputs: Inputs {
     @Test("what may be empty has its default") func defaults() throws {
         let (about, price, kind, period, pupils) = try reader(["price": " ", "from": "2026-11-20"])
             .read(inputs.about, inputs.price, inputs.kind, inputs.period, inputs.pupils)
-        #expect(about == "" && price == nil && kind == .trip && pupils.isEmpty)
-        #expect(period == visit.today...visit.today)
-        #expect(reader(["from": "2026-11-20", "until": "2026-11-28"])[inputs.period] == nil)
+        expect(about == "" && price == nil && kind == .trip && pupils.isEmpty)
+        expectEqual(period, visit.today...visit.today)
+        expectNil(reader(["from": "2026-11-20", "until": "2026-11-28"])[inputs.period])
     }
 
     @Test("a check, a conversion and a sentence of one's own apply in their order") func rules() {
@@ -133,48 +134,48 @@ private struct OutingInputs: Inputs {
             errors { _ = try reader(["day": "2027-01-02"]).read(near) }, ["day": "Укажите день с 19\u{a0}ноября по 1\u{a0}января 2027."])
         let kind = Input.line("kind", maximumLength: 4).ifEmpty(.verbatim("Empty"))
             .converted(.verbatim("Unknown"), read: Kind.init(rawValue:), written: \.rawValue)
-        #expect(read(kind, "play") == .play)
+        expectEqual(read(kind, "play"), .play)
         expectEqual(["", "race"].map { text in errors { _ = try reader(["kind": text]).read(kind) }["kind"] }, ["Empty", "Unknown"])
         expectEqual(errors { _ = try reader(["kind": "too long"]).read(kind.explained(.verbatim("One"))) }, ["kind": "One"])
     }
 
     @Test("a raw text is what was sent, and an empty one differs from none") func raw() {
         let form = reader(["to": " a  b ", "again": ""])
-        #expect(form[Input.raw("to")] == " a  b ")
-        #expect(form[Input.raw("to", isTrimmed: true, cutTo: 3)] == "a  ")
-        #expect(form[Input.raw("again")] == "")
-        #expect(form[Input.raw("why")] == nil)
+        expectEqual(form[Input.raw("to")], " a  b ")
+        expectEqual(form[Input.raw("to", isTrimmed: true, cutTo: 3)], "a  ")
+        expectEqual(form[Input.raw("again")], "")
+        expectNil(form[Input.raw("why")])
     }
 
     @Test("a line can keep the spaces within it") func spaces() {
-        #expect(read(Input.line("number", maximumLength: 10, keepsSpaces: true), " 17  A ") == "17  A")
+        expectEqual(read(Input.line("number", maximumLength: 10, keepsSpaces: true), " 17  A "), "17  A")
     }
 
     @Test("the rows of a table are found, and each has its own error") func rows() {
         let form = reader(["mark-a": "5", "mark-b": "6", "mark-c": "", "marker": "2"])
         var errors = FieldErrors()
-        #expect(form.rows(of: inputs.mark).map { form.read(inputs.mark.row($0), noting: &errors) } == [5, nil, nil])
-        #expect(Array(errors.messages.keys) == ["mark-b"])
+        expectEqual(form.rows(of: inputs.mark).map { form.read(inputs.mark.row($0), noting: &errors) }, [5, nil, nil])
+        expectEqual(Array(errors.messages.keys), ["mark-b"])
     }
 
     @Test("a query that cannot be read is as good as absent") func queries() {
-        #expect(visit.query(inputs.places) == nil)
-        #expect(visit.query(inputs.kind) == .play)
+        expectNil(visit.query(inputs.places))
+        expectEqual(visit.query(inputs.kind), .play)
         #expect(visit.isAsked(.saved) && !visit.isAsked(inputs.isPublic))
     }
 
     @Test("a fresh page shows what is stored; a refused one what was typed, with its error") func drawn() {
         let fresh = FormRenderer(for: visit, typed: nil)
-        #expect(fresh.field(inputs.price, Money(kopecks: 1750)) == .money("price", "Price", value: "17,50"))
-        #expect(fresh.field(inputs.title) == .text("title", "Title", autocomplete: "off", most: 10, isRequired: true))
-        #expect(fresh.field(inputs.kind).value == "trip")
+        expectEqual(fresh.field(inputs.price, Money(kopecks: 1750)), .money("price", "Price", value: "17,50"))
+        expectEqual(fresh.field(inputs.title), .text("title", "Title", autocomplete: "off", most: 10, isRequired: true))
+        expectEqual(fresh.field(inputs.kind).value, "trip")
         let one = UUID()
         let other = UUID()
         let typed = Form(values: ["price": ["много"], "teacher": [other.uuidString], "key": ["secret"]])
         let again = FormRenderer(for: visit, typed: typed, errors: FieldErrors(inputs.price, "Нет."))
-        #expect(again.field(inputs.price, Money(kopecks: 1750)) == .money("price", "Price", value: "много", wrong: "Нет."))
-        #expect(again.field(.identifier("teacher"), one, among: [(one, "А"), (other, "Б")]).value == other.text)
-        #expect(again.field(.secret("key", maximumLength: 9)).value == "")
+        expectEqual(again.field(inputs.price, Money(kopecks: 1750)), .money("price", "Price", value: "много", wrong: "Нет."))
+        expectEqual(again.field(.identifier("teacher"), one, among: [(one, "А"), (other, "Б")]).value, other.text)
+        expectEqual(again.field(.secret("key", maximumLength: 9)).value, "")
     }
 
     @Test("what a field shows is read back as the same value", arguments: 1...3) func roundTrip(seed: Int) {
@@ -183,9 +184,9 @@ private struct OutingInputs: Inputs {
         for _ in 0..<200 {
             let money = Money(
                 kopecks: Int64.random(in: -100_000_000_000...100_000_000_000, using: &random) >> Int.random(in: 0...36, using: &random))
-            #expect(read(sum, sum.text(of: money, for: visit)) == money)
+            expectEqual(read(sum, sum.text(of: money, for: visit)), money)
             let day = Day.range.lowerBound + Int.random(in: 0...100_000, using: &random)
-            #expect(read(inputs.period.first, inputs.period.first.text(of: day, for: visit)) == day)
+            expectEqual(read(inputs.period.first, inputs.period.first.text(of: day, for: visit)), day)
         }
     }
 
@@ -198,12 +199,12 @@ private struct OutingInputs: Inputs {
         let route = at(try JSONSerialization.jsonObject(with: json), "paths", "/test/outings")
         let schema = at(route, "post", "requestBody", "content", "multipart/form-data", "schema")
         let names = try #require(at(schema, "properties") as? [String: Any]).keys.sorted().joined(separator: " ")
-        #expect(names == "about account from kind photo places price public pupil saved starts title until")
-        #expect(at(schema, "required") == nil)
-        #expect(at(schema, "properties", "title", "maxLength") as? Int == 10)
-        #expect(at(schema, "properties", "pupil", "type") as? String == "array")
-        #expect(at(schema, "patternProperties", "^mark-.+$", "description") as? String == "a whole number from 2 to 5")
+        expectEqual(names, "about account from kind photo places price public pupil saved starts title until")
+        expectNil(at(schema, "required"))
+        expectEqual(at(schema, "properties", "title", "maxLength") as? Int, 10)
+        expectEqual(at(schema, "properties", "pupil", "type") as? String, "array")
+        expectEqual(at(schema, "patternProperties", "^mark-.+$", "description") as? String, "a whole number from 2 to 5")
         let parameter = try #require((at(route, "get", "parameters") as? [Any])?.first)
-        #expect(at(parameter, "schema", "description") as? String == "a whole number from 1 to 2000")
+        expectEqual(at(parameter, "schema", "description") as? String, "a whole number from 1 to 2000")
     }
 }

@@ -9,9 +9,9 @@ import Testing
     @Test("a form holds no character 0, with an accent or without, and no heap of accents") func form() {
         let heap = String(repeating: "%CC%81", count: 40)
         let form = Form(encoded: "zero=a%00b&accent=a%00%CC%81b&heap=a\(heap)&n\(heap)=1&a%00=1&fine=%D0%B8%CC%86+=&bare=\u{301}")
-        #expect(form.values == ["fine": ["й ="], "bare": ["\u{301}"]])
-        #expect(form.overweight == ["heap"])
-        #expect(Form(values: ["long": [String(repeating: "a", count: (1 << 20) + 1)]]).overweight == ["long"])
+        expectEqual(form.values, ["fine": ["й ="], "bare": ["\u{301}"]])
+        expectEqual(form.overweight, ["heap"])
+        expectEqual(Form(values: ["long": [String(repeating: "a", count: (1 << 20) + 1)]]).overweight, ["long"])
     }
 
     @Test("a sum or a day that was kept beyond its range is shown as a mistake") func shown() throws {
@@ -21,7 +21,7 @@ import Testing
                 [format.money(sum), format.signed(sum), format.amount(sum), format.parts(sum).whole].allSatisfy { $0 == "ошибка в сумме" })
         }
         expectEqual(format.date(try #require(Day(year: 9999, month: 12, day: 31)) + 1), "ошибка в дате (10000-01-01)")
-        #expect(Catalogue.russianForm(.min) == 2)
+        expectEqual(Catalogue.russianForm(.min), 2)
     }
 
     @Test("no text begins a line or a value of its own in a calendar") func calendar() throws {

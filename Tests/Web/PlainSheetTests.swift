@@ -9,7 +9,7 @@ import Testing
         let sheet = "@layer a,b;@font-face{src:x}@layer b{@media print{p,a:is(b,i)::after{top:0}}}@layer a{.x .y{top:1px}}i{top:2px}"
         let plain =
             "@font-face{src:x}@media print{p:not(#_),a:is(b,i):not(#_)::after{top:0}}.x .y{top:1px}i:not(#_):not(#_){top:2px}"
-        #expect(PlainSheet.text(of: sheet) == plain)
+        expectEqual(PlainSheet.text(of: sheet), plain)
     }
 
     @Test(
@@ -22,7 +22,7 @@ import Testing
             ("inset:auto 0 3px", "top:auto;right:0;bottom:3px;left:0"), ("inset-inline-end:0;color:red", "right:0;color:red"),
         ])
     func sides(written: String, plain: String) {
-        #expect(PlainSheet.text(of: "p{\(written)}") == "p{\(plain)}")
+        expectEqual(PlainSheet.text(of: "p{\(written)}"), "p{\(plain)}")
     }
 
     @Test("Every sheet names the same order of layers, and no identifier that would outweigh one") func written() throws {
@@ -35,7 +35,7 @@ import Testing
         for name in names {
             let sheet = Assets.compact(try String(contentsOf: Repository.file(name), encoding: .utf8))
             #expect(sheet.hasPrefix("@layer tokens,base,layout,parts,states,print;"), "\(name)")
-            #expect(sheet.firstMatch(of: /#[^{};]*\{/) == nil, "\(name)")
+            expectNil(sheet.firstMatch(of: /#[^{};]*\{/), "\(name)")
         }
     }
 }

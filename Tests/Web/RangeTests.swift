@@ -1,5 +1,6 @@
 import Foundation
 import HTTPTypes
+import Support
 import Testing
 
 @testable import Web
@@ -19,13 +20,13 @@ import Testing
             ("-99", "206 bytes 0-5/6 abcdef"), ("6-", "416 bytes */6"), ("-0", "416 bytes */6"),
         ])
     func piece(range: String, expected: String) {
-        #expect(answer(to: "bytes=\(range)") == expected)
+        expectEqual(answer(to: "bytes=\(range)"), expected)
     }
 
     @Test(
         "Who asks for no single piece gets the whole",
         arguments: [nil, "bytes=-", "bytes=3-1", "bytes=0-1,3-4", "lines=0-1", "bytes=0-99999999999999999999"])
     func whole(range: String?) {
-        #expect(answer(to: range) == "200 abcdef")
+        expectEqual(answer(to: range), "200 abcdef")
     }
 }

@@ -23,10 +23,10 @@ import Testing
         let assets = try assets(Self.till)
         func served(_ name: String) -> String { String(assets.address(of: name).trimmingPrefix("/test/assets/")) }
         let page = String(decoding: try #require(assets.files[served("till/page.js")]).data, as: UTF8.self)
-        #expect(page == "import {\nadd,\n} from \"./\(served("till/bill.js"))\";\nimport \"./\(served("app.js"))\";\n")
+        expectEqual(page, "import {\nadd,\n} from \"./\(served("till/bill.js"))\";\nimport \"./\(served("app.js"))\";\n")
         #expect(served("till/bill.js").hasPrefix("till-bill."))
         let named = assets.tags(ofModule: "till/page.js").matches(of: /(?:href|src)="(.+?)"/).map { String($0.1) }
-        #expect(named == ["app.js", "sums.js", "till/bill.js", "till/page.js"].map(assets.address))
+        expectEqual(named, ["app.js", "sums.js", "till/bill.js", "till/page.js"].map(assets.address))
     }
 
     @Test("a change to a module renames all that import it") func hashes() throws {
@@ -41,6 +41,6 @@ import Testing
 
     @Test("comments that fill lines go, and code keeps its text and its line") func comments() {
         let source = "/**\n * A sum.\n */\n  // Why.\n  /** @type {A} */ (a).go(\"//\");\n  b(); /* c */\n"
-        #expect(ServedScript(source, name: "a.js").linked(to: [:]) == "\n\n\n\n/** @type {A} */ (a).go(\"//\");\nb(); /* c */\n")
+        expectEqual(ServedScript(source, name: "a.js").linked(to: [:]), "\n\n\n\n/** @type {A} */ (a).go(\"//\");\nb(); /* c */\n")
     }
 }

@@ -40,57 +40,57 @@ import Testing
 
     @Test("A family has its areas on top, their sections below, and «Дневник» in the bar") func family() throws {
         let results = try menu(opening(Self.mother), at: "results")
-        #expect(words(results.top) == "Главная, [Учёба], Вход и пропуски, Питание, Финансы, Кружки")
-        #expect(words(results.within) == "Дневник, [Успеваемость], Расписание, Портфолио, Библиотека, Справки")
-        #expect(words(results.within.filter { !$0.isWideOnly }) == "Дневник, [Успеваемость], Расписание")
-        #expect(results.restOfArea == "/identity/sections#studies" && results.otherSide == nil && !results.isBeyondBar)
-        #expect(words(results.bar) == "Главная, [Дневник], Питание, Финансы")
-        #expect(words(results.counted) == "Объявления, Сообщения")
-        #expect(results.areas.map(\.title) == ["Учёба", "Вход и пропуски", "Питание и деньги", "Кружки", "Общение", "Настройки"])
+        expectEqual(words(results.top), "Главная, [Учёба], Вход и пропуски, Питание, Финансы, Кружки")
+        expectEqual(words(results.within), "Дневник, [Успеваемость], Расписание, Портфолио, Библиотека, Справки")
+        expectEqual(words(results.within.filter { !$0.isWideOnly }), "Дневник, [Успеваемость], Расписание")
+        expect(results.restOfArea == "/identity/sections#studies" && results.otherSide == nil && !results.isBeyondBar)
+        expectEqual(words(results.bar), "Главная, [Дневник], Питание, Финансы")
+        expectEqual(words(results.counted), "Объявления, Сообщения")
+        expectEqual(results.areas.map(\.title), ["Учёба", "Вход и пропуски", "Питание и деньги", "Кружки", "Общение", "Настройки"])
         let library = try menu(opening(Self.mother), at: "library")
-        #expect(words(library.within.filter { !$0.isWideOnly }) == "Дневник, Успеваемость, [Библиотека]")
+        expectEqual(words(library.within.filter { !$0.isWideOnly }), "Дневник, Успеваемость, [Библиотека]")
         try expectEqual(menu(opening(Self.mother), at: "services").top.filter(\.isCurrent).map(\.key), ["money"])
         let security = try menu(opening(Self.mother), at: "security")
-        #expect(security.within.map(\.note) == [nil, nil, "карты"] && security.restOfArea == nil && security.isBeyondBar)
+        expect(security.within.map(\.note) == [nil, nil, "карты"] && security.restOfArea == nil && security.isBeyondBar)
         try expect(menu(opening(Self.mother), at: "letters").isOwnCurrent)
     }
 
     @Test("Up to five sections of work stand without areas, the first page first") func withoutAreas() throws {
         let cook = try menu(
             opening(Self.worker, sections: ["timetable", "menu", "class-meals", "portions", "meals"], starts: ["portions"]), at: "menu")
-        #expect(words(cook.top) == "Сколько готовить, [Меню], Расписание, Питание класса" && cook.within.isEmpty)
-        #expect(words(cook.bar) == "Сколько готовить, [Меню], Питание класса" && cook.start == "/canteen/kitchen/portions")
+        expect(words(cook.top) == "Сколько готовить, [Меню], Расписание, Питание класса" && cook.within.isEmpty)
+        expect(words(cook.bar) == "Сколько готовить, [Меню], Питание класса" && cook.start == "/canteen/kitchen/portions")
         let lessons = ["gradebook", "timetable", "groups", "reports", "class-services", "roll-call"]
         let teacher = try menu(opening(Self.worker, sections: lessons, starts: ["gradebook"]), at: "gradebook")
-        #expect(words(teacher.top) == "[Журнал], Расписание, Группы, Отчёты, Занятия")
+        expectEqual(words(teacher.top), "[Журнал], Расписание, Группы, Отчёты, Занятия")
         let both = try menu(opening(Self.worker, sections: lessons + ["class"], starts: ["gradebook", "class"]), at: "groups")
-        #expect(words(both.top) == "[Уроки], Классы, Здание" && words(both.bar) == "Журнал, Мой класс, Расписание")
+        expect(words(both.top) == "[Уроки], Классы, Здание" && words(both.bar) == "Журнал, Мой класс, Расписание")
     }
 
     @Test("Whoever has every role finds every section in an area") func everything() throws {
         let sections = Navigation.staff.map(\.section)
         let all = try menu(opening(Self.worker, sections: sections, starts: ["school"]), at: "substitutions")
-        #expect(words(all.top) == "Школа, [Уроки], Классы, Столовая, Деньги, Здание, Люди")
-        #expect(words(all.bar) == "Школа, Уроки, [Замены], Классы")
+        expectEqual(words(all.top), "Школа, [Уроки], Классы, Столовая, Деньги, Здание, Люди")
+        expectEqual(words(all.bar), "Школа, Уроки, [Замены], Классы")
         // Arrivals are told and decided in one section.
         let withoutLink: Set<String> = ["school", "arrivals", "subsidies", "transfers", "leavers", "movement"]
-        #expect(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)) == withoutLink)
+        expectEqual(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)), withoutLink)
     }
 
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
         let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
         expectEqual(words(try menu(both, at: "subsidies").top), "Приём денег, [Льготное питание]")
-        #expect(both.tabs(around: "subsidies")?.links.map(\.title) == ["Категории", "Дотации"])
-        #expect(both.tabs(around: "categories")?.links.map(\.isCurrent) == [true, false])
+        expectEqual(both.tabs(around: "subsidies")?.links.map(\.title), ["Категории", "Дотации"])
+        expectEqual(both.tabs(around: "categories")?.links.map(\.isCurrent), [true, false])
         let alone: Visit = try opening(Self.worker, sections: ["desk", "subsidies"], starts: ["desk"])
         expectEqual(words(try menu(alone, at: "subsidies").top), "Приём денег, [Дотации]")
-        #expect(alone.tabs(around: "subsidies") == nil)
+        expectNil(alone.tabs(around: "subsidies"))
     }
 
     @Test("A token of an older Identity opens the sections that were links on its pages") func olderToken() throws {
         let visit = try opening(Self.worker, sections: ["timetable", "gate", "cards"], starts: nil)
         #expect(visit.menuSections.isSuperset(of: ["gate", "desk-visitors", "by-hand", "wardrobe"]))
-        #expect(Navigation.start(for: visit) == "/access/inside")
+        expectEqual(Navigation.start(for: visit), "/access/inside")
         try expect(!opening(Self.worker, sections: ["gate"]).menuSections.contains("by-hand"))
     }
 
@@ -106,8 +106,8 @@ import Testing
         try expect(
             menu(visit, at: "gradebook").otherSide?.address == "/" && menu(visit, at: "home").otherSide?.address == "/journal/gradebook"
         )
-        #expect(Frame(for: visit, title: "", section: "home").shortName == "Вера Николаевна")
-        #expect(Frame(for: visit, title: "", section: "gradebook").shortName == "В.\u{a0}Н.\u{a0}Сомова")
+        expectEqual(Frame(for: visit, title: "", section: "home").shortName, "Вера Николаевна")
+        expectEqual(Frame(for: visit, title: "", section: "gradebook").shortName, "В.\u{a0}Н.\u{a0}Сомова")
     }
 
     @Test("The header calls a pupil by given name and surname") func pupilsName() throws {

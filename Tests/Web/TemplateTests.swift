@@ -32,7 +32,7 @@ import Testing
         var templates = [FieldKey("main"): try Template(text)]
         for (name, text) in others { templates[FieldKey(name)] = try Template(text) }
         let drawn = Drawing.text(of: value, template: FieldKey("main"), in: templates, by: .offsets)
-        #expect(Drawing.text(of: value, template: FieldKey("main"), in: templates, by: .mirror) == drawn)
+        expectEqual(Drawing.text(of: value, template: FieldKey("main"), in: templates, by: .mirror), drawn)
         return try #require(drawn)
     }
 
@@ -77,26 +77,26 @@ import Testing
     @Test("the check at a service's start passes here, and refuses another drawing or another offset") func reflection() throws {
         try ReflectionCheck.run()
         let drawing = #expect(throws: ReflectionCheck.Failure.self) { try ReflectionCheck.run(drawing: .init(small: 8)) }
-        #expect(drawing?.description.contains("escaped|8|") == true)
+        expectEqual(drawing?.description.contains("escaped|8|"), true)
         let swapped: KeyValuePairs<String, PartialKeyPath<Value>> = ["flag": \.off]
         let offset = #expect(throws: ReflectionCheck.Failure.self) { try ReflectionCheck.compareOffsets(of: swapped) }
-        #expect(offset?.description.contains("«flag»") == true)
+        expectEqual(offset?.description.contains("«flag»"), true)
     }
 
     @Test("a runtime that fails the check draws through Mirror, with a warning") func fallback() throws {
         let log = NotedLog()
         let warning = "pages are drawn through Mirror, which is slower: build with the Swift version that the README names"
         try expectEqual(ReflectionCheck.fieldAccess(logger: log.logger), .offsets)
-        #expect(log.count(of: warning) == 0)
+        expectEqual(log.count(of: warning), 0)
         try expectEqual(ReflectionCheck.fieldAccess(logger: log.logger) { try ReflectionCheck.run(drawing: .init(small: 8)) }, .mirror)
-        #expect(log.values(of: "reason", with: warning).map { $0.contains("escaped|8|") } == [true])
+        expectEqual(log.values(of: "reason", with: warning).map { $0.contains("escaped|8|") }, [true])
     }
 
     @Test("TemplateCheck knows the section for «not empty»: its name, and the names inside it as those around it") func checked() {
         func problems(_ text: String) -> [String] { TemplateCheck.problems(with: Value(), template: "main", among: ["main": text]) }
-        #expect(problems("{{?deep}}{{count}}{{#deep}}{{kind}}{{/deep}}{{/deep}}{{?empty}}{{text}}{{/empty}}") == [])
-        #expect(problems("{{?lists}}{{count}}{{/lists}}") == ["main: «lists» is no stored property"])
-        #expect(problems("{{#pair}}{{?deep}}{{kind}}{{/deep}}{{left}}{{/pair}}") == ["main: «kind» is no stored property"])
+        expectEqual(problems("{{?deep}}{{count}}{{#deep}}{{kind}}{{/deep}}{{/deep}}{{?empty}}{{text}}{{/empty}}"), [])
+        expectEqual(problems("{{?lists}}{{count}}{{/lists}}"), ["main: «lists» is no stored property"])
+        expectEqual(problems("{{#pair}}{{?deep}}{{kind}}{{/deep}}{{left}}{{/pair}}"), ["main: «kind» is no stored property"])
     }
 
     @Test("the outer names are seen inside a section, and only its own after a point") func climbing() throws {
@@ -134,10 +134,10 @@ import Testing
             let text = String((0..<Int.random(in: 0...12, using: &chance)).map { _ in signs.randomElement(using: &chance)! })
             let drawn = try Self.drawn("<p title=\"{{x.text}}\">{{x.text}}</p>", Whole(x: Value(text: text)))
             let inner = drawn.dropFirst("<p title=\"".count).dropLast("</p>".count)
-            #expect(!inner.utf8.contains(UInt8(ascii: "<")) && inner.utf8.filter { $0 == UInt8(ascii: "\"") }.count == 1)
+            expect(!inner.utf8.contains(UInt8(ascii: "<")) && inner.utf8.filter { $0 == UInt8(ascii: "\"") }.count == 1)
             let back = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")]
                 .reduce(String(inner)) { $0.replacingOccurrences(of: $1.0, with: $1.1, options: .literal) }
-            #expect(Array(back.utf8) == Array("\(text)\">\(text)".utf8))
+            expectEqual(Array(back.utf8), Array("\(text)\">\(text)".utf8))
         }
     }
 }

@@ -31,7 +31,7 @@ import Testing
             try await group.waitForAll()
         }
         let served = order.accounts.withLock { $0 }
-        #expect(served == [boris, vera, anna, boris, anna])
+        expectEqual(served, [boris, vera, anna, boris, anna])
     }
 
     @Test("An account has one place, all have no more than there are, and a wait that runs out takes none") func places() async throws {
@@ -42,7 +42,7 @@ import Testing
         await #expect(throws: Problem.self) { try await turns.begin(vera) }
         turns.end(anna)
         try await turns.begin(vera)
-        #expect(turns.waiting == 0)
+        expectEqual(turns.waiting, 0)
     }
 
     @Test("Who stops waiting leaves the queue") func cancelled() async throws {

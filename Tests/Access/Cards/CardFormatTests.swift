@@ -20,15 +20,15 @@ import Testing
         let file = Repository.file("deploy/demo/data/access-events/em4100-vectors.csv")
         let rows = try NamedRows(text: String(contentsOf: file.standardized, encoding: .utf8)).rows
         let cards = try rows.map { try CardNumber($0["id40_hex"], as: .hex) }
-        #expect(cards.count == 6)
+        expectEqual(cards.count, 6)
         for (row, card) in zip(rows, cards) {
             let printed =
                 Self.columns.map { (row[$0], $1) } + [("00" + row["id40_hex"], .hex12), (String(row["dez14"].suffix(13)), .dez13)]
             for (text, notation) in printed {
                 let format = CardFormat(notation: notation)
-                #expect(format.write(card)?.replacing(",", with: ".") == text)
-                #expect(format.read(text)?.matches(card) == true, "\(text)")
-                #expect(Set(CardNumber.lookUp(typed: text) { cards.filter($0.matches) }) == [card], "\(text)")
+                expectEqual(format.write(card)?.replacing(",", with: "."), text)
+                expectEqual(format.read(text)?.matches(card), true, "\(text)")
+                expectEqual(Set(CardNumber.lookUp(typed: text) { cards.filter($0.matches) }), [card], "\(text)")
             }
         }
     }
@@ -50,7 +50,7 @@ import Testing
                     guard let text = format.write(card) else { continue }
                     written += 1
                     let read = format.read(text)
-                    #expect(read?.matches(card) == true && read?.matches(other) == false, "\(format) \(card.text) \(text)")
+                    expect(read?.matches(card) == true && read?.matches(other) == false, "\(format) \(card.text) \(text)")
                 }
             }
         }
@@ -61,20 +61,20 @@ import Testing
         let short = try CardNumber("188,24910")
         let long = try CardNumber("7F00BC614E")
         try expect(CardNumber("000000BC614E") == short && CardNumber("007F00BC614E") == long)
-        #expect(DeviceMake.ironLogic.usualCards.read("000000BC614E")?.matches(long) == true)
-        #expect(CardFormat(notation: .hex12, bits: 40).read("000000BC614E")?.matches(long) == false)
-        #expect(CardFormat(notation: .hex12, bits: 24).write(long) == "000000BC614E")
-        #expect(DeviceMake.zkTeco.usualCards.write(long) == "12345678" && DeviceMake.zkTeco.usualCards.write(short) == "12345678")
-        #expect(DeviceMake.ironLogic.usualCards.read("000000000000") == nil)
-        #expect(CardFormat(notation: .dez10).write(short) == nil)
+        expectEqual(DeviceMake.ironLogic.usualCards.read("000000BC614E")?.matches(long), true)
+        expectEqual(CardFormat(notation: .hex12, bits: 40).read("000000BC614E")?.matches(long), false)
+        expectEqual(CardFormat(notation: .hex12, bits: 24).write(long), "000000BC614E")
+        expect(DeviceMake.zkTeco.usualCards.write(long) == "12345678" && DeviceMake.zkTeco.usualCards.write(short) == "12345678")
+        expectNil(DeviceMake.ironLogic.usualCards.read("000000000000"))
+        expectNil(CardFormat(notation: .dez10).write(short))
     }
 
     @Test("the lowest byte may come first, and a message's own notation counts before the setting") func byteOrder() throws {
         let card = try CardNumber("0012345678")
-        #expect(CardFormat(notation: .hex, isReversed: true).read("4E61BC00") == card)
-        #expect(CardFormat(notation: .decimal, isReversed: true).read("1315027968") == card)
-        #expect(CardFormat(notation: .hex, isReversed: true).read("4E??BC00") == nil)
-        #expect(CardFormat(notation: .hex).read("12345678", as: .dez8)?.matches(card) == true)
+        expectEqual(CardFormat(notation: .hex, isReversed: true).read("4E61BC00"), card)
+        expectEqual(CardFormat(notation: .decimal, isReversed: true).read("1315027968"), card)
+        expectNil(CardFormat(notation: .hex, isReversed: true).read("4E??BC00"))
+        expectEqual(CardFormat(notation: .hex).read("12345678", as: .dez8)?.matches(card), true)
         for text in ["12345678", "123456", "0012345678", "188,24910", "64A429396A"] {
             try expectEqual(CardFormat().read(text), CardNumber(text))
         }
@@ -102,7 +102,7 @@ import Testing
         let settings = DeviceSettings(make: make)
         let narrow = CardFormat(notation: make.usualCards.notation, bits: 32)
         let learnt = try cards.map { try LearnReader.format(reading: narrow.write($0) ?? "", asOneOf: cards, at: settings) }
-        #expect(learnt == [settings.cards, narrow])
+        expectEqual(learnt, [settings.cards, narrow])
     }
 
     @Test("leading zeros leave a wider setting alone, and a card that fits both orders sets nothing") func learningInDoubt() throws {
@@ -113,8 +113,8 @@ import Testing
     }
 
     @Test("thirteen digits that a spreadsheet has shortened get their zeros back") func lostZeros() {
-        #expect(CardList.lostLength(of: ["545461372833", "73588229205", "1099511627775"]) == 13)
-        #expect(CardList.lostLength(of: ["1234567", "12345678", "73588229205"]) == nil)
+        expectEqual(CardList.lostLength(of: ["545461372833", "73588229205", "1099511627775"]), 13)
+        expectNil(CardList.lostLength(of: ["1234567", "12345678", "73588229205"]))
     }
 }
 
@@ -137,7 +137,7 @@ import Testing
             for path in [cards, "\(place)/temporary-cards"] {
                 try await expect(keeper.get(path).body.contains(#"name="digits" value="ask""#))
                 let asked = try await keeper.post(path, ["number": "654321", "digits": "ask"])
-                #expect(asked.status == .unprocessableContent && asked.body.contains(#"<option value="hexadecimal">"#))
+                expect(asked.status == .unprocessableContent && asked.body.contains(#"<option value="hexadecimal">"#))
             }
             try await expectEqual(keeper.post(cards, ["number": "654321", "digits": "decimal"]).status, .seeOther)
             try await expect(keeper.get("\(place)/by-hand?who=654321").body.contains("Волков Егор"))
@@ -151,7 +151,7 @@ import Testing
                 try await librarian.post("\(place)/library/loans", ["reader": school.masha.text, "book": "654321"]),
             ]
             for (index, answer) in answers.enumerated() {
-                #expect(answer.location == nil && answer.body.contains("Волков Егор") && answer.body.contains("Гусева Анна"), "\(index)")
+                expect(answer.location == nil && answer.body.contains("Волков Егор") && answer.body.contains("Гусева Анна"), "\(index)")
             }
             try await expectEqual(keeper.post("\(place)/wardrobe", ["who": "00654321"]).location?.contains(egor.text), true)
         }
@@ -169,7 +169,7 @@ import Testing
             }
             var given: [String] = []
             for pupil in school.pupils[1...3] { given += try await numbers(of: pupil) }
-            #expect(given == ["02DFDC1C35", "00BC614E", "7F????07A1"])
+            expectEqual(given, ["02DFDC1C35", "00BC614E", "7F????07A1"])
             try await expect(keeper.get("\(place)/cards?q=188,24910").body.contains("Гусева Анна"))
         }
     }

@@ -124,12 +124,12 @@ import Testing
         for spare in spares {
             let number = try CardNumber(spare.written)
             let holder = all.first { $0.number.matches(number) }?.personID
-            #expect(holder == (spare.isOpen ? spare.personID : nil), "№ \(spare.label)")
+            expectEqual(holder, spare.isOpen ? spare.personID : nil, "№ \(spare.label)")
         }
         // Tills hear each change once, and know the same in the end.
         let versions = try await school.database.rows("select coalesce(sum(version), 0)::bigint from card", as: Int.self)
         let said = try await school.database.rows("select count(*) from outbox where type = \(CardChanged.name)", as: Int.self)
-        #expect(versions == said)
+        expectEqual(versions, said)
         let differing = try await school.database.rows(
             """
             with said as (
@@ -209,12 +209,12 @@ import Testing
             _ = try AssignCard(person: pupil, number: number, kind: .socialCard).run(in: $0, outbox: outbox)
         }
         let cards = try await school.database.read { try Card.open(of: [pupil], in: $0) }[pupil] ?? []
-        #expect(cards.count == 1 && Admission.of(number, among: cards, on: school.today) == .opens(cards[0]))
+        expect(cards.count == 1 && Admission.of(number, among: cards, on: school.today) == .opens(cards[0]))
     }
 
     @Test("AC-16: others hear of every kind of card by a name that they know") func kinds() {
         for carrier in Carrier.allCases {
-            #expect(carrier.told == (CardKind(rawValue: carrier.rawValue) ?? .serviceCard))
+            expectEqual(carrier.told, CardKind(rawValue: carrier.rawValue) ?? .serviceCard)
         }
     }
 }

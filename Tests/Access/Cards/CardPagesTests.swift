@@ -16,7 +16,7 @@ import Web
     private var ofMasha: String { "/access/children/\(school.masha.text)" }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok, "\(seen.body.prefix(300))")
+        expectEqual(seen.status, .ok, "\(seen.body.prefix(300))")
         for wrong in ["[[", "{{", " style=", "Optional("] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 
@@ -67,7 +67,7 @@ import Web
             ]
             for (wrong, words) in refusals {
                 let refused = try await keeper.post(pool, ["number": wrong])
-                #expect(refused.status == .unprocessableContent && refused.body.contains(words))
+                expect(refused.status == .unprocessableContent && refused.body.contains(words))
                 #expect(refused.body.contains("value=\"\(wrong)\""))
             }
             let page = try await keeper.get("\(ofMasha)/cards")
@@ -75,7 +75,7 @@ import Web
             #expect(page.body.contains("№ 1 (0007000001)") && page.body.contains("value=\"\(school.today)\""))
             let spare = String(try #require(page.body.firstMatch(of: /<option value="([0-9a-f-]{36})"/)).output.1)
             let late = try await keeper.post("\(ofMasha)/temporary-card", ["spare": spare, "until": "\(school.today - 1)"])
-            #expect(late.status == .unprocessableContent && late.body.contains("until-wrong"))
+            expect(late.status == .unprocessableContent && late.body.contains("until-wrong"))
             let given = try await keeper.post("\(ofMasha)/temporary-card", ["spare": spare, "until": "\(school.today)"])
             let shown = try await keeper.get(try #require(given.location))
             Self.isWhole(shown)
@@ -112,7 +112,7 @@ import Web
             try await expectEqual(secretary.post(other, card).location, other)
             try await expect(secretary.get(other).body.contains("УЭК"))
             let pays = try await secretary.post(other, ["number": "2200 1234 5678 9019", "kind": "bankCard"])
-            #expect(pays.status == .unprocessableContent && pays.body.contains("номер для оплаты") && !pays.body.contains("1234 5678"))
+            expect(pays.status == .unprocessableContent && pays.body.contains("номер для оплаты") && !pays.body.contains("1234 5678"))
             try await expectEqual(secretary.post(other, ["number": "04A2B3C4D5E680", "kind": "bankCard"]).location, other)
             try await expect(secretary.get(other).body.contains("банковская карта"))
         }
@@ -166,7 +166,7 @@ import Web
                 from (select convert_from(body, 'UTF8')::jsonb->'data' as fact from outbox where type = 'access.card.changed.v1') as told
                 where fact->>'changedAt' is not null order by (fact->>'version')::int desc limit 2
                 """, as: String.self)
-            #expect(told == ["true", "false"])
+            expectEqual(told, ["true", "false"])
         }
     }
 

@@ -40,15 +40,15 @@ import Testing
             let location: String? = try await secretary.post(row, form).location
             try await expectEqual(secretary.post(row, form).location, location)
             let given: String = try await secretary.get(try #require(location)).body
-            #expect(Self.next(on: given) == "Гусева Анна" && given.contains("Карта выдана"))
+            expect(Self.next(on: given) == "Гусева Анна" && given.contains("Карта выдана"))
 
             let slips: [(UUID, String, String)] = [
                 (school.pupils[1], "0007000002", "карта уже есть"), (school.pupils[2], "0007000001", "number-wrong"),
             ]
             for (person, number, words) in slips {
                 let refused: Browser.Seen = try await secretary.post(row, ["person": person.text, "number": number])
-                #expect(refused.status == .unprocessableContent && refused.body.contains(words))
-                #expect(Self.next(on: refused.body) == "Гусева Анна")
+                expect(refused.status == .unprocessableContent && refused.body.contains(words))
+                expectEqual(Self.next(on: refused.body), "Гусева Анна")
             }
             let stranger: [String: String] = ["person": school.mother.text, "number": "0007000003"]
             try await expectEqual(secretary.post(row, stranger).status, .notFound)

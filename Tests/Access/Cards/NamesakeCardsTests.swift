@@ -28,7 +28,7 @@ import Testing
         let second = try await rename()[1]
         let place = school.school
         let readers = try await school.database.read { try Reader.these([second], at: place, in: $0) }
-        #expect(readers[second]?.listedName == "Белов Олег Ильич (2)")
+        expectEqual(readers[second]?.listedName, "Белов Олег Ильич (2)")
     }
 
     @Test(

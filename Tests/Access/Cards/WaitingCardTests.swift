@@ -32,7 +32,7 @@ import Testing
                 """)
             return try WhatIsKept.book.file(reading, service: "access", in: tx)
         }
-        #expect(file.parts.flatMap(\.rows).map { $0["number"] } == ["A1"])
+        expectEqual(file.parts.flatMap(\.rows).map { $0["number"] }, ["A1"])
         try await database.transaction { try WhatIsKept.book.forget(leaver, in: $0) }
         try await expectEqual(database.rows("select number from waiting_card order by 1", as: String.self), ["A2", "A3"])
         let sweeper = SweepWaitingCards(context: JobContext(database, Outbox(service: "test")))

@@ -106,7 +106,7 @@ import Testing
         let left = try await school.database.rows(
             "select card from refusal where card <> '' union all select key from reading where card is not null or key like '0001234567%'",
             as: String.self)
-        #expect(left == [])
+        expectEqual(left, [])
     }
 
     @Test("BY-09: a refused or abandoned card is no passage, and a refused question and its reading are one refusal") func results()
@@ -176,7 +176,7 @@ import Testing
             counts.append(log.statements.count)
         }
         try await expectEqual(passed().count, 402)
-        #expect(counts[0] == counts[1] && (1...18).contains(counts[0]), "\(counts)")
-        #expect(counts[2] == counts[3] && counts[2] < counts[0], "\(counts)")
+        expect(counts[0] == counts[1] && (1...18).contains(counts[0]), "\(counts)")
+        expect(counts[2] == counts[3] && counts[2] < counts[0], "\(counts)")
     }
 }

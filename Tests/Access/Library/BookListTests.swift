@@ -16,19 +16,19 @@ import Testing
             "99-101", "99—101", "99 – 101", "99..101", "99…101", "с 99 по 101", "от 99 до 101", "№№ 99-101", "99 100 101", "№99 №100 №101",
             "99, 100 и 101.", "99\n100-101", "99 100-101", "99-101 (3 экз.)",
         ])
-    func spellings(_ text: String) { #expect(InventoryNumbers.read(text) == ["99", "100", "101"]) }
+    func spellings(_ text: String) { expectEqual(InventoryNumbers.read(text), ["99", "100", "101"]) }
 
     @Test("A range keeps its letters", arguments: ["Б-9-11", "Б-9 – Б-11", "с Б-9 по Б-11", "Б-9 Б-10 Б-11"])
-    func letters(_ text: String) { #expect(InventoryNumbers.read(text) == ["Б-9", "Б-10", "Б-11"]) }
+    func letters(_ text: String) { expectEqual(InventoryNumbers.read(text), ["Б-9", "Б-10", "Б-11"]) }
 
     @Test("A range may stand behind a stroke, or have letters behind its digits") func endings() {
-        #expect(InventoryNumbers.read("501/1-3, 9а-10а") == ["501/1", "501/2", "501/3", "9а", "10а"])
+        expectEqual(InventoryNumbers.read("501/1-3, 9а-10а"), ["501/1", "501/2", "501/3", "9а", "10а"])
     }
 
     @Test(
         "What may be a number with its year, or with its thousands apart, is one number and in doubt",
         arguments: ["150-2024", "1001-30", "12 345", "701/702", "9а-10б"])
-    func doubtful(_ text: String) { #expect(InventoryNumbers.read(text) == [text] && InventoryNumbers.mayBeSeveral(text)) }
+    func doubtful(_ text: String) { expect(InventoryNumbers.read(text) == [text] && InventoryNumbers.mayBeSeveral(text)) }
 
     @Test("A log over the limits is refused before it is parsed", arguments: [(" ", TableLimits.bytes), ("1\n", TableLimits.rows)])
     func largeLog(piece: String, limit: Int) throws {
@@ -50,14 +50,14 @@ import Testing
     @Test("Years and inventory numbers are read as spreadsheets spell them") func spellings() async throws {
         try await school.open()
         let report = try await bring(try TableFile(text: "Название;Год;Инв. №\nМуму;2 023;7001.0\nМуму;2.023;7002,0"))
-        #expect(report.books == 1 && report.copies == 2 && report.bad.isEmpty)
+        expect(report.books == 1 && report.copies == 2 && report.bad.isEmpty)
         try await expectEqual(bring(TableFile(text: "Название;Год;Инв. №\nМуму;2023;7001-7002")).unchanged, 1)
     }
 
     @Test("The column of ISBN is offered in capitals, and is found in any case") func isbnTitle() throws {
-        #expect(ImportBooks.kind.column("isbn")?.title == "ISBN")
+        expectEqual(ImportBooks.kind.column("isbn")?.title, "ISBN")
         let file = try TableFile(text: "Название;isbn\nАлгебра;9785091025347")
-        #expect(FileColumns(of: file, as: ImportBooks.kind)?.columns.map(\.meaning) == ["title", "isbn"])
+        expectEqual(FileColumns(of: file, as: ImportBooks.kind)?.columns.map(\.meaning), ["title", "isbn"])
     }
 
     @Test("«То же» and ditto marks repeat the row above, and the count says whether a number is a shortened range")
@@ -65,8 +65,9 @@ import Testing
         try await school.open()
         let rows = ["Бальзак;Гобсек;;51", ";То же;;52", "-//-;Шуаны;3;1238-40", "Гюго;Отверженные;2;2024-35"]
         let report = try await bring(try TableFile(text: (["Автор;Название;Количество;Инв. №"] + rows).joined(separator: "\n")))
-        #expect(
-            report.stored.map { $0.cells.filter { ["Title", "Author", "Inventory numbers"].contains($0.title) }.map(\.value) } == [
+        expectEqual(
+            report.stored.map { $0.cells.filter { ["Title", "Author", "Inventory numbers"].contains($0.title) }.map(\.value) },
+            [
                 ["Гобсек", "Бальзак", "51, 52"], ["Шуаны", "Бальзак", "1238, 1239, 1240"], ["Отверженные", "Гюго", "2024-35"],
             ])
         #expect(report.account.lines.contains { $0.contains("«То же» is read as the same") })
@@ -86,16 +87,17 @@ import Testing
                 Чтение. Часть 2;2;2;1;;
                 """)
         let first = try await bring(file)
-        #expect(
-            first.stored.map { $0.cells.filter { ["Title", "Copies"].contains($0.title) }.map(\.value) } == [
+        expectEqual(
+            first.stored.map { $0.cells.filter { ["Title", "Copies"].contains($0.title) }.map(\.value) },
+            [
                 ["Физика", "30"], ["Чтение. Часть 1", "4"], ["Чтение. Часть 2", "6"],
             ])
-        #expect(first.books == 3 && first.copies == 40 && first.bad.isEmpty)
-        #expect(first.account.unused.map(\.excerpt) == ["б/н"] && first.account.lines.contains { $0.contains("Rows 2, 5, 6 are one book") })
+        expect(first.books == 3 && first.copies == 40 && first.bad.isEmpty)
+        expect(first.account.unused.map(\.excerpt) == ["б/н"] && first.account.lines.contains { $0.contains("Rows 2, 5, 6 are one book") })
         let again = try await bring(file)
-        #expect(again.books + again.copies == 0 && again.unchanged == 6)
+        expect(again.books + again.copies == 0 && again.unchanged == 6)
         let later = try await bring(try TableFile(text: "Название;Класс;Количество\nФизика;8;10\n"))
-        #expect(later.copies == 0 && later.account.lines.contains { $0.contains("the catalogue has 30 and the list 10") })
+        expect(later.copies == 0 && later.account.lines.contains { $0.contains("the catalogue has 30 and the list 10") })
     }
 
     /// Title, class and copies of each book that a workbook would store.
@@ -136,7 +138,7 @@ import Testing
     func repeated() async throws {
         try await school.open()
         let account = try await bring(try TableFile(text: "Название;Вид\nДюна;фантастика\nСолярис;фантастика\nДюна;\n")).account
-        #expect(account.unused.map { "\($0.place): \($0.excerpt)" } == ["Rows 2, 3: фантастика"])
+        expectEqual(account.unused.map { "\($0.place): \($0.excerpt)" }, ["Rows 2, 3: фантастика"])
         #expect(account.lines.contains { $0.contains("Rows 2, 4 are one book") })
     }
 
@@ -144,8 +146,8 @@ import Testing
         try await school.open()
         let rows = ["Лес;61;;акт № 3", "То же;62;;", "Луг;63;;нет", "Сад;;30;2"]
         let report = try await bring(try TableFile(text: (["Название;Инв. №;Количество;Отметка о выбытии"] + rows).joined(separator: "\n")))
-        #expect(report.books == 3 && report.copies == 32 && report.bad.isEmpty)
-        #expect(report.account.unused.map { "\($0.place): \($0.excerpt)" } == ["Row 2: Лес · 61 · акт № 3", "Row 5: 2"])
+        expect(report.books == 3 && report.copies == 32 && report.bad.isEmpty)
+        expectEqual(report.account.unused.map { "\($0.place): \($0.excerpt)" }, ["Row 2: Лес · 61 · акт № 3", "Row 5: 2"])
     }
 
     @Test("Nothing that is added to a list of books, loans, cards, users or passages vanishes")
@@ -158,7 +160,7 @@ import Testing
             let said = try Table(file, as: [ImportBooks.kind]).account.lines + report.account.lines
             return (said + report.stored.flatMap(\.cells).map(\.value) + report.bad.map { "row \($0.line)" }).joined(separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
         for (kind, sample) in [
             (ImportLoans.kind, "ФИО;Класс;Инвентарный номер;Вернуть до\nБелова Маша;7Б;1001;31.05.2027"),
             (CardList.cards, "ФИО;Класс;Номер карты\nБелова Маша;7Б;0001234567"),
@@ -171,7 +173,7 @@ import Testing
                 return (table.account.lines + (table.rows.map(\.line) + table.damage.map(\.line)).map { "row \($0)" }).joined(
                     separator: "\n")
             }
-            #expect(vanished == [], "\(kind.name)")
+            expectEqual(vanished, [], "\(kind.name)")
         }
     }
 
@@ -182,8 +184,8 @@ import Testing
         let text = "ФИО;Инвентарный номер;Вернуть до\nБелова Маша;7701;до весны\nБелова Маша;7702;\n"
         let list = ImportLoans(counter: school.counter, table: NamedRows(try Table(try TableFile(text: text), as: [ImportLoans.kind])))
         let report = try await school.database.transaction { try list.run(in: $0) }
-        #expect(report.bad.map(\.line) == [2] && report.lent == 1)
+        expect(report.bad.map(\.line) == [2] && report.lent == 1)
         let said: [String] = report.account.guesses.map(\.description)
-        #expect(said.count == 2 && said.joined().contains("no day of lending") && said.joined().contains("day of return"))
+        expect(said.count == 2 && said.joined().contains("no day of lending") && said.joined().contains("day of return"))
     }
 }

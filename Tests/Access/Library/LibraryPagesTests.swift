@@ -15,7 +15,7 @@ import Web
     private var place: String { "/access/schools/\(school.school.text)" }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok, "\(seen.body.prefix(300))")
+        expectEqual(seen.status, .ok, "\(seen.body.prefix(300))")
         for wrong in ["[[", "{{", " style=", "Optional("] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 
@@ -27,7 +27,7 @@ import Web
                 "title": "Капитанская дочка", "author": "Пушкин А. С.", "kind": "fiction", "numbers": "1001-1002", "once": UUID().text,
             ]
             let made = try await librarian.post("\(place)/books", book)
-            #expect(made.status == .seeOther, "\(made.body.prefix(2000))")
+            expectEqual(made.status, .seeOther, "\(made.body.prefix(2000))")
             Self.isWhole(try await librarian.get(try #require(made.location)))
             // The same form again leads to the same book.
             try await expectEqual(librarian.post("\(place)/books", book).location, made.location)
@@ -43,7 +43,7 @@ import Web
             try await expectEqual(school.open(of: school.masha).map(\.number), ["1001"])
             let again = try await librarian.post(
                 "\(place)/library/loans", ["reader": school.pupils[1].text, "book": "1001", "once": UUID().text])
-            #expect(again.status == .unprocessableContent && again.body.contains("уже выдан: Белова Маша"))
+            expect(again.status == .unprocessableContent && again.body.contains("уже выдан: Белова Маша"))
 
             let home = try await mother.get("/access/library")
             Self.isWhole(home)
@@ -63,7 +63,7 @@ import Web
             let back = try await librarian.post("\(place)/library/returns", ["copy": "1001", "once": UUID().text])
             try await expect(librarian.visit(try #require(back.location)).body.contains("Принято: «Капитанская дочка»"))
             let nobody = try await librarian.post("\(place)/library/returns", ["copy": "1001", "once": UUID().text])
-            #expect(nobody.status == .unprocessableContent && nobody.body.contains("никому не выдана"))
+            expect(nobody.status == .unprocessableContent && nobody.body.contains("никому не выдана"))
             try await expect(school.open(of: school.masha).isEmpty)
         }
     }
@@ -84,7 +84,7 @@ import Web
                 _ = try await librarian.post(path, ["book": book.text, "until": (school.today + 90).iso, "once": UUID().text])
             }
             let loans = try await school.database.read { [school] in try Loan.open(of: school.pupils, in: $0) }
-            #expect(loans.count { $0.bookID == algebra } == 5 && loans.count { $0.bookID == physics } == 4)
+            expect(loans.count { $0.bookID == algebra } == 5 && loans.count { $0.bookID == physics } == 4)
             let given = try await librarian.get("\(path)?done=lent&count=9")
             Self.isWhole(given)
             #expect(given.body.contains("Ежова Нина: Физика"))
@@ -158,16 +158,16 @@ import Web
                 let address = try #require(brought.location, "\(brought.body.prefix(2000))")
                 let seen = try await librarian.get(address)
                 Self.isWhole(seen)
-                #expect(seen.body.contains("«не год»") && seen.body.contains("Загрузить</button>") == (round == 1))
+                expect(seen.body.contains("«не год»") && seen.body.contains("Загрузить</button>") == (round == 1))
                 if round == 1 { _ = try await librarian.post(address) }
                 let counts = try await school.database.read { [school] in try Book.search("", at: school.school, in: $0).map(\.copies) }
-                #expect(counts == [30, 12])
+                expectEqual(counts, [30, 12])
             }
             let rules = "\(place)/library/rules"
             try await expectEqual(librarian.post(rules, ["days": "0", "year-end": "2027-05-25"]).status, .unprocessableContent)
             try await expectEqual(librarian.post(rules, ["days": "21", "year-end": "2027-05-25"]).status, .seeOther)
             let kept = try await school.database.read { [school] in try LoanRules.of(school.school, in: $0) }
-            #expect(kept == LoanRules(days: 21, yearEndsMonth: 5, yearEndsDay: 25))
+            expectEqual(kept, LoanRules(days: 21, yearEndsMonth: 5, yearEndsDay: 25))
         }
     }
 }

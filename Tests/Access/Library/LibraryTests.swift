@@ -17,15 +17,15 @@ import Testing
     // MARK: - Values
 
     @Test("Classes, inventory numbers and ISBNs are read as people write them") func written() {
-        #expect(Grades("7")?.text == "7" && Grades("7-9 класс") == Grades(7, 9) && Grades("9–7") == nil && Grades("13") == nil)
-        #expect(InventoryNumbers.read("1001-1003, 7; 7\nА-12") == ["1001", "1002", "1003", "7", "А-12"])
-        #expect(InventoryNumbers.read("0098-0101") == ["0098", "0099", "0100", "0101"])
-        #expect(InventoryNumbers.read("2024-15") == ["2024-15"])
-        #expect(InventoryNumbers.read(String(repeating: "я", count: 201)) == nil)
-        #expect(InventoryNumbers.read(String(repeating: "1000-2999,", count: 11)) == nil)
-        #expect(BookFacts.isbn("978-5-09-102534-7") == "9785091025347" && BookFacts.isbn("5-02-013850-х") == "502013850X")
-        #expect(BookFacts.isbn("1001") == nil)
-        #expect(BookFacts.plain("  «Ёлка», Чук и Гек! ") == "елка чук и гек")
+        expect(Grades("7")?.text == "7" && Grades("7-9 класс") == Grades(7, 9) && Grades("9–7") == nil && Grades("13") == nil)
+        expectEqual(InventoryNumbers.read("1001-1003, 7; 7\nА-12"), ["1001", "1002", "1003", "7", "А-12"])
+        expectEqual(InventoryNumbers.read("0098-0101"), ["0098", "0099", "0100", "0101"])
+        expectEqual(InventoryNumbers.read("2024-15"), ["2024-15"])
+        expectNil(InventoryNumbers.read(String(repeating: "я", count: 201)))
+        expectNil(InventoryNumbers.read(String(repeating: "1000-2999,", count: 11)))
+        expect(BookFacts.isbn("978-5-09-102534-7") == "9785091025347" && BookFacts.isbn("5-02-013850-х") == "502013850X")
+        expectNil(BookFacts.isbn("1001"))
+        expectEqual(BookFacts.plain("  «Ёлка», Чук и Гек! "), "елка чук и гек")
     }
 
     @Test("Textbooks are due at the end of the school year, others after two weeks") func due() throws {
@@ -49,7 +49,7 @@ import Testing
         for typed in ["Чайка", stored] {
             let found = try await school.database.read { try Book.search(typed, at: home, limit: 5, in: $0) }
             let known = try await school.database.read { try KeepBook.known(at: home, titled: typed, in: $0) }
-            #expect(found.map(\.id) == [book] && Array(known.values) == [book])
+            expect(found.map(\.id) == [book] && Array(known.values) == [book])
         }
     }
 
@@ -121,7 +121,7 @@ import Testing
         let (all, open) = try await school.database.read { tx in
             (try Book.these(books, in: tx), try tx.rows("select book_id from library_loan where returned_on is null", as: UUID.self))
         }
-        for book in all { #expect(book.free + open.count { $0 == book.id } == book.copies && book.free >= 0) }
+        for book in all { expect(book.free + open.count { $0 == book.id } == book.copies && book.free >= 0) }
     }
 
     // MARK: - What happens to a book
@@ -165,9 +165,9 @@ import Testing
                 if count > 0 { told[offset, default: 0] += count }
             }
         }
-        #expect(told == [7: 1, 13: 1])
+        expectEqual(told, [7: 1, 13: 1])
         let known = try #require(try await school.open(of: school.masha).first)
-        #expect(known.id == loan.id && known.reminder == .overdue && known.changed.day == school.today + 13)
+        expect(known.id == loan.id && known.reminder == .overdue && known.changed.day == school.today + 13)
     }
 
     @Test("whoever leaves for another school is named with his books, and forgotten when he stays") func leaving() async throws {

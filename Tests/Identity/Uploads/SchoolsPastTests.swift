@@ -59,7 +59,7 @@ import Testing
         }
         let both = "ФИО;Класс;Дата рождения;Адрес регистрации;Адрес проживания\nЯна Тестова;5А;06.05.2015;Ржев;Тверь"
         let roster = try Roster(files: [("list.csv", both)])
-        #expect(roster.pupils.map(\.content.address) == ["Тверь"] && !roster.hasDoubts)
+        expect(roster.pupils.map(\.content.address) == ["Тверь"] && !roster.hasDoubts)
     }
 
     @Test("MV-2: day of admission, identifier and address are kept; the list again changes nothing and moves no day")
@@ -151,7 +151,7 @@ import Testing
             let asked: String = try await browser.get(preview).body
             for name in ["born-2", "born-3", "gender-3"] { #expect(asked.contains("name=\"\(name)\""), "\(name)") }
             let wrong = try await browser.post(preview + "/missing", ["born-2": "1913-03-04"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"born-2-wrong\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"born-2-wrong\""))
             let typed: [String: String] = ["born-2": "2015-03-04", "born-3": "2015-06-07", "gender-3": "female"]
             try await expectEqual(browser.post(preview + "/missing", typed).location, preview)
             try await expect(browser.get(preview).body.contains("value=\"2015-03-04\""))
@@ -180,7 +180,7 @@ import Testing
                 """
             let roster = try Roster(TableFile(text: list, name: "list.csv"), as: ListUpload.kinds)
             let given: [String] = roster.guardians.map { String($0.content.contact.phone?.suffix(2) ?? "-") }
-            #expect(given.joined(separator: " ") == endings && !roster.hasDoubts, "\(title)")
+            expect(given.joined(separator: " ") == endings && !roster.hasDoubts, "\(title)")
         }
     }
 }

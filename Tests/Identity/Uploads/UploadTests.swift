@@ -45,7 +45,7 @@ import Testing
             let brought = try await browser.post(place, [:], file: "file", named: "Контингент.csv", Data(Self.list.utf8))
             let address = try #require(brought.location)
             let seen = try await browser.get(address)
-            #expect(seen.status == .ok)
+            expectEqual(seen.status, .ok)
             for text in [
                 "Контингент.csv", "Ученики: 6 строк", "Лосев Илья Ильич", "7\u{a0}«Б»", "8\u{a0}«Б»", "Новые классы", "Строка 6",
                 "03/04/2013",
@@ -65,7 +65,7 @@ import Testing
             // A day that may be two and a name that says nothing of its bearer: each comes back with the reason.
             let file = try TableFile(try await browser.bytes("\(address)/refused"), name: "not-loaded.xlsx")
             let table = try Table(file, as: [RosterKind.pupils.table])
-            #expect(table.rows.map { $0["pupil_number"] } == ["P8", "P10"] && table.header.last == "Что исправить")
+            expect(table.rows.map { $0["pupil_number"] } == ["P8", "P10"] && table.header.last == "Что исправить")
             #expect(table.rows.allSatisfy { !$0["что исправить"].isEmpty })
         }
     }
@@ -81,7 +81,7 @@ import Testing
             let seen = try await browser.get(first)
             for text in ["Ёлкин Семён", "Ветров Пётр", "больше четверти", "2 из 3"] { #expect(seen.body.contains(text), "\(text)") }
             let refused = try await browser.post(first, ["complete": "yes"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"leaving-wrong\""))
+            expect(refused.status == .unprocessableContent && refused.body.contains("id=\"leaving-wrong\""))
             try await expectEqual(people(school), 10)
             _ = try await browser.post(first, ["complete": "yes", "leaving": "2"])
             try await expectEqual(people(school), 8)
@@ -98,7 +98,7 @@ import Testing
                 ("%PDF-1.4", "документ"), ("Фамилия;Имя;Номер\nЛосев;Фёдор;1\n", "дата рождения"), ("Класс\n", "ничего нет"),
             ] {
                 let refused = try await browser.post(place, [:], file: "file", named: "list.csv", Data(content.utf8))
-                #expect(
+                expect(
                     refused.status == .unprocessableContent && refused.body.contains("id=\"file-wrong\"") && refused.body.contains(word),
                     "\(word)")
             }
@@ -106,7 +106,7 @@ import Testing
             let long = "Класс;Примечание\n7Б;\(String(repeating: "длинно ", count: 150_000))\n"
             try await expectEqual(browser.post(place, [:], file: "file", named: "list.csv", Data(long.utf8)).status, .seeOther)
             let larger = try await browser.post(place, [:], file: "file", named: "list.csv", Data(count: 11 << 20))
-            #expect(larger.status == .contentTooLarge && larger.body.contains("10\u{a0}МБ"))
+            expect(larger.status == .contentTooLarge && larger.body.contains("10\u{a0}МБ"))
         }
     }
 
@@ -121,7 +121,7 @@ import Testing
             let page = try await browser.get(asked)
             for text in ["Появилось на свет", "14.05.2013", "«фамилия»", "не нужно"] { #expect(page.body.contains(text), "\(text)") }
             let half = try await browser.post(asked, ["kind": "pupils", "column-0": "full_name", "column-1": "", "column-2": "class"])
-            #expect(half.status == .unprocessableContent && half.body.contains("дата рождения"))
+            expect(half.status == .unprocessableContent && half.body.contains("дата рождения"))
             let twice = try await browser.post(
                 asked, ["kind": "pupils", "column-0": "full_name", "column-1": "birth_date", "column-2": "birth_date"])
             #expect(twice.body.contains("id=\"column-2-wrong\""))

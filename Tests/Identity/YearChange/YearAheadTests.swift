@@ -70,7 +70,7 @@ import Testing
         let later: YearChangeChanged = try await turning.fact()
         try await expectEqual(coming(later.coming?.pupils), ["7Б-1": "7Б", "7Б-3": "8Б", "11А-1": "-", "N1А-1": "1А"])
         let known: ComingClasses? = try await school.database.read { try Directory.comingYear(at: turning.id, in: $0) }
-        #expect(known?.classOfPupil.count == 3)
+        expectEqual(known?.classOfPupil.count, 3)
         _ = try await round.round(at: turning.noon(turning.september))
         try await expect(turning.fact().coming == nil)
     }
@@ -84,11 +84,11 @@ import Testing
         let child: UUID = try await school.id("N1А-1")
         let struck: UUID = try await school.id("N1А-2")
         let awaited: PupilChanged = try await told(of: child)
-        #expect(!awaited.ended && awaited.classID == nil && awaited.since == nil)
+        expect(!awaited.ended && awaited.classID == nil && awaited.since == nil)
         let mothers: [UUID] = try await parents(of: child)
-        #expect(mothers.count == 1)
+        expectEqual(mothers.count, 1)
         let complete = try await school.open([("pupils.csv", TurningSchool.list(["7Б": 1]))], complete: true)
-        #expect(complete.pupils.ended == 0, "a list of this year's pupils does not miss a newcomer")
+        expectEqual(complete.pupils.ended, 0, "a list of this year's pupils does not miss a newcomer")
 
         let row: [UUID] = try await school.database.rows(
             "select id from year_change_newcomer where person_id = \(struck)", as: UUID.self)
@@ -107,7 +107,7 @@ import Testing
         try await expectEqual(parents(of: child), mothers)
         try await expectEqual(round.round(at: turning.noon(turning.september)), 1)
         let come: PupilChanged = try await told(of: child)
-        #expect(come.since == turning.september && come.pastClasses == [] && come.accountNumber == awaited.accountNumber)
+        expect(come.since == turning.september && come.pastClasses == [] && come.accountNumber == awaited.accountNumber)
         try await turning.undo()
         try await expectEqual(parents(of: child), [])
     }
@@ -128,7 +128,7 @@ import Testing
             let classes = try await school.database.read { try InvitationProgress.newcomers(for: viewer, in: $0) }
             invited.append((classes ?? []).map(\.all))
         }
-        #expect(invited == [[4], [4], []])
+        expectEqual(invited, [[4], [4], []])
 
         let first: UUID = try await school.classID("1А")
         let now: Date = turning.noon(turning.day(8, 20))
@@ -157,7 +157,7 @@ import Testing
             select p.roster_number, c.grade || c.letter
             from role_held r join person p on p.id = r.person_id join class c on c.id = r.class_id where not r.ended
             """, as: String.self, String.self)
-        #expect(Dictionary(uniqueKeysWithValues: led) == expected)
+        expectEqual(Dictionary(uniqueKeysWithValues: led), expected)
     }
 
     @Test("AR-5, MV-9: a summer leaver's line has the council's decision, unless a debt leaves his level unfinished")
@@ -172,6 +172,6 @@ import Testing
             select concat_ws(' ', p.roster_number, l.year - \(turning.year)::integer, l.council_number, l.is_conditional)
             from order_line l join person p on p.id = l.person_id where l.kind = 'leaving' order by 1
             """, as: String.self)
-        #expect(lines == ["7Б-1 0 7 f", "7Б-2 0 7 t", "9А-1 f"])
+        expectEqual(lines, ["7Б-1 0 7 f", "7Б-2 0 7 t", "9А-1 f"])
     }
 }

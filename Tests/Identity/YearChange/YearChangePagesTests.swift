@@ -35,7 +35,7 @@ import Testing
             try await expect(browser.get("\(place)/classes").body.contains("7Б → 8Б"))
             for wrong in ["9Б", "7Б", "", "восьмой"] {
                 let refused = try await browser.post("\(place)/classes", ["to-\(seventh)": wrong])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"to-\(seventh)-wrong\""), "\(wrong)")
+                expect(refused.status == .unprocessableContent && refused.body.contains("id=\"to-\(seventh)-wrong\""), "\(wrong)")
             }
             let teacher = try await school.id("S2").text
             let stranger = try await school.id("G1").text
@@ -55,7 +55,7 @@ import Testing
             let preview = try await browser.get("\(place)/preview").body
             for text in ["выбывают по другим причинам: 1", "8В", "Орлов"] { #expect(preview.contains(text), "\(text)") }
             let early = try await browser.post("\(place)/preview", ["day": "2020-09-01", "promotion-number": "№ 41"])
-            #expect(early.status == .unprocessableContent && early.body.contains("id=\"signed-wrong\"") && early.body.contains("№ 41"))
+            expect(early.status == .unprocessableContent && early.body.contains("id=\"signed-wrong\"") && early.body.contains("№ 41"))
             try await expectEqual(browser.post(decisions, ["pupil": anna, "decision": "proposed"]).status, .seeOther)
             expect(!(try await browser.get("\(place)/pupils").body.contains("Тверь")))
         }
@@ -70,7 +70,7 @@ import Testing
             let named: String = try await browser.get("\(place)/preview").body
             #expect(named.contains("несколькими классами: 4А, 8Б") && named.contains("name=\"teacher-4А\""))
             let mended = try await browser.post("\(place)/classes", ["teacher-4А": "", "preview": "yes"])
-            #expect(mended.location == "\(place)/preview")
+            expectEqual(mended.location, "\(place)/preview")
             try await expect(!browser.get("\(place)/preview").body.contains("несколькими классами"))
         }
     }
@@ -103,7 +103,7 @@ import Testing
                     browser.post("\(place)/year-change/newcomers", child.merging(["parent": parent]) { $1 }).status, .seeOther)
             }
             let typed = PersonName(surname: "ван Дейк", given: "анна-мария", patronymic: "расул кызы")
-            #expect(typed.withCapitals.full == "ван Дейк Анна-Мария Расул кызы")
+            expectEqual(typed.withCapitals.full, "ван Дейк Анна-Мария Расул кызы")
             let known = ["surname": "Ветрова Анна Михайловна", "birth": "07.03.2013", "class": "8Б"]
             try await expect(browser.post("\(place)/year-change/newcomers", known).body.contains("уже учится в школе"))
 
@@ -122,7 +122,7 @@ import Testing
             let expected = try await school.database.rows(
                 "select id, given_name, jsonb_array_length(adults) from year_change_newcomer order by 2", as: UUID.self, String.self,
                 Int.self)
-            #expect(expected.map { "\($0.1) \($0.2)" } == ["Ада 2", "Лев 1"])
+            expectEqual(expected.map { "\($0.1) \($0.2)" }, ["Ада 2", "Лев 1"])
             try await expectEqual(school.database.rows("select count(*) from person", as: Int.self), people)
             _ = try await browser.post("\(place)/year-change/newcomers/removal", ["newcomer": try #require(expected.first).0.text])
             let page = try await browser.get("\(place)/year-change/newcomers").body

@@ -25,9 +25,9 @@ import Testing
         try await expectEqual(turning.announce(["1А": 70, "8Б": 9]).badLines, [])
         let tally = YearTally(try await turning.plan())
         let sums: [Int] = [tally.before, tally.graduates, tally.finished, tally.leavers, tally.staying]
-        #expect(sums == [612, 44, 25, 6, 537])
+        expectEqual(sums, [612, 44, 25, 6, 537])
         let parts: [Int] = [tally.promoted, tally.conditional, tally.repeating, tally.firstGraders, tally.arrivals, tally.after]
-        #expect(parts == [532, 4, 1, 70, 9, 616])
+        expectEqual(parts, [532, 4, 1, 70, 9, 616])
 
         let before = try await turning.places()
         let papers = YearChange.Papers(
@@ -42,25 +42,26 @@ import Testing
             async let other = round.round(at: midnight)
             return try await round.round(at: midnight) + other
         }
-        #expect(applied == 1)
+        expectEqual(applied, 1)
         #expect(log.statements.count < 200)
         let unled = try await school.database.read { try YearDesk(of: turning.id, on: turning.september, in: $0).classesWithoutTeacher }
         #expect(unled.contains(ClassName(grade: 1, letter: "А")) && !unled.contains(ClassName(grade: 8, letter: "Б")))
         try await turning.confirm(on: turning.september)
 
         let places = try await turning.places()
-        #expect(
-            Dictionary(grouping: places.values) { $0 }.mapValues(\.count) == [
+        expectEqual(
+            Dictionary(grouping: places.values) { $0 }.mapValues(\.count),
+            [
                 "1А": 70, "2А": 250, "7Б": 1, "8Б": 240, "10А": 30, "11А": 25,
             ])
         let fact = try await turning.fact()
-        #expect(fact.state == .applied && fact.timesApplied == 1 && fact.day == turning.september && fact.pupils.count == 691)
+        expect(fact.state == .applied && fact.timesApplied == 1 && fact.day == turning.september && fact.pupils.count == 691)
         let lines = try await school.database.rows(
             """
             select concat_ws(' ', l.kind, o.number, l.council_number, count(*)) from order_line l left join pupil_order o on o.id = l.order_id
             where l.state = 'done' and l.change_id is not null group by l.kind, o.number, l.council_number order by 1
             """, as: String.self)
-        #expect(lines == ["enrolment 79", "graduation 42 7 44", "leaving 7 31", "promotion 41 7 536", "repeating 41 7 1"])
+        expectEqual(lines, ["enrolment 79", "graduation 42 7 44", "leaving 7 31", "promotion 41 7 536", "repeating 41 7 1"])
         try await expectEqual(school.rights("T7Б")?.roles.compactMap(\.classID), [try await school.classID("8Б")])
         try await expectEqual(school.rights("T11А")?.roles.compactMap(\.classID), [])
     }
@@ -88,7 +89,7 @@ import Testing
         var expected: [UUID: ClassName] = [:]
         for move in plan.moves {
             expected[move.pupil.id] = move.to
-            #expect(move.pupil.debts.isEmpty || move.to?.grade == move.from.grade || ![5, 10].contains(move.to?.grade))
+            expect(move.pupil.debts.isEmpty || move.to?.grade == move.from.grade || ![5, 10].contains(move.to?.grade))
         }
 
         var afterwards: [String] = []
@@ -99,14 +100,14 @@ import Testing
             try await turning.confirm(on: turning.september)
             try await expectEqual(round.round(at: turning.noon(turning.september)), 0)
             try await expectEqual(turning.everything(), applied)
-            #expect(times == 1 || applied == afterwards, "the same people come again")
+            expect(times == 1 || applied == afterwards, "the same people come again")
             afterwards = applied
 
             let present = try await school.database.rows(
                 "select u.person_id, c.grade, c.letter from pupil u join class c on c.id = u.class_id where not u.ended",
                 as: UUID.self, Int.self, String.self)
-            #expect(present.count == YearTally(plan).after)
-            #expect(present.count { expected[$0.0] == ClassName(grade: $0.1, letter: $0.2) } == expected.count)
+            expectEqual(present.count, YearTally(plan).after)
+            expectEqual(present.count { expected[$0.0] == ClassName(grade: $0.1, letter: $0.2) }, expected.count)
             try await expectEqual(turning.fact().timesApplied, times)
 
             try await expectEqual(turning.undo(), 0)
@@ -147,7 +148,7 @@ import Testing
             select u.since_on, l.is_conditional from pupil u join order_line l on l.person_id = u.person_id and l.state = 'done'
             where u.person_id = \(late)
             """, as: Day.self, Bool.self)
-        #expect(stay.map(\.0) == [turning.september] && stay.map(\.1) == [true])
+        expect(stay.map(\.0) == [turning.september] && stay.map(\.1) == [true])
     }
 
     @Test("A first-grader's mother who has a child at the school stays one person, with her name and address") func sibling() async throws {
@@ -163,7 +164,7 @@ import Testing
         let parents = try await school.database.rows(
             "select concat_ws(' ', p.patronymic, c.email) from person p left join contact c on c.person_id = p.id where p.kind = 'guardian'",
             as: String.self)
-        #expect(parents == ["Марковна inna@example.org"])
+        expectEqual(parents, ["Марковна inna@example.org"])
         try await expectEqual(school.rights("G1")?.children.count, 2)
         try await turning.undo()
         try await expectEqual(school.rights("G1")?.children.count, 1)
@@ -182,7 +183,7 @@ import Testing
                 roster: try Roster(files: [("new.csv", list)]), school: turning.id, by: turning.curator, today: turning.june, now: Date())
             refused.append(try await school.database.transaction { try command.run(in: $0, school.outbox).report }.badLines.count)
         }
-        #expect(refused == [0, 1, 1])
+        expectEqual(refused, [0, 1, 1])
         try await turning.confirm(on: turning.september)
         try await expectEqual(school.database.rows("select surname from person where roster_number = '1'", as: String.self), ["Котова"])
         try await expectEqual(school.rights("G1")?.children.count, 1)
@@ -199,7 +200,7 @@ import Testing
         for given in ["Иван", "Иоанн"] {
             let files = [("pupils.csv", TurningSchool.list(classes, given: given)), ("staff.csv", TurningSchool.staff(classes))]
             let report = try await school.open(files, complete: true)
-            #expect(report.badLines.map(\.line) == [2, 4] && report.badLines.allSatisfy { $0.reason.contains("last year's list") })
+            expect(report.badLines.map(\.line) == [2, 4] && report.badLines.allSatisfy { $0.reason.contains("last year's list") })
             try await expectEqual(turning.everything(), applied)
         }
     }

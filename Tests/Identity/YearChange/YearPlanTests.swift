@@ -34,22 +34,23 @@ import Testing
         let names = ["4А", "7А", "9А", "10А", "11А"]
         for choice in [nil, YearPlan.Choice(decision: .promoted), YearPlan.Choice(decision: .leaves, reason: .finished)] {
             let moves = try plan(names, debts: ["Алгебра"], choice: choice).moves
-            #expect(moves.map(\.decision) == [.awaits, .conditional, .awaits, .conditional, .awaits])
-            #expect(moves.map(\.to?.compact) == ["4А", "8А", "9А", "11А", "11А"])
+            expectEqual(moves.map(\.decision), [.awaits, .conditional, .awaits, .conditional, .awaits])
+            expectEqual(moves.map(\.to?.compact), ["4А", "8А", "9А", "11А", "11А"])
         }
     }
 
     @Test("MV-4: a leaver needs a reason, and nobody is expelled before fifteen") func reasons() throws {
         for (reason, leaves) in [(nil, false), (LeavingReason.expulsion, false), (.finished, false), (.familysWish, true)] {
             let move = try plan(["8А"], choice: YearPlan.Choice(decision: .leaves, reason: reason)).moves.first
-            #expect((move?.decision == .leaves) == leaves)
+            expectEqual(move?.decision == .leaves, leaves)
         }
     }
 
     @Test("A class teacher goes on with his class; a joined class has one, a first class none") func teachers() throws {
         let plan = try plan(["1А", "9А", "9Б", "10А"])
-        #expect(plan.nextClasses.map(\.compact) == ["1А", "2А", "10А", "11А"])
-        #expect(plan.nextClasses.map(plan.teachers) == [[], plan.classes[0].teachers, plan.classes[1].teachers, plan.classes[3].teachers])
+        expectEqual(plan.nextClasses.map(\.compact), ["1А", "2А", "10А", "11А"])
+        expectEqual(
+            plan.nextClasses.map(plan.teachers), [[], plan.classes[0].teachers, plan.classes[1].teachers, plan.classes[3].teachers])
     }
 
     @Test("The teacher of a fourth class is proposed for a first class, by letter first, until the school chooses otherwise")
@@ -57,11 +58,11 @@ import Testing
         let proposed: YearPlan = try plan(["1Б", "1Г", "4А", "4Б", "4В", "5А"])
         let fourth: [[UUID]] = proposed.classes.filter { $0.name.grade == 4 }.map(\.teachers)
         let names: [ClassName] = ["1Б", "1Г", "5А", "5Б", "5В"].compactMap { ClassName($0) }
-        #expect(names.map(proposed.teachers) == [fourth[1], fourth[0], [], [], fourth[2]])
+        expectEqual(names.map(proposed.teachers), [fourth[1], fourth[0], [], [], fourth[2]])
         #expect(Set(names).isSubset(of: proposed.neededClasses))
         let chosen = YearPlan(
             day: proposed.day, classes: proposed.classes, pupils: proposed.moves.map(\.pupil), chosenTeachers: [names[3]: fourth[1]])
-        #expect(names.map(chosen.teachers) == [[], fourth[0], [], fourth[1], fourth[2]])
+        expectEqual(names.map(chosen.teachers), [[], fourth[0], [], fourth[1], fourth[2]])
     }
 
     @Test("An emptied class gets the staff of the one that arrives, unless somebody was appointed to it since")
@@ -70,19 +71,19 @@ import Testing
         let tenth = YearPlan.SchoolClass(id: .v7(), name: ClassName(grade: 10, letter: "А"), teachers: [.v7()], tutors: [.v7()])
         var last = YearPlan.SchoolClass(id: .v7(), name: ClassName(grade: 11, letter: "А"), teachers: [.v7()], tutors: [.v7()])
         let pupils = [YearPlan.Pupil(id: .v7(), name: PersonName(surname: "Лосев", given: "Иван"), classID: tenth.id)]
-        #expect(YearPlan(day: day, classes: [tenth, last], pupils: pupils).teachers(of: last.name) == last.teachers)
+        expectEqual(YearPlan(day: day, classes: [tenth, last], pupils: pupils).teachers(of: last.name), last.teachers)
         last.formerStaff = Set(last.teachers + last.tutors)
         let plan = YearPlan(day: day, classes: [tenth, last], pupils: pupils)
-        #expect(plan.teachers(of: last.name) == tenth.teachers && plan.tutors(of: last.name) == tenth.tutors)
+        expect(plan.teachers(of: last.name) == tenth.teachers && plan.tutors(of: last.name) == tenth.tutors)
     }
 
     @Test("A teacher who would lead two classes is named") func twoClasses() throws {
         let proposed: YearPlan = try plan(["4А", "9А", "10А"])
-        #expect(proposed.sharingClasses == [])
+        expectEqual(proposed.sharingClasses, [])
         let chosen = YearPlan(
             day: proposed.day, classes: proposed.classes, pupils: proposed.moves.map(\.pupil),
             chosenTeachers: [ClassName(grade: 5, letter: "А"): proposed.classes[1].teachers])
-        #expect(chosen.sharingClasses.map(\.compact) == ["5А", "10А"])
+        expectEqual(chosen.sharingClasses.map(\.compact), ["5А", "10А"])
     }
 
     @Test("MV-7: who finishes grade 9 is no graduate of a school with grade 11, whichever order says so")
@@ -95,15 +96,16 @@ import Testing
         }
         let byOrder = YearTally(YearPlan(day: proposed.day, classes: proposed.classes, pupils: ordered))
         let byChange = YearTally(try plan(["9А", "11А"], choice: YearPlan.Choice(decision: .leaves, reason: .finished)))
-        #expect(byOrder == byChange && byOrder.graduates == 1 && byOrder.finished == 1)
+        expect(byOrder == byChange && byOrder.graduates == 1 && byOrder.finished == 1)
     }
 
     @Test("The summer's change is the current one until 31 October") func years() {
-        #expect(
-            ["2026-12-27", "2027-06-30", "2027-10-31", "2027-11-01"].compactMap { Day($0) }.map(YearChange.year) == [
+        expectEqual(
+            ["2026-12-27", "2027-06-30", "2027-10-31", "2027-11-01"].compactMap { Day($0) }.map(YearChange.year),
+            [
                 2026, 2026, 2026, 2027,
             ])
-        #expect(YearChange(schoolID: .v7(), year: 2099).years == "2099/00 → 2100/01")
+        expectEqual(YearChange(schoolID: .v7(), year: 2099).years, "2099/00 → 2100/01")
     }
 
     @Test func theDayOfAnUndoneChangeIsNotOfferedAgain() throws {
@@ -111,9 +113,9 @@ import Testing
         var change = YearChange(schoolID: .v7(), year: 2026)
         change.state = .undone
         change.day = today
-        #expect(change.offeredDay(on: today) == today + 7)
-        #expect(change.offeredDay(on: today + 9) == today + 9)
+        expectEqual(change.offeredDay(on: today), today + 7)
+        expectEqual(change.offeredDay(on: today + 9), today + 9)
         change.day = today + 3
-        #expect(change.offeredDay(on: today) == today + 3)
+        expectEqual(change.offeredDay(on: today), today + 3)
     }
 }

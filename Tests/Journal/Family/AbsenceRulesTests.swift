@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Journal
@@ -15,7 +16,7 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
         let week = AbsenceTerm(from: day("2026-11-18"), until: day("2026-11-20"))
         let dentist = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"), firstLesson: 3, lastLesson: 4)
         #expect(week.takesIn(1, on: day("2026-11-18")) && !week.takesIn(1, on: day("2026-11-21")))
-        #expect((1...6).filter { dentist.takesIn($0, on: day("2026-11-20")) } == [3, 4])
+        expectEqual((1...6).filter { dentist.takesIn($0, on: day("2026-11-20")) }, [3, 4])
         #expect(week.takesIn(dentist) && !dentist.takesIn(week) && week.takesIn(week))
         let leaves = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"), firstLesson: 4)
         #expect(leaves.takesIn(AbsenceTerm(from: leaves.from, until: leaves.from, firstLesson: 5)) && !leaves.takesIn(dentist))
@@ -30,9 +31,9 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
             (1...6).map { entry("2026-11-16", $0, .excused, .illness) } + (1...2).map { entry("2026-11-17", $0, .absent) }
             + [entry("2026-11-18", 1, .late)]
         let missed = AbsenceCount(entries) { _, _ in Set(1...6) }
-        #expect((missed.days, missed.illDays) == (1, 1) && (missed.lessons, missed.illLessons) == (8, 6))
-        #expect((missed.open, missed.late, missed.withoutReason) == (2, 1, 0))
-        #expect(AbsenceCount(entries) { _, _ in [] }.days == 0, "of a day whose lessons nobody knows")
+        expect((missed.days, missed.illDays) == (1, 1) && (missed.lessons, missed.illLessons) == (8, 6))
+        expect((missed.open, missed.late, missed.withoutReason) == (2, 1, 0))
+        expectEqual(AbsenceCount(entries) { _, _ in [] }.days, 0, "of a day whose lessons nobody knows")
     }
 
     /// Lessons at 9:00 and 10:00; what the register says of each, `.` where nobody has written.
@@ -70,7 +71,7 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
             (pupilDay("+н", gate: ["+8:50", "-9:50"]), "10:20", .missing), (pupilDay("+н", isGateInUse: false), "10:20", .missing),
             (pupilDay("+.", isGateInUse: false), "9:20", .here(since: nil)), (pupilDay("", gate: []), "9:20", .unknown),
         ]
-        for (index, (pupil, at, place)) in cases.enumerated() { #expect(pupil.place(at: time(at)) == place, "case \(index)") }
+        for (index, (pupil, at, place)) in cases.enumerated() { expectEqual(pupil.place(at: time(at)), place, "case \(index)") }
     }
 }
 
@@ -83,10 +84,10 @@ extension AbsenceRulesTests {
         func denied(_ register: String, _ note: AbsenceTerm, _ confirmedBy: UUID?) -> [Int]? {
             pupilDay(register, gate: ["+8:05"], note: note, confirmedBy: confirmedBy).discrepancy(at: time("10:50"))?.lessons
         }
-        #expect(denied("+б", second, teacher) == nil)
-        #expect(denied("+н", second, nil) == [2])
-        #expect(denied("нб", second, teacher) == [1])
-        #expect(denied("+б", whole, teacher) == [2])
+        expectNil(denied("+б", second, teacher))
+        expectEqual(denied("+н", second, nil), [2])
+        expectEqual(denied("нб", second, teacher), [1])
+        expectEqual(denied("+б", whole, teacher), [2])
     }
 
     @Test("BY-08: the table of what gate, register and parents say together") func discrepancies() {
@@ -109,7 +110,7 @@ extension AbsenceRulesTests {
             (pupilDay(".."), "9:05", nil), (pupilDay(".."), "9:15", Discrepancy(kind: .absentWithoutReason, lessons: [])),
             (pupilDay("..", isGateInUse: false), "9:15", nil), (pupilDay("+."), "9:30", nil), (pupilDay("..", note: today), "9:15", nil),
         ]
-        for (index, (pupil, at, found)) in cases.enumerated() { #expect(pupil.discrepancy(at: time(at)) == found, "case \(index)") }
+        for (index, (pupil, at, found)) in cases.enumerated() { expectEqual(pupil.discrepancy(at: time(at)), found, "case \(index)") }
     }
 }
 
@@ -124,7 +125,7 @@ extension AbsenceRulesTests {
             second: Standing(subjects: ["Алгебра": .init(marks: 9, weights: 2), "Труд": .init(marks: 19, weights: 4)]),
             third: Standing(subjects: ["Алгебра": .init(marks: 7, weights: 2), "Труд": .init(marks: 10, weights: 3)]), none: Standing(),
         ]
-        #expect(Standing.places(in: standings) == [first: 1, second: 1, third: 3])
-        #expect(standings[third]?.quality == 50 && standings[second]?.quality == 100 && standings[none]?.quality == nil)
+        expectEqual(Standing.places(in: standings), [first: 1, second: 1, third: 3])
+        expect(standings[third]?.quality == 50 && standings[second]?.quality == 100 && standings[none]?.quality == nil)
     }
 }

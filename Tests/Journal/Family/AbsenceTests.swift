@@ -43,7 +43,7 @@ private func day(_ text: String) -> Day { Day(text)! }
         try await school.story { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let opened = try await mother.visit("/journal/absence")
-            #expect(
+            expect(
                 opened.status == .ok && opened.body.contains("value=\"illness\" checked") && opened.body.contains("value=\"2026-11-20\""))
             for wrong in ["[[", "{{", " style="] { #expect(!opened.body.contains(wrong)) }
             for _ in 1...2 {
@@ -64,9 +64,9 @@ private func day(_ text: String) -> Day { Day(text)! }
                 try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
                 let specialist = try await school.reader(rights.personID, client)
                 let day = try await specialist.visit("/journal/my-class")
-                #expect(day.status == .ok && day.body.contains("Белова Маша") && !day.body.contains("/achievements"))
+                expect(day.status == .ok && day.body.contains("Белова Маша") && !day.body.contains("/achievements"))
                 #expect(!day.body.contains(#"href="""#))
-                for text in ["болеет", "кашель-7", "/missed"] { #expect(day.body.contains(text) == readsNotes, "\(role): \(text)") }
+                for text in ["болеет", "кашель-7", "/missed"] { expectEqual(day.body.contains(text), readsNotes, "\(role): \(text)") }
                 try await expectEqual(specialist.get(today.replacing("/today", with: "/missed")).status, readsNotes ? .ok : .notFound)
             }
             let button = try #require(seen.body.firstMatch(of: /action="([^"]+\/confirmation)"/)?.output.1)
@@ -74,7 +74,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             let answered = try await mother.get(page).body
             #expect(answered.contains("подтверждена") && answered.contains("И.\u{a0}П.\u{a0}Громова"))
             let told = try await told()
-            #expect(
+            expect(
                 told.map(\.state) == [.sent, .confirmed] && told.map(\.version) == [1, 2] && told.allSatisfy { $0.personID == school.masha }
             )
             try await expectEqual(
@@ -102,7 +102,7 @@ private func day(_ text: String) -> Day { Day(text)! }
                 (["from": "2026-11-25", "until": "2026-11-27", "first": "3"], "Часть дня"),
             ] as [([String: String], String)] {
                 let refused = try await mother.post(page, form.merging(["reason": "family", "words": "к бабушке"]) { $1 })
-                #expect(refused.status == .unprocessableContent && refused.body.contains(words), "\(form)")
+                expect(refused.status == .unprocessableContent && refused.body.contains(words), "\(form)")
                 #expect(refused.body.contains("value=\"family\" checked") && refused.body.contains("value=\"к бабушке\""), "\(form)")
             }
             try await expect(told().isEmpty)
@@ -117,9 +117,9 @@ private func day(_ text: String) -> Day { Day(text)! }
             try await expectEqual(told().last?.until, day("2026-11-27"))
             for _ in 1...2 { try await expectEqual(mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn"), true) }
             let withdrawn = try await told()
-            #expect(withdrawn.map(\.ended) == [false, false, true] && withdrawn.last?.state == .withdrawn)
+            expect(withdrawn.map(\.ended) == [false, false, true] && withdrawn.last?.state == .withdrawn)
             let steps: [AdultChangedAbsenceNote] = try await school.outgoing(AdultChangedAbsenceNote.self)
-            #expect(steps.map(\.step) == [.sent, .corrected, .withdrawn] && steps.allSatisfy { $0.changedBy == school.mother })
+            expect(steps.map(\.step) == [.sent, .corrected, .withdrawn] && steps.allSatisfy { $0.changedBy == school.mother })
             try await expectEqual(mother.post(own, ["from": "2026-11-25"]).status, .notFound)
 
             // Sent on Wednesday, its first day.
@@ -132,7 +132,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             try await expectEqual(
                 mother.post(path, ["note": running.noteID.text, "reason": "family", "until": "2026-11-25"]).status, .seeOther)
             let shorter = try #require(try await told().last)
-            #expect(shorter.until == day("2026-11-25") && shorter.reason == .illness && !shorter.ended)
+            expect(shorter.until == day("2026-11-25") && shorter.reason == .illness && !shorter.ended)
         }
     }
 
@@ -183,7 +183,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             try await expectEqual(register(), ["excused illness", "excused illness"])
             try await expectEqual(told().map(\.state), [.confirmed])
             let missed = try await teacher.get("\(address)/missed")
-            #expect(missed.status == .ok && missed.body.contains("Белова Маша") && !missed.body.contains("Агапов Егор"))
+            expect(missed.status == .ok && missed.body.contains("Белова Маша") && !missed.body.contains("Агапов Егор"))
             for wrong in ["[[", "{{", " style="] { #expect(!missed.body.contains(wrong)) }
             try await expectEqual(school.reader(school.director, client).get("/journal/my-class").status, .seeOther)
         }
@@ -215,7 +215,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             }
             let kept = try await school.database.rows("select ended and not is_entering from gate_passage", as: Bool.self)
             let after = try await school.reader(school.classTeacher, client).get(today).body
-            #expect(kept == [true] && !after.contains("id=\"here\""))
+            expect(kept == [true] && !after.contains("id=\"here\""))
         }
     }
 

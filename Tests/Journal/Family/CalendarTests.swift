@@ -46,14 +46,14 @@ import Web
             let address = try #require(made.body.firstMatch(of: /https:\/\/localhost(\/journal\/calendars\/\w+)/)?.output.1)
             let program = Browser(client)
             let calendar = try await program.get(String(address), accept: "text/calendar")
-            #expect(calendar.status == .ok && calendar.type?.hasPrefix("text/calendar") == true)
+            expect(calendar.status == .ok && calendar.type?.hasPrefix("text/calendar") == true)
             #expect(calendar.body.split(separator: "\r\n").allSatisfy { $0.utf8.count <= 75 })
             let file = "/tmp/calendar-\(UUID().uuidString).ics"
             try calendar.body.write(toFile: file, atomically: true, encoding: .utf8)
             defer { try? FileManager.default.removeItem(atPath: file) }
             let script = Repository.file("Tests/Journal/read_calendar.py").path
             let (end, said) = try await ChildProcess.outcome(try TestServers.python, ["-W", "ignore", script, file])
-            #expect(end == .exited(0), "\(said)")
+            expectEqual(end, .exited(0), "\(said)")
             let events = Set(said.split(separator: "\n").map(String.init))
             for event in [
                 "2026-11-20T07:30:00+00:00|2026-11-20T08:15:00+00:00|Биология: Контрольная; «Листья, корни»|12",
@@ -97,7 +97,7 @@ import Web
 
             let whole = try await client.execute(uri: address, method: .get)
             let head = try await client.execute(uri: address, method: .head)
-            #expect(head.status == .ok && head.headers == whole.headers && head.body.readableBytes == 0)
+            expect(head.status == .ok && head.headers == whole.headers && head.body.readableBytes == 0)
             try await expectEqual(client.execute(uri: address + "x", method: .head).status, .notFound)
         }
     }

@@ -38,8 +38,8 @@ import Testing
             let period = try await school.keepAtHome(.remote, "2026-11-24", "2026-11-26", by: head)
             let diary = try await mother.plainPage(nextWeek)
             #expect(diary.contains("Уроки идут дистанционно: 24–26 ноября. Мороз. Приказ: № 112"))
-            #expect(diary.components(separatedBy: "<span>Уроки идут дистанционно</span>").count == 4)
-            #expect(diary.components(separatedBy: "Мороз").count == 2)
+            expectEqual(diary.components(separatedBy: "<span>Уроки идут дистанционно</span>").count, 4)
+            expectEqual(diary.components(separatedBy: "Мороз").count, 2)
             let remote = try await event(with: lesson, in: feed, mother)
             #expect(remote.contains("LOCATION:Дистанционно") && remote.contains("SEQUENCE:1"))
 
@@ -104,11 +104,11 @@ import Testing
             let preview = try await head.post(address, form.merging(["class": other.text]) { $1 })
             #expect(preview.body.contains("<dt>Учеников</dt><dd>1</dd>"))
             let saved = try await head.post(address, form.merging(["class": school.schoolClass.text, "sure": "1"]) { $1 })
-            #expect(saved.status == .seeOther)
+            expectEqual(saved.status, .seeOther)
             try await school.hearOwnDays()
             let diary = try await mother.plainPage(nextWeek)
             #expect(diary.contains("дистанционно: 24–25 ноября. Грипп"))
-            #expect(diary.components(separatedBy: "<span>Уроки идут дистанционно</span>").count == 3)
+            expectEqual(diary.components(separatedBy: "<span>Уроки идут дистанционно</span>").count, 3)
         }
     }
 
@@ -130,7 +130,7 @@ import Testing
                 "http://meet.example/a", "javascript:alert(1)", "https://bank.example@evil.example", "https://", "https://a.b/ c",
             ] {
                 let refused = try await petrova.post(form(second), ["link": wrong])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("aria-invalid"), "\(wrong)")
+                expect(refused.status == .unprocessableContent && refused.body.contains("aria-invalid"), "\(wrong)")
             }
             try await expectEqual(ivanova.post(form(second), ["link": "https://meet.example/one"]).status, .notFound)
             try await expectEqual(ivanova.post(form(first), ["link": "https://meet.example/one"]).status, .seeOther)

@@ -62,19 +62,19 @@ import Web
             try await expectEqual(teacher.post(wednesday, ["homework": "§ 12"]).status, .seeOther)
             try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13"]).status, .seeOther)
             var page = try await read()
-            #expect(page.biology("20") == ["§ 12"] && page.biology("18") == [])
+            expect(page.biology("20") == ["§ 12"] && page.biology("18") == [])
             // What a program has read until now says the same: what was given in the lesson.
-            #expect((page.left + page.right).flatMap(\.lessons).filter { $0.subject == "Биология" }.map(\.homework) == ["§ 12", "§ 13"])
-            #expect(page.next?.title == "Задано на 25\u{a0}ноября, среда" && page.next?.tasks == [.init(subject: "Биология", text: "§ 13")])
+            expectEqual((page.left + page.right).flatMap(\.lessons).filter { $0.subject == "Биология" }.map(\.homework), ["§ 12", "§ 13"])
+            expect(page.next?.title == "Задано на 25\u{a0}ноября, среда" && page.next?.tasks == [.init(subject: "Биология", text: "§ 13")])
             let next = try await read("?week=2026-11-23")
-            #expect(next.biology("25") == ["§ 13"] && next.biology("27") == [] && next.next == nil)
+            expect(next.biology("25") == ["§ 13"] && next.biology("27") == [] && next.next == nil)
             try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13", "due": "2026-11-20"]).status, .unprocessableContent)
             try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13", "due": "2026-11-27"]).status, .seeOther)
             try await expectEqual(read("?week=2026-11-23").biology("27"), ["§ 13"])
             // On a Thursday there is no biology: the day itself says what is due.
             try await expectEqual(teacher.post(school.lesson, ["due": "2026-11-26"]).status, .seeOther)
             page = try await read("?week=2026-11-23")
-            #expect((page.left + page.right).filter { !$0.due.isEmpty }.map(\.date) == ["26\u{a0}ноября"])
+            expectEqual((page.left + page.right).filter { !$0.due.isEmpty }.map(\.date), ["26\u{a0}ноября"])
             try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("§ 13"))
         }
     }
@@ -114,7 +114,7 @@ import Web
             let short = "/journal/children/\(school.masha.text)/homework-in-short"
             var days: [String] = []
             for day in 21...27 { days.append(try await mother.get("\(short)?day=2026-11-\(day)").body) }
-            #expect(days.filter { !$0.isEmpty }.map { $0.contains("§ 13") && $0.contains("✓ сделано") } == [true])
+            expectEqual(days.filter { !$0.isEmpty }.map { $0.contains("§ 13") && $0.contains("✓ сделано") }, [true])
             #expect(days.allSatisfy { !$0.contains("<form") })
             try await expect(masha.get("\(short)?day=2026-11-25").body.contains("aria-checked=\"true\""))
             try await expectEqual(masha.post(tick, ["done": "1", "place": "home"]).location, "/notifier/home#set-\(school.masha.text)")
@@ -157,9 +157,9 @@ import Web
             let marks = (page.left + page.right).flatMap { day in
                 day.lessons.compactMap(\.mark).map { "\(day.date.prefix(2)): \($0.value)" }
             }
-            #expect(marks == ["20: 4"])
+            expectEqual(marks, ["20: 4"])
             let notes = try await mother.get(school.diary).body.ranges(of: "в прежнем классе").count
-            #expect(notes == (firstDay <= "2026-11-20" ? 1 : 0))
+            expectEqual(notes, firstDay <= "2026-11-20" ? 1 : 0)
         }
     }
 
@@ -171,7 +171,7 @@ import Web
                 try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": typed]).status, .seeOther)
                 let page = try await mother.get(school.diary).body
                 for sign in ["оп", "у/п", "н"] {
-                    #expect(page.contains("<span aria-hidden=\"true\">\(sign)</span>") == (sign == shown), "\(typed)")
+                    expectEqual(page.contains("<span aria-hidden=\"true\">\(sign)</span>"), sign == shown, "\(typed)")
                 }
             }
         }

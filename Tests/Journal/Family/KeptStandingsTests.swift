@@ -82,10 +82,10 @@ import Testing
             }
             let averages = Self.plain(marks, before: now)
             let earlier = Self.plain(marks, before: now - 7 * Self.day)
-            #expect(kept.pupils == fresh.pupils, "step \(step)")
-            #expect(kept.pupils.mapValues { Double($0.all.marks) / Double($0.all.weights) } == averages, "step \(step)")
-            #expect(kept.pupils.mapValues(\.place) == Self.places(averages), "step \(step)")
-            #expect(kept.pupils.compactMapValues(\.earlierPlace) == Self.places(earlier), "step \(step)")
+            expectEqual(kept.pupils, fresh.pupils, "step \(step)")
+            expectEqual(kept.pupils.mapValues { Double($0.all.marks) / Double($0.all.weights) }, averages, "step \(step)")
+            expectEqual(kept.pupils.mapValues(\.place), Self.places(averages), "step \(step)")
+            expectEqual(kept.pupils.compactMapValues(\.earlierPlace), Self.places(earlier), "step \(step)")
         }
         let copied = try await database.rows(
             """
@@ -93,7 +93,7 @@ import Testing
             union select (lesson_day, lesson_subject, lesson_school_id) = (day, subject, school_id)
             from owed_mark join lesson on lesson.id = lesson_id
             """, as: Bool.self)
-        #expect(copied == [true])
+        expectEqual(copied, [true])
 
         // While nothing changes, only the stamps are read.
         let log = StatementLog()
@@ -101,7 +101,7 @@ import Testing
         _ = try await log.noting {
             try await database.read { try copies[0].weeks(of: classes, school: place, from: from, to: to, at: now, in: $0) }
         }
-        #expect(log.statements.count == 1)
+        expectEqual(log.statements.count, 1)
     }
 
     @Test("JR-19: equal averages share a place in the region, and a grade that one school alone has gets none") func region() async throws {
@@ -119,6 +119,6 @@ import Testing
             for grade in 5...6 { try RegionStanding.rank(grade: grade, in: tx) }
             return try people.map { try RegionStanding.of($0, in: tx) }
         }
-        #expect(found.map { $0?.place } == [2, 2, 1, 4, nil] && found[0]?.among == 4)
+        expect(found.map { $0?.place } == [2, 2, 1, 4, nil] && found[0]?.among == 4)
     }
 }

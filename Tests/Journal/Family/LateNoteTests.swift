@@ -44,19 +44,19 @@ import Testing
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let sent = try await mother.post(
                 page, ["reason": "illness", "from": "2026-11-20", "until": ""], file: "files", named: "Справка.pdf", Data("одна".utf8))
-            #expect(sent.status == .seeOther)
+            expectEqual(sent.status, .seeOther)
             let id = try #require(try await school.database.rows("select id from absence_note", as: UUID.self).first)
             let files = "\(page)/\(id.text)/files"
             let added = try await mother.post(files, [:], file: "files", named: "Ещё.jpg", Data("две".utf8))
-            #expect(added.location?.hasSuffix("done=attached") == true)
+            expectEqual(added.location?.hasSuffix("done=attached"), true)
             let refused = try await mother.post(files)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Выберите файл"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Выберите файл"))
             #expect(refused.body.contains("value=\"2026-11-20\""), "the form of a new note is as it was")
 
             let teacher = try await school.reader(school.classTeacher, client)
             let today = try await teacher.get("/journal/classes/\(school.schoolClass.text)/today").body
             let links = today.matches(of: /href="([^"]+\/files\/[^"]+)"/).map { String($0.output.1) }
-            #expect(links.count == 2 && today.contains("Справка.pdf") && today.contains("Ещё.jpg"))
+            expect(links.count == 2 && today.contains("Справка.pdf") && today.contains("Ещё.jpg"))
             try await expect([teacher.bytes(links[0]), teacher.bytes(links[1])].contains(Data("одна".utf8)))
             try await expect(mother.get(page).body.contains(links[1]))
             for (person, isPupil) in [(school.masha, true), (school.otherMother, false), (school.biologist, false)] {
@@ -84,7 +84,7 @@ import Testing
             try await expectEqual(biologist.post(address, form.merging(["subject": "История"]) { $1 }).status, .notFound)
             for _ in 1...2 { try await expectEqual(teacher.post(address, form).status, .seeOther) }
             let shown = try await teacher.get(address).body
-            #expect(shown.contains("Белова Маша") && shown.components(separatedBy: "/end\"").count == 2)
+            expect(shown.contains("Белова Маша") && shown.components(separatedBy: "/end\"").count == 2)
             for wrong in ["[[", "{{", " style="] { #expect(!shown.contains(wrong)) }
 
             let friday = school.gradebook + School.biology + "&day=2026-11-20&number=3"

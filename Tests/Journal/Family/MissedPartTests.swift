@@ -27,7 +27,7 @@ struct MissedPartTests: ClassChangeSuite {
     private func proposed(_ query: String, _ client: TestClient) async throws -> String {
         let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
         let page: Browser.Seen = try await mother.get(notesPath + query)
-        #expect(page.status == .ok)
+        expectEqual(page.status, .ok)
         let chosen: [String] = page.body.matches(of: /value="([^"]+)" selected/).map { String($0.output.1) }
         #expect(chosen.isEmpty || page.body.contains("<details open>"))
         return chosen.joined(separator: " ")

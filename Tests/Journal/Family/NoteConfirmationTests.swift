@@ -55,7 +55,7 @@ struct NoteConfirmationTests: ClassChangeSuite {
         }
         let all: [DiscrepancyChanged] = try await school.outgoing(DiscrepancyChanged.self)
         let told: [DiscrepancyChanged] = all.filter { $0.personID == school.masha }
-        #expect(told.map { $0.ended } == [false, true])
+        expectEqual(told.map { $0.ended }, [false, true])
         #expect(told.allSatisfy { $0.kind == .markedAbsent && $0.refutedAt == nil })
     }
 
@@ -107,7 +107,7 @@ struct NoteConfirmationTests: ClassChangeSuite {
         // A move within the school defers nothing.
         try await tell(school.masha, coming: [ComingMove(day: since, schoolID: school.school, classID: otherClass)])
         let before: [UUID] = try await waiting(in: school.schoolClass)
-        #expect(Set(before) == all)
+        expectEqual(Set(before), all)
         try await tell(school.masha, version: 3, coming: [ComingMove(day: since, schoolID: lyceum, classID: theirClass)])
         try await school.serve { [self] client in
             let teacher: Browser = try await school.reader(school.classTeacher, client)
@@ -126,7 +126,7 @@ struct NoteConfirmationTests: ClassChangeSuite {
             try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
         }
         let after: [UUID] = try await waiting(in: isCancelled ? school.schoolClass : theirClass)
-        #expect(Set(after) == all)
+        expectEqual(Set(after), all)
     }
 
     @Test("JR-18: after a transfer the new class confirms the old school's notes, for its register too") func formerSchool() async throws {
@@ -141,13 +141,13 @@ struct NoteConfirmationTests: ClassChangeSuite {
             pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: since - 1)])
         try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
         let listed: [UUID] = try await waiting(in: theirClass)
-        #expect(Set(listed) == Set([past, coming]))
+        expectEqual(Set(listed), Set([past, coming]))
         try await school.database.transaction { [self] tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: lyceum, only: theirClass, in: tx)
             guard let note = try AbsenceNote.locked(past, of: school.masha, in: tx) else { throw Problem.notFound }
             try note.confirm(by: school.classTeacher, timetable, at: School.noon, in: tx, outbox: school.outbox)
         }
         let reasons: [String] = try await school.database.rows("select reason from attendance where reason is not null", as: String.self)
-        #expect(reasons == ["illness"])
+        expectEqual(reasons, ["illness"])
     }
 }

@@ -65,7 +65,7 @@ import Web
                 }
             }
             #expect(found[0].isEmpty && found[2].isEmpty)
-            #expect(found[1] == [egor: [.init(subject: "Биология", count: 1, average: nil)]])
+            expectEqual(found[1], [egor: [.init(subject: "Биология", count: 1, average: nil)]])
         }
     }
 
@@ -82,8 +82,8 @@ import Web
             try await mark([school.masha: "3", school.egor: "4"], of: school.schoolClass, at: school.school, number: 2, daysAgo: 10)
             try await mark([school.masha: "5", school.egor: "2"], of: school.schoolClass, at: school.school, work: "Пробный экзамен")
             var figures = try await read()
-            #expect(figures.map(\.value) == ["1 из 2", "нет данных", "100\u{a0}%", "100\u{a0}%", "0", "0"])
-            #expect(figures[0].change == "▲ 1" && figures[3].reckoning == "Биология: 5.")
+            expectEqual(figures.map(\.value), ["1 из 2", "нет данных", "100\u{a0}%", "100\u{a0}%", "0", "0"])
+            expect(figures[0].change == "▲ 1" && figures[3].reckoning == "Биология: 5.")
             let shown = try await mother.get(address).body
             #expect(shown.contains("Качество знаний") && !shown.contains("Готовность к"), "she is in the seventh grade")
 
@@ -108,18 +108,18 @@ import Web
             let round = StandingRound(context: JobContext(school.database, school.outbox))
             for _ in 1...2 { try await expectEqual(round.round(at: School.noon), 3) }
             figures = try await read()
-            #expect(figures[1].value == "2 из 3" && figures[1].change == nil)
+            expect(figures[1].value == "2 из 3" && figures[1].change == nil)
             let teacher = try await school.reader(school.biologist, client)
             try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
             figures = try await read()
-            #expect(figures[4].value == "1" && figures[4].address == "/journal/children/\(school.masha.text)/results/missed")
+            expect(figures[4].value == "1" && figures[4].address == "/journal/children/\(school.masha.text)/results/missed")
             let page = try await mother.get(address)
-            #expect(page.status == .ok)
+            expectEqual(page.status, .ok)
             for wrong in ["[[", "{{", " style="] { #expect(!page.body.contains(wrong)) }
 
             // Small, for the home page: the same figures.
             let short = try await mother.get(address + "/short")
-            #expect(short.status == .ok && !short.body.contains("<html") && short.body.contains("href=\"\(address)\""))
+            expect(short.status == .ok && !short.body.contains("<html") && short.body.contains("href=\"\(address)\""))
             for figure in figures where !figure.title.hasPrefix("Готовность") {
                 #expect(short.body.contains("<dt>\(figure.title)</dt><dd><b>\(figure.value)</b>"), "\(figure.title)")
             }

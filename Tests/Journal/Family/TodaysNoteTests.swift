@@ -83,7 +83,7 @@ import Web
             try await school.database.execute("update absence_note set sent_at = sent_at - interval '1 day'")
             try await expectEqual(mother.post(own, ["until": "2026-11-25"]).status, .seeOther)
             let stored = try await school.database.rows("select concat_ws(' ', reason, words, until_on) from absence_note", as: String.self)
-            #expect(stored == ["family кашель-7 2026-11-25"])
+            expectEqual(stored, ["family кашель-7 2026-11-25"])
             try await expectEqual(school.reader(school.biologist, client).post(school.lesson, [cell: "у/п"]).status, .seeOther)
             try await expectEqual(mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn"), true)
             try await expectEqual(register(), ["absent"])
@@ -120,7 +120,7 @@ import Web
                     expected[index] = try await parent.get("/journal/children/\(child.text)/\(part)-in-short?day=\(day.iso)").body
                 }
                 try expectEqual(JSONDecoder().decode([String?].self, from: Data(body.utf8)), expected)
-                #expect(body.contains("§ 13") && body.contains("болеет") == served.contains(1))
+                expect(body.contains("§ 13") && body.contains("болеет") == served.contains(1))
             }
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             for wrong in [query + "part=absence", query + "part=absence&child=1&day=2", String(repeating: query, count: 7)] {
@@ -164,7 +164,7 @@ import Web
                 let aunt = try await school.reader(school.otherMother, client, kids: [school.masha])
                 for address in [school.diary, short, page] {
                     let seen = try await aunt.get(address).body
-                    #expect(
+                    expect(
                         seen.contains("болеет") == topics.contains(.attendance) && !seen.contains("не спишутся"), "\(topics) \(address)")
                 }
             }

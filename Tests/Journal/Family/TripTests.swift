@@ -67,7 +67,7 @@ import Testing
                 let events = try SchoolEvents.of(child, on: friday, .moscow, holidays: "", cancelled: { $0 }, in: tx)
                 return (events ?? []).filter { $0.title == "Планетарий" }.compactMap(\.place)
             }
-            #expect(places == ["Садовая, 5"])
+            expectEqual(places, ["Садовая, 5"])
         }
     }
 

@@ -50,14 +50,14 @@ extension QuestionList {
         ])
     func spellings(text: String) throws {
         let list = try QuestionList.read(text: text)
-        #expect(list.told == [Self.lima] && list.refused == [], "\(list.told) \(list.said)")
+        expect(list.told == [Self.lima] && list.refused == [], "\(list.told) \(list.said)")
     }
 
     @Test("several right options", arguments: ["а, в", "А и В", "ав", "а) Фет, в) Блок", "Фет; Блок", "а,в."]) func several(key: String)
         throws
     {
         let list = try QuestionList.read(text: "Кто поэты? (2 балла)\nа) Фет\nб) Репин\nв) Блок\nОтветы: \(key)")
-        #expect(list.told == ["choice 2 Кто поэты?: +Фет | -Репин | +Блок"])
+        expectEqual(list.told, ["choice 2 Кто поэты?: +Фет | -Репин | +Блок"])
     }
 
     @Test(
@@ -69,7 +69,7 @@ extension QuestionList {
     func finalKey(key: String) throws {
         let questions = "Тест по чтению\n\n1. Раз?\nа) x\nб) y\n2. Два?\nа) x\nб) y\nв) z\n\n3. Три?\nа) x\nб) y\n\n"
         let list = try QuestionList.read(text: questions + key)
-        #expect(list.told == ["choice 1 Раз?: -x | +y", "choice 1 Два?: +x | -y | +z", "choice 1 Три?: -x | +y"])
+        expectEqual(list.told, ["choice 1 Раз?: -x | +y", "choice 1 Два?: +x | -y | +z", "choice 1 Три?: -x | +y"])
         #expect(list.said.contains("Row 1 (Тест по чтению)"))
     }
 
@@ -78,18 +78,18 @@ extension QuestionList {
         arguments: ["Ключи:\nВариант 1: 1-а, 2-35\nВариант 2: 1-б", "\nОтветы\n1 вариант\n1. а\n2. 35\n\n2 вариант\n1. б"])
     func variants(key: String) throws {
         let list = try QuestionList.read(text: "Вариант 1\n1. Раз?\nа) x\nб) y\n2. Два?\nВариант 2\n1. Три?\nа) x\nб) y\n" + key)
-        #expect(list.told == ["choice 1 Раз?: +x | -y", "typed 1 Два?: +35", "choice 1 Три?: -x | +y"], "\(list.said)")
+        expectEqual(list.told, ["choice 1 Раз?: +x | -y", "typed 1 Два?: +35", "choice 1 Три?: -x | +y"], "\(list.said)")
     }
 
     @Test("a title, an asterisk and a key that cannot be read are never shown to the pupil") func examination() throws {
         let list = try QuestionList.read(text: "Зачёт\nЧасть А\nА1. Дважды два?\na) 3\nb) 4*\nА2. Почему небо синее?\n\nОтветы\nА1. b")
-        #expect(list.told == ["choice 1 Дважды два?: -3 | +4", "essay 1 Почему небо синее?: "])
+        expectEqual(list.told, ["choice 1 Дважды два?: -3 | +4", "essay 1 Почему небо синее?: "])
         #expect(list.said.contains("Зачёт") && list.said.contains("looks like a key"))
     }
 
     @Test("an answer may name its column, and a date is written as pupils write it") func datedOptions() async throws {
         let list = try await Self.table([["Вопрос", "Вариант 1", "Вариант 2", "Ответ"], ["Когда?", "1961-04-12", "летом", "Вариант 1"]])
-        #expect(list.told == ["choice 1 Когда?: +12.04.1961 | -летом"])
+        expectEqual(list.told, ["choice 1 Когда?: +12.04.1961 | -летом"])
     }
 
     @Test("what only looks like options, an answer or GIFT stays in its question") func lookalikes() throws {
@@ -113,15 +113,15 @@ extension QuestionList {
         try expectEqual(QuestionList.read(text: "```\n\(text)\n```").told, QuestionList.read(text: text).told)
         let table: Data = Data("```csv\nВопрос,Ответ,Баллы\nСтолица России,Москва,2E+00\n```".utf8)
         let list: QuestionList = try await QuestionList.read(table, name: "тест.csv")
-        #expect(list.questions.map(\.points) == [2] && list.refused.isEmpty)
+        expect(list.questions.map(\.points) == [2] && list.refused.isEmpty)
     }
 
     @Test("a pasted text and a file share the limit of one list") func limit() throws {
         let text: String = (1...150).map { "Сколько будет \($0) + 0? {=\($0)}" }.joined(separator: "\n\n")
         var list: QuestionList = try QuestionList.read(text: text)
         list.append(try QuestionList.read(text: text))
-        #expect(list.questions.count == QuestionList.maximumQuestions && list.refused.count == 100)
-        #expect(list.refused.first?.place == Sentence("Question %@ of the file", "51"))
+        expect(list.questions.count == QuestionList.maximumQuestions && list.refused.count == 100)
+        expectEqual(list.refused.first?.place, Sentence("Question %@ of the file", "51"))
     }
 
     @Test("a remark about a further sheet names sheet and row") func sheets() async throws {
@@ -131,8 +131,8 @@ extension QuestionList {
 
     @Test("brackets that may tell an essay's answer are named") func brackets() throws {
         let list = try QuestionList.read(text: "1. Кто автор? (Гоголь)\n2. Каков путь? (в метрах)\n= 5\n3. Опишите лето (кратко).")
-        #expect(list.questions.map(\.kind) == [.essay, .typed, .essay])
-        #expect(list.account.guesses == [Sentence(QuestionDraft.answerInBrackets.text, "1")])
+        expectEqual(list.questions.map(\.kind), [.essay, .typed, .essay])
+        expectEqual(list.account.guesses, [Sentence(QuestionDraft.answerInBrackets.text, "1")])
     }
 
     @Test("a text in which no answer is found does not become essays in silence") func unknownFormat() throws {
@@ -142,7 +142,7 @@ extension QuestionList {
 
     @Test("numbered options end where the next question begins") func numbered() throws {
         let list = try QuestionList.read(text: "2. Раз?\n1. x\n2. y +\n3. Два?\n1. x +\n2. y\n3. z\n4. Три?\n= 3")
-        #expect(list.told == ["choice 1 Раз?: -x | +y", "choice 1 Два?: +x | -y | -z", "typed 1 Три?: +3"])
+        expectEqual(list.told, ["choice 1 Раз?: -x | +y", "choice 1 Два?: +x | -y | -z", "typed 1 Три?: +3"])
     }
 
     @Test("pairs, an order, a tolerance and a model answer never stand in the question's text") func otherKeys() throws {
@@ -165,8 +165,9 @@ extension QuestionList {
                 4. Почему идёт дождь?
                 Ответ: потому что водяной пар остывает высоко над землёй, тайна
                 """)
-        #expect(
-            list.told == [
+        expectEqual(
+            list.told,
+            [
                 "matching 1 Соотнесите.: +Перу → Лима | +Чили → Сантьяго | +→ Кито",
                 "typed 1 Расставьте.\n1) лето\n2) весна: +21 | +2 1 | +2, 1 | +2,1 | +2-1", "typed 1 Число пи?: +3,14 ± 0,01",
                 "essay 1 Почему идёт дождь?: ",
@@ -176,12 +177,12 @@ extension QuestionList {
 
     @Test("a question that cannot be read is listed with its line, and the rest is taken") func unreadable() throws {
         let written = try QuestionList.read(text: "Раз?\nа) x\nб) y\nОтвет: д\n\nДва?\n= 2\n\nТри?\n- x\n- y")
-        #expect(
+        expect(
             written.told == ["typed 1 Два?: +2"] && written.refused.map { "\($0.place) \($0.beginning)" } == ["Row 1 Раз?", "Row 9 Три?"])
         let gift = try QuestionList.read(text: "Раз {=x ~y\n\nДва {T}\n\nТри {#три}\n\nЧетыре {=a} и {=b}")
-        #expect(gift.questions.map(\.text) == ["Два"] && gift.refused.map { "\($0.place)" } == ["Row 1", "Row 5", "Row 7"])
+        expect(gift.questions.map(\.text) == ["Два"] && gift.refused.map { "\($0.place)" } == ["Row 1", "Row 5", "Row 7"])
         let many = try QuestionList.read(text: (1...202).map { "Вопрос \($0)?\n= да" }.joined(separator: "\n"))
-        #expect(many.questions.count == 200 && many.refused.map(\.beginning) == ["Вопрос 201?", "Вопрос 202?"])
+        expect(many.questions.count == 200 && many.refused.map(\.beginning) == ["Вопрос 201?", "Вопрос 202?"])
         #expect(throws: QuestionList.tooLong) {
             try QuestionList.read(text: String(repeating: "x", count: QuestionList.maximumTextBytes + 1))
         }
@@ -212,8 +213,9 @@ extension QuestionList {
             """#
         for encoding in [String.Encoding.utf8, .utf16] {
             let list = try await QuestionList.read(try #require(text.data(using: encoding)), name: "вопросы.txt")
-            #expect(
-                list.told == [
+            expectEqual(
+                list.told,
+                [
                     "choice 1 Что такое H₂O?\nx² < 5 {}: +вода | -лёд: твёрдый (25 %) | -<пар> = газ", "typed 1 Тег абзаца: +<p>",
                     "typed 1 В множестве {3, 4} чисел: +2 | +2,5 ± 0,5 (50 %)",
                 ])
@@ -230,13 +232,13 @@ extension QuestionList {
 
                 Три?{~%60%x ~%60%y ~z}
                 """#)
-        #expect(
-            gift.told == ["choice 1 Раз?\nа | б: +x | -y", "typed 1 Два?: +лист | +2*2", "choice 1 Три?: +x (50 %) | +y (50 %) | -z (0 %)"])
+        expectEqual(
+            gift.told, ["choice 1 Раз?\nа | б: +x | -y", "typed 1 Два?: +лист | +2*2", "choice 1 Три?: +x (50 %) | +y (50 %) | -z (0 %)"])
         for named in ["margin-bottom", "мусор", "asterisk", "add up to 100"] { #expect(gift.said.contains(named), "\(named)") }
         let written = try QuestionList.read(text: "1. Раз?\nа) x\n! б) y\n(верно второе)\n2. Два?\n= 2\n\nРаздел о трёх\n\n3. Три?")
-        #expect(written.questions.map(\.text) == ["Раз?", "Два?", "Три?"] && written.said.contains("(верно второе) · Раздел о трёх"))
+        expect(written.questions.map(\.text) == ["Раз?", "Два?", "Три?"] && written.said.contains("(верно второе) · Раздел о трёх"))
         let signed = try QuestionList.read(text: "1. Раз?\n= 1\n\nОпишите лето.")
-        #expect(signed.questions.map(\.kind) == [.typed, .essay] && signed.said.contains("taken as an essay"))
+        expect(signed.questions.map(\.kind) == [.typed, .essay] && signed.said.contains("taken as an essay"))
     }
 
     static let moodleXML = """
@@ -261,12 +263,13 @@ extension QuestionList {
 
     @Test("Moodle XML with its pictures; another type is listed with its line") func xml() async throws {
         let list = try await QuestionList.read(Data(Self.moodleXML.utf8), name: "quiz.xml")
-        #expect(
-            list.told == [
+        expectEqual(
+            list.told,
+            [
                 "choice 2 Что это?: +карта (50 %) | +схема (50 %) | -фото (-100 %)", "matching 1 Столицы: +Перу → Лима | +Чили → Сантьяго",
                 "typed 1 Пи: +3,14 ± 0,01", "choice 1 Земля плоская: +неверно | -верно",
             ])
-        #expect(list.pictures == [list.questions[0].id: [Self.picture("карта")]])
+        expectEqual(list.pictures, [list.questions[0].id: [Self.picture("карта")]])
         #expect(list.said.contains("Row 9 Пропуск") && list.said.contains("Карты") && list.said.contains("(Да)"))
     }
 
@@ -279,10 +282,10 @@ extension QuestionList {
             let list = try QuestionList.read(text: "[html]Где круг? {=\(tags[0]) ~\(tags[1])}")
             let question = try #require(list.questions.first)
             let place = try #require(list.pictures[question.id]?.firstIndex(of: right))
-            #expect(question.rightWords == "[рис. \(place + 1)]")
+            expectEqual(question.rightWords, "[рис. \(place + 1)]")
             seen.insert(question.rightWords)
         }
-        #expect(seen.count == 2)
+        expectEqual(seen.count, 2)
     }
 
     @Test("what is written as GIFT is read as the same questions", arguments: 0..<40) func roundTrip(seed: Int) throws {
@@ -315,12 +318,12 @@ extension QuestionList {
             }
             list.add(draft)
         }
-        #expect(list.questions.count == 9)
+        expectEqual(list.questions.count, 9)
         let pictures = list.questions.map { _ in dice.chance(30) ? [Self.picture(words(1)), Self.picture(words(2))] : [] }
         let gift = GiftWriter.text(list.questions, pictures: Dictionary(uniqueKeysWithValues: zip(list.questions.map(\.id), pictures)))
         let read = try QuestionList.read(text: gift)
-        #expect(read.told == list.told && read.refused == [], "\(gift)")
-        #expect(read.questions.map { read.pictures[$0.id] ?? [] } == pictures)
+        expect(read.told == list.told && read.refused == [], "\(gift)")
+        expectEqual(read.questions.map { read.pictures[$0.id] ?? [] }, pictures)
     }
 
     // MARK: Tables
@@ -343,10 +346,10 @@ extension QuestionList {
         ]
         for text in tables {
             let list = try await QuestionList.read(SampleBook(text).xlsx, name: "вопросы.xlsx")
-            #expect(list.told == [Self.lima], "\(text)")
+            expectEqual(list.told, [Self.lima], "\(text)")
         }
         let text = try await QuestionList.read(Data("Задание\nСтолица Перу?\nа) Кито\nб) Лима\nОтвет: б".utf8), name: "вопросы.txt")
-        #expect(text.told == ["choice 1 Задание\nСтолица Перу?: -Кито | +Лима"], "a word of a text is no header")
+        expectEqual(text.told, ["choice 1 Задание\nСтолица Перу?: -Кито | +Лима"], "a word of a text is no header")
     }
 
     @Test("cells: semicolons in brackets, points with their word, a tolerance, an answer that fits two options") func cells() async throws {
@@ -354,7 +357,7 @@ extension QuestionList {
             ["Вопрос", "Верный ответ", "Неверные ответы", "Баллы", "Допуск", "Тема"], ["Вершина?", "(1; 4)", "", "", "", "парабола"],
             ["Модуль?", "|x|", "[0; 1); 40%", "2 балла"], ["Пи?", "3.14", "", "", "0.01"], ["Сколько?", "5", "", "много"],
         ])
-        #expect(list.told == ["typed 1 Вершина?: +(1; 4)", "choice 2 Модуль?: +|x| | -[0; 1) | -40%", "typed 1 Пи?: +3,14 ± 0,01"])
+        expectEqual(list.told, ["typed 1 Вершина?: +(1; 4)", "choice 2 Модуль?: +|x| | -[0; 1) | -40%", "typed 1 Пи?: +3,14 ± 0,01"])
         #expect(list.said.contains("Row 5 Сколько?") && list.said.contains("парабола"))
         let numbers = try await Self.table([["Вопрос", "Вариант 1", "Вариант 2", "Ответ"], ["1 + 1?", "2", "3", "2"]])
         #expect(numbers.said.contains("could name another option"))
@@ -371,6 +374,6 @@ extension QuestionList {
             let list = try await QuestionList.read(xlsx, name: "вопросы.xlsx")
             return (list.told + [list.said]).joined(separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
     }
 }

@@ -28,9 +28,9 @@ import Web
     private func files() async throws -> Int? { try await school.database.rows("select count(*) from attached_file", as: Int.self).first }
 
     private static func whole(_ seen: Browser.Seen) -> String {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", "missing-asset"] { #expect(!seen.body.contains(wrong), "\(wrong)") }
-        #expect(seen.body.ranges(of: "<details").count == seen.body.ranges(of: "</details>").count)
+        expectEqual(seen.body.ranges(of: "<details").count, seen.body.ranges(of: "</details>").count)
         return seen.body
     }
 
@@ -69,7 +69,7 @@ import Web
             let settled = Self.whole(try await teacher.get(try #require(try await teacher.post("\(quiz)/list/columns", chosen).location)))
             for _ in 1...2 {
                 let added = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: settled)])
-                #expect(added.location == "\(quiz)?saved=1")
+                expectEqual(added.location, "\(quiz)?saved=1")
             }
             try await expectEqual(stored().map(\.rightWords), ["4"])
 
@@ -82,7 +82,7 @@ import Web
             try await expectEqual(stored().map(\.rightWords), ["4"] + (1...12).map(String.init))
             try await expectEqual(teacher.post("\(quiz)/list", ["text": "Где?\n- тут"]).status, .unprocessableContent)
             let gift = try await QuestionList.read(try await teacher.bytes("\(quiz)/gift"), name: "Карты.gift.txt")
-            #expect(gift.questions.map(\.rightWords) == ["4"] + (1...12).map(String.init))
+            expectEqual(gift.questions.map(\.rightWords), ["4"] + (1...12).map(String.init))
         }
     }
 
@@ -148,7 +148,7 @@ import Web
     func onlyQuestionsKnown() async throws {
         let text = "Вопрос;Ожидаем\nДважды два?;4\nТрижды три?;9"
         let read = try await QuestionList.read(Data(text.utf8), name: "вопросы.csv")
-        #expect(read.questions.map(\.text) == ["Дважды два?", "Трижды три?"])
+        expectEqual(read.questions.map(\.text), ["Дважды два?", "Трижды три?"])
     }
 
     @Test("a list that an earlier version left waiting is added") func earlierList() async throws {

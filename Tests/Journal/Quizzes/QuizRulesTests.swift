@@ -37,13 +37,13 @@ import Testing
         let chosen = dice.some(of: options).map(\.id)
         let isRight = options.allSatisfy { chosen.contains($0.id) == $0.isRight }
         let answer = QuizAnswer(chosen: chosen.shuffled(using: &dice))
-        #expect(question.points(for: answer) == QuizPoints(isRight ? question.points : 0))
-        #expect(
+        expectEqual(question.points(for: answer), QuizPoints(isRight ? question.points : 0))
+        expect(
             question.points(for: nil) == QuizPoints(0) && question.points(for: QuizAnswer(chosen: chosen, given: 1)) == QuizPoints(1),
             "the teacher has the last word")
         let essay = QuizQuestion(id: .v7(), kind: .essay, text: "?", options: [], points: 3)
-        #expect(essay.points(for: QuizAnswer(words: "потому что")) == nil && essay.points(for: QuizAnswer(words: " ")) == QuizPoints(0))
-        #expect([86, 85, 71, 70, 51, 50, 0].map { WorkPoints.mark($0, of: 100) } == ["5", "4", "4", "3", "3", "2", "2"])
+        expect(essay.points(for: QuizAnswer(words: "потому что")) == nil && essay.points(for: QuizAnswer(words: " ")) == QuizPoints(0))
+        expectEqual([86, 85, 71, 70, 51, 50, 0].map { WorkPoints.mark($0, of: 100) }, ["5", "4", "4", "3", "3", "2", "2"])
     }
 
     private static func question(_ text: String) throws -> QuizQuestion { try #require(try QuestionList.read(text: text).questions.first) }
@@ -70,9 +70,9 @@ import Testing
     {
         let pi = try Self.question("Число пи? {#=3.14:0.01 =%50%3:0.5}")
         let typed = ["3,13", "3.15", " 3,140 ", "3,1501", "2,5", "2,49", "-3,14", "три", "3,14,1"]
-        #expect(typed.map { pi.points(for: QuizAnswer(words: $0))?.hundredths } == [100, 100, 100, 50, 50, 0, 0, 0, 0])
+        expectEqual(typed.map { pi.points(for: QuizAnswer(words: $0))?.hundredths }, [100, 100, 100, 50, 50, 0, 0, 0, 0])
         let frost = try Self.question("Мороз? {#-5..-1}")
-        #expect(["−5", "-1", "0", "3"].map { frost.points(for: QuizAnswer(words: $0))?.hundredths } == [100, 100, 0, 0])
+        expectEqual(["−5", "-1", "0", "3"].map { frost.points(for: QuizAnswer(words: $0))?.hundredths }, [100, 100, 0, 0])
     }
 
     @Test("TS-03: each pair earns its part; what pupils have chosen follows a corrected match") func pairs() throws {
@@ -83,28 +83,28 @@ import Testing
             }
         }
         let chosen = answer(["Лима", "Сантьяго", "Кито"])
-        #expect(question.points(for: QuizAnswer(chosen: chosen))?.description == "0,33")
-        #expect(question.choice(among: chosen + answer(["Богота", "Богота"]) + [7]).count == 3, "one match for each option")
+        expectEqual(question.points(for: QuizAnswer(chosen: chosen))?.description, "0,33")
+        expectEqual(question.choice(among: chosen + answer(["Богота", "Богота"]) + [7]).count, 3, "one match for each option")
         let known = question
         question.options[1].match?.text = "Сантьяго"
         question.options[2].match?.text = "Кито"
         question.options[0].match?.text = "город Лима"
-        #expect(question.settle(after: known) == nil)
-        #expect(question.points(for: QuizAnswer(chosen: chosen)) == QuizPoints(1))
+        expectNil(question.settle(after: known))
+        expectEqual(question.points(for: QuizAnswer(chosen: chosen)), QuizPoints(1))
     }
 
     @Test("options that were stored without weights are read, and score all or nothing") func storedOptions() throws {
         let json = #"[{"id":1,"text":"а","isRight":true},{"id":2,"text":"б","isRight":true},{"id":3,"text":"в","isRight":false}]"#
         let options = try JSONDecoder().decode([QuizQuestion.Option].self, from: Data(json.utf8))
         let question = QuizQuestion(id: .v7(), kind: .choice, text: "?", options: options, points: 2)
-        #expect([[1], [1, 2], [1, 2, 3]].map { question.points(for: QuizAnswer(chosen: $0))?.whole } == [0, 2, 0])
+        expectEqual([[1], [1, 2], [1, 2, 3]].map { question.points(for: QuizAnswer(chosen: $0))?.whole }, [0, 2, 0])
     }
 
     @Test("TS-04: the steps of marks fall, and the usual ones are those of any work") func steps() throws {
-        for reached in 0...12 { #expect(MarkSteps.usual.mark(QuizPoints(reached), of: 12) == WorkPoints.mark(reached, of: 12)) }
+        for reached in 0...12 { expectEqual(MarkSteps.usual.mark(QuizPoints(reached), of: 12), WorkPoints.mark(reached, of: 12)) }
         let own = try #require(MarkSteps([90, 75, 40]))
-        #expect([900, 899, 750, 400, 399].map { own.mark(QuizPoints(hundredths: $0), of: 10) } == ["5", "4", "4", "3", "2"])
-        for wrong in [[70, 70, 50], [101, 70, 50], [90, 70, 0], [90, 70]] { #expect(MarkSteps(wrong) == nil) }
+        expectEqual([900, 899, 750, 400, 399].map { own.mark(QuizPoints(hundredths: $0), of: 10) }, ["5", "4", "4", "3", "2"])
+        for wrong in [[70, 70, 50], [101, 70, 50], [90, 70, 0], [90, 70]] { expectNil(MarkSteps(wrong)) }
     }
 
     private static func told(_ list: QuestionList) -> [String] {
@@ -119,9 +119,10 @@ import Testing
             text:
                 "1. Где хлорофилл? (2 балла)\r\n+ в листе\r\n- в корне\r\n2. Сколько ног у паука?\r\n= 8\r\n= восемь\r\n\r\nЗачем корень?\r\n"
         )
-        #expect(list.refused == [])
-        #expect(
-            Self.told(list) == [
+        expectEqual(list.refused, [])
+        expectEqual(
+            Self.told(list),
+            [
                 "choice 2 Где хлорофилл?: +в листе -в корне", "typed 1 Сколько ног у паука?: +8 +восемь", "essay 1 Зачем корень?: ",
             ])
         try expectEqual(QuestionList.read(text: "Где?\n- тут\n- там").refused.map(\.beginning), ["Где?"], "none is right")
@@ -146,21 +147,22 @@ import Testing
 
                 Страны {=Канада->Оттава =Италия->Рим}
                 """)
-        #expect(
-            Self.told(list) == [
+        expectEqual(
+            Self.told(list),
+            [
                 "choice 1 Столица Франции?: +Париж -Лион -Марсель", "typed 1 Два плюс _____ будет четыре.: +два +2",
                 "typed 1 Сколько будет 2=2 раза?: +4",
                 "choice 1 Земля круглая: +верно -неверно", "choice 1 Кто из них поэты?: +Пушкин +Фет -Репин",
                 "essay 1 Расскажите о лете.: ", "matching 1 Страны: +Канада +Италия",
             ])
-        #expect(list.refused == [])
+        expectEqual(list.refused, [])
     }
 
     @Test("a table of questions, as a spreadsheet saves it") func table() async throws {
         let table = "Вопрос;Верные ответы;Неверные ответы;Баллы\nГде хлорофилл?;в листе;\"в корне; в цветке\";2\nСколько ног у паука?;8;;\n"
         let list = try await QuestionList.read(Data(table.utf8), name: "вопросы.csv")
-        #expect(Self.told(list) == ["choice 2 Где хлорофилл?: +в листе -в корне -в цветке", "typed 1 Сколько ног у паука?: +8"])
+        expectEqual(Self.told(list), ["choice 2 Где хлорофилл?: +в листе -в корне -в цветке", "typed 1 Сколько ног у паука?: +8"])
         let text = try await QuestionList.read(Data("Зачем корень?\n= питать".utf8), name: "вопросы.txt")
-        #expect(Self.told(text) == ["typed 1 Зачем корень?: +питать"])
+        expectEqual(Self.told(text), ["typed 1 Зачем корень?: +питать"])
     }
 }

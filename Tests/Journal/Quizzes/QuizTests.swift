@@ -46,7 +46,7 @@ import Web
     }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style=", "missing-asset"] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 
@@ -89,7 +89,7 @@ import Web
             // With questions left out he is asked once more, and nothing is lost.
             let typed = ["shown": questions[1].text, "answer-\(questions[1].text)": " ТРИ "]
             let unsure = try await masha.post(attempt, typed)
-            #expect(unsure.location == "\(attempt)?missing=1")
+            expectEqual(unsure.location, "\(attempt)?missing=1")
             let again = try await masha.get("\(attempt)?missing=1")
             Self.isWhole(again)
             #expect(
@@ -142,7 +142,7 @@ import Web
             let long = String(repeating: "я", count: 301)
             let question = try await teacher.post(
                 "\(quiz)/questions", ["kind": "choice", "text": "Где?", "option-0": "тут", "option-3": long, "right": "0"])
-            #expect(question.status == .unprocessableContent && question.body.contains("id=\"option-3-wrong\">Напишите не больше 300"))
+            expect(question.status == .unprocessableContent && question.body.contains("id=\"option-3-wrong\">Напишите не больше 300"))
             #expect(question.body.contains("value=\"\(long)\"") && question.body.contains("value=\"0\" checked"))
             let forOne = [
                 "group": school.schoolClass.text, "subject": "Биология", "from": "2026-11-20", "from-time": "8:00", "until": "2026-11-20",
@@ -184,7 +184,7 @@ import Web
             try await school.database.execute(
                 "update quiz_attempt set started_at = \(School.noon - 2 * hour), ends_at = \(School.noon - hour)")
             let late = try await masha.post(attempt, ["shown": question.text, "answer-\(question.text)": "4"])
-            #expect(late.status == .conflict && late.body.contains("Тест уже закончился"))
+            expect(late.status == .conflict && late.body.contains("Тест уже закончился"))
             try await expectEqual(masha.post(begin, ["number": "2"]).status, .conflict)
             try await expectEqual(
                 school.database.rows("select words from quiz_answer", as: String.self), ["3"], "what was saved in time counts")
@@ -216,10 +216,10 @@ import Web
             let given = try await school.database.rows(
                 "select to_char(closes_at at time zone 'Europe/Moscow', 'HH24:MI') from assigned_quiz where not shows_answers",
                 as: String.self)
-            #expect(given == ["15:30"])
+            expectEqual(given, ["15:30"])
             let attempts = try await school.database.rows(
                 "select to_char(ends_at at time zone 'Europe/Moscow', 'HH24:MI') from quiz_attempt", as: String.self)
-            #expect(attempts == ["15:30"])
+            expectEqual(attempts, ["15:30"])
         }
     }
 
@@ -239,7 +239,7 @@ import Web
                 let ends = try await school.database.rows(
                     "select to_char(ends_at at time zone 'Europe/Moscow', 'HH24:MI') from quiz_attempt order by handed_in_at nulls first",
                     as: String.self)
-                #expect(ends == [end, "13:07"], "\(minutes)")
+                expectEqual(ends, [end, "13:07"], "\(minutes)")
             }
         }
     }
@@ -262,7 +262,7 @@ import Web
             #expect(
                 written.contains("Сохранено. Оценки стоят в журнале") && !written.contains(notThere) && !written.contains("name=\"kind\""))
             let works = try await school.database.rows("select title || ' ' || tenths from further_work", as: String.self)
-            #expect(works == ["Домашняя работа: Листья 10"])
+            expectEqual(works, ["Домашняя работа: Листья 10"])
             try await expect(page(after: [mark: "4"]).contains(notThere))
         }
     }
@@ -290,7 +290,7 @@ import Web
                 let tomorrow: Int = try AssignedQuiz.of(school.masha, on: School.today + 1, at: School.noon, in: tx).count
                 return [today, tomorrow]
             }
-            #expect(listed == [1, 0])
+            expectEqual(listed, [1, 0])
             let masha: Browser = try await school.reader(school.masha, client, isPupil: true)
             try await expectEqual(masha.post("/journal/tests/\(assigned.text)/attempts", ["number": "1"]).status, .seeOther)
         }
@@ -426,7 +426,7 @@ import Web
                 async let first = masha.post(begin, ["number": "\(number)"])
                 async let second = masha.post(begin, ["number": "\(number)"])
                 let seen = try await [first, second]
-                #expect(seen[0].location == seen[1].location, "two presses at once")
+                expectEqual(seen[0].location, seen[1].location, "two presses at once")
                 if let attempt = seen[0].location {
                     known.insert(attempt)
                     try await expectEqual(masha.get(attempt).status, .ok)

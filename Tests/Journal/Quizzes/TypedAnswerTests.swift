@@ -90,7 +90,7 @@ import Testing
         let misjudged = all.flatMap { one in
             all.filter { one.right.accepts($0.typed) != (one.line == $0.line) }.map { "«\($0.text)» for «\(one.text)»" }
         }
-        #expect(misjudged == [], "seed \(seed)")
+        expectEqual(misjudged, [], "seed \(seed)")
     }
 
     @Test("the stress counts where the teacher has marked it, and nowhere else") func stress() {
@@ -98,7 +98,7 @@ import Testing
             ("звонИт", "ЗвонИт", true), ("звонИт", "звони\u{301}т", true), ("звонИт", "звОнит", false), ("звонИт", "звонит", false),
             ("за\u{301}мок", "замо\u{301}к", false), ("Москва", "мОсква", true), ("5 кОм", "5 ком", true),
         ] {
-            #expect(TypedAnswer(right).accepts(TypedAnswer(typed)) == isRight, "«\(typed)» for «\(right)»")
+            expectEqual(TypedAnswer(right).accepts(TypedAnswer(typed)), isRight, "«\(typed)» for «\(right)»")
         }
     }
 }

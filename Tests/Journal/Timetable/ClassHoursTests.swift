@@ -70,7 +70,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             try await expect(!deputy.get(year).body.contains("не в той смене"))
             _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text, "from": "2026-12-07", "shown": "2026-11-20"])
             let asked = try await deputy.post("\(year)/shifts", ["from": "2026-12-14", "shown": "2026-11-20"])
-            #expect(asked.status == .unprocessableContent && asked.body.contains("name=\"shown\" value=\"2026-12-14\""))
+            expect(asked.status == .unprocessableContent && asked.body.contains("name=\"shown\" value=\"2026-12-14\""))
             #expect(asked.body.contains("value=\"\(school.schoolClass.text)\" checked") && asked.body.contains("не в той смене"))
             try await expectEqual(hours("2026-12-18"), ["2 15:30–16:15"])
             try await expectEqual(deputy.post("\(year)/shifts", ["from": "2026-12-14", "shown": "2026-12-14"]).status, .seeOther)
@@ -98,11 +98,11 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let overlaps = try ["2026-11-02", "2026-11-09"].map {
                 stored.overlap((3, [school.schoolClass]), (3, [other]), onEvery: 5, from: try day($0))
             }
-            #expect(overlaps == [true, false])
+            expectEqual(overlaps, [true, false])
 
             let page = try await deputy.get("\(year)/class-hours").body
             #expect(page.contains("2-я смена; пятница; с 9") && page.contains("\(year)/class-hours/end") && !page.contains("[["))
-            #expect(stored.ringing.classHours.count == 1)
+            expectEqual(stored.ringing.classHours.count, 1)
             let everyDay = ["class": school.schoolClass.text, "first": "2026-11-09", "from-3": "10:20", "to-3": "10:55"]
             try await expectEqual(deputy.post("\(year)/class-hours", everyDay).status, .unprocessableContent)
             let id = try #require(stored.ringing.classHours.first?.id)

@@ -125,7 +125,7 @@ import Testing
             let tally: AttendanceTally = absences.tally(of: school.masha, in: school.schoolClass)
             guard let child = try Directory.child(school.masha, in: tx) else { return [] }
             let own: AbsenceCount = try MissedTopics.of(child, from: School.today - 4, to: School.today, in: tx).count
-            #expect(tally.missed.lessons == tally.missed.open)
+            expectEqual(tally.missed.lessons, tally.missed.open)
             return [tally.due, tally.missed.open, tally.missed.days, own.days]
         }
     }
@@ -152,7 +152,7 @@ import Testing
                 default:
                     let way: String = entries.count.isMultiple(of: 2) ? "individually" : first < 0 ? "notStudied" : "withClass"
                     let isSaved: Bool = try await enter(["way": way, "from": (School.today + first).iso], by: head).status == .seeOther
-                    #expect(isSaved == (first < left ?? .max))
+                    expectEqual(isSaved, first < left ?? .max)
                     if isSaved { entries.append((first, way, way != "withClass" && (-10...lastAtHome).contains(first))) }
                 }
                 let (timetable, members) = try await school.database.read { [self] tx in
@@ -162,8 +162,8 @@ import Testing
                     let day: Day = School.today + offset
                     let holding: String? = entries.last { $0.first <= offset && (!$0.isForHome || offset <= lastAtHome) }?.way
                     let way: StudyWay? = offset < left ?? .max ? holding.flatMap { StudyWay(rawValue: $0) } : nil
-                    #expect(timetable.curricula.own("Биология", of: school.masha, on: day)?.way == way)
-                    #expect(members.count { $0.isThere(on: day) } == (way == .individually ? 1 : 0))
+                    expectEqual(timetable.curricula.own("Биология", of: school.masha, on: day)?.way, way)
+                    expectEqual(members.count { $0.isThere(on: day) }, way == .individually ? 1 : 0)
                     #expect(timetable.slots(of: group, on: day).isEmpty != (way == .individually && [2, 5].contains(day.weekday)))
                 }
             }
@@ -216,7 +216,7 @@ import Testing
                 try SchoolTimetable.of(school: school.school, in: $0)
             }
             let teachers: [[UUID]] = [0, 4, 7].map { timetable.slots(of: group, on: School.today + $0).flatMap(\.teachers) }
-            #expect(teachers == [[school.stranger], [], [school.biologist]])
+            expectEqual(teachers, [[school.stranger], [], [school.biologist]])
             try await school.database.transaction { [school] in try WhatIsKept.forget(school.masha, at: School.noon, in: $0, school.outbox)
             }
             try await expectEqual(school.database.rows("select days ->> 'ownSubjects' is null from school_days", as: Bool.self), [true])

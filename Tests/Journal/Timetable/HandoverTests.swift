@@ -106,7 +106,7 @@ import Web
             let successor: Browser = try await school.reader(school.stranger, client)
             try await expectEqual(deputy.post(form, fields(from: "2026-12-01")).status, .seeOther)
             let told: [String] = try await coming(for: successor)
-            #expect(
+            expect(
                 told.count == 1 && ["С 1", "декабря", "Биология", "1 группа", "Шахматы"].allSatisfy { told.joined().contains($0) },
                 "\(told)")
             let page: String = try await successor.get("/journal/gradebook").body
@@ -126,7 +126,7 @@ import Web
             func check(isListed: Bool) async throws {
                 for page in pages {
                     let body: String = try await deputy.get(page).body
-                    #expect(body.contains("handovers?teacher=") == isListed, "\(page)")
+                    expectEqual(body.contains("handovers?teacher="), isListed, "\(page)")
                 }
             }
             try await check(isListed: false)
@@ -168,7 +168,7 @@ import Web
             let asked: [String: String] = fields(from: "2026-11-23", ["return": "2026-12-07", "id": UUID.v7().text])
             try await expect(deputy.get(form + "?teacher=\(school.biologist.text)").body.contains("Шахматы"))
             let preview = try await deputy.post(form, asked.merging(["preview": "yes"]) { $1 })
-            #expect(preview.status == .ok && preview.body.contains("Биология: 2") && !preview.body.contains("одновременно"))
+            expect(preview.status == .ok && preview.body.contains("Биология: 2") && !preview.body.contains("одновременно"))
             try await expectEqual(stored(), before)
             for _ in 1...2 { try await expectEqual(deputy.post(form, asked).status, .seeOther) }
             try await expectEqual(deputy.post(form, asked.filter { $0.key != "id" }).status, .seeOther)
@@ -234,7 +234,7 @@ import Web
             try await expectEqual(former.post(hers, ["topic": "Стебель", "cell-\(school.masha.text)": "5"]).status, .seeOther)
             for (teacher, marks) in [(school.biologist, "1"), (school.stranger, "0")] {
                 let kept: ShownReport = try await ShownReport.read(by: deputy, at: root + "/teachers?teacher=\(teacher.text)")
-                #expect(kept.table()?.rows.first { $0.name.text.contains("Биология") }?.cells[1].text == marks, "\(kept.lines())")
+                expectEqual(kept.table()?.rows.first { $0.name.text.contains("Биология") }?.cells[1].text, marks, "\(kept.lines())")
             }
             for page in ["/journal/lessons/\(his)", school.gradebook] { try await expectEqual(former.get(page).status, .notFound) }
             try await expectEqual(successor.get(hers).status, .notFound)
@@ -248,7 +248,7 @@ import Web
             let missing: [Int] = report.lines().compactMap { $0.components(separatedBy: " | ").first }.map { name in
                 Int(report.cell(name, "Не выставлено")?.text ?? "") ?? 0
             }
-            #expect(missing.dropLast().reduce(0, +) == missing.last, "the teachers' rows add up to the total: \(report.lines())")
+            expectEqual(missing.dropLast().reduce(0, +), missing.last, "the teachers' rows add up to the total: \(report.lines())")
 
             let undo: String = try #require(try await undoAddresses(deputy).first)
             try await expectEqual(deputy.post(undo, [:]).status, .unprocessableContent, "he has written a lesson down")
@@ -273,7 +273,7 @@ import Web
             let deputy: Browser = try await school.reader(school.director, client)
             let clashing: [String: String] = fields(from: "2026-11-23", ["successor": divided.petrova.text])
             let refused = try await deputy.post(form, clashing)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("одновременно"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("одновременно"))
             for wrong in [
                 ["successor": school.biologist.text], ["successor": school.mother.text], ["teacher": school.mother.text],
                 ["return": "2026-11-23"], ["return": "2027-10-01"], ["from": "2026-05-01"], ["only": UUID.v7().text],

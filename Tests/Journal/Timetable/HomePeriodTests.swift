@@ -73,7 +73,7 @@ import Web
             #expect(opened.body.contains("value=\"2026-11-23\"") && opened.body.contains("value=\"2026-11-29\""), "a week from Monday")
             let asked: [String: String] = fields(.suspended, "2026-11-24", "2026-11-30").merging(["reason": "<ОРВИ>"]) { $1 }
             let preview: Browser.Seen = try await deputy.post(form, asked)
-            #expect(counts(preview) == ["Учеников 2", "Учебных дней 5", "Уроков отменяется 3"])
+            expectEqual(counts(preview), ["Учеников 2", "Учебных дней 5", "Уроков отменяется 3"])
             #expect(preview.body.contains("home-portions?first=2026-11-24&amp;last=2026-11-30&amp;class=\(school.schoolClass.text)"))
             try await expectEqual(held(on: "2026-11-25"), [true])
             let far: String = try await deputy.post(form, fields(.suspended, "2027-10-04", "")).body
@@ -83,10 +83,10 @@ import Web
             try await expectEqual(save(deputy, asked), period)
             try await expectEqual(held(on: "2026-11-27"), [false, false])
             let told: SchoolDaysChanged = try await published()
-            #expect(told.homePeriods?.map(\.reason) == ["<ОРВИ>"] && told.at == School.noon && told.cancelledDays == nil)
+            expect(told.homePeriods?.map(\.reason) == ["<ОРВИ>"] && told.at == School.noon && told.cancelledDays == nil)
             let announced: [JSON<[LessonSlot]>] = try await school.database.rows(
                 "select lessons from class_day where day = '2026-11-25'", as: JSON<[LessonSlot]>.self)
-            #expect(announced.flatMap(\.value).map(\.isCancelled) == [true])
+            expectEqual(announced.flatMap(\.value).map(\.isCancelled), [true])
             try await school.database.transaction { [school] tx in
                 _ = try AnnounceClassDays(school: school.school).run(at: School.noon + 3_600, in: tx, outbox: school.outbox)
             }
@@ -100,7 +100,7 @@ import Web
             try await expect(deputy.post(root + "/substitutions", added).body.contains("каникулы или занятия приостановлены"))
 
             let longer: Browser.Seen = try await deputy.post(period + "/last-day", ["last": "2026-12-02"])
-            #expect(counts(longer) == ["Учеников 2", "Учебных дней 2", "Уроков отменяется 1"])
+            expectEqual(counts(longer), ["Учеников 2", "Учебных дней 2", "Уроков отменяется 1"])
             try await save(deputy, ["last": "2026-12-02"], at: period + "/last-day")
             try await expectEqual(held(on: "2026-12-02"), [false])
             try await expectEqual(counts(deputy.post(period + "/last-day", ["last": "2026-11-25"])).last, "Уроков возвращается 3")
@@ -127,11 +127,11 @@ import Web
             let dues: [String] = try await school.database.rows(
                 "select convert_from(body, 'UTF8')::jsonb #>> '{data,due}' from outbox where type = \(HomeworkChanged.name) order by seq",
                 as: String.self)
-            #expect(dues == ["2026-11-25", "2026-11-27", "2026-11-25"])
+            expectEqual(dues, ["2026-11-25", "2026-11-27", "2026-11-25"])
             try await save(deputy, fields(.holidays, "2026-11-21", "2026-12-01"))
             let later: [String] = try await school.database.rows(
                 "select day::text from class_day where class_id = \(school.schoolClass) and day > '2026-11-27'", as: String.self)
-            #expect(later == ["2026-12-02"])
+            expectEqual(later, ["2026-12-02"])
         }
     }
 
@@ -191,9 +191,9 @@ import Web
             try await save(deputy, fields(.holidays, "2026-12-07", "2026-12-13", ["everyone": "1"]))
             try await expectEqual(published().daysOff, Array(first...(first + 6)))
             let hours: [SchoolHoursChanged] = try await school.database.read { try PublishSchoolHours.page(KeysetPage(limit: 9), in: $0) }
-            #expect(hours.first?.holidays.first == SchoolHolidays(first: first, last: first + 6))
+            expectEqual(hours.first?.holidays.first, SchoolHolidays(first: first, last: first + 6))
             let clubs: ClubTimetable = try await school.database.read { [school] in try ClubTimetable.of(school: school.school, in: $0) }
-            #expect([first - 12, first + 2].map { clubs.meetings(on: $0) { _ in true }.count } == [1, 0])
+            expectEqual([first - 12, first + 2].map { clubs.meetings(on: $0) { _ in true }.count }, [1, 0])
         }
     }
 
@@ -266,12 +266,12 @@ import Web
             try await expectEqual(counts(deputy.post(form, asked)), ["Учебных дней 5"])
             try await save(deputy, asked)
             let told: SchoolDaysChanged = try await published()
-            #expect(told.homePeriods?.map(\.pupilID) == [school.masha] && told.homePeriods?.first?.reason == nil)
+            expect(told.homePeriods?.map(\.pupilID) == [school.masha] && told.homePeriods?.first?.reason == nil)
             try await expectEqual(held(on: "2026-11-25"), [true])
             try await school.database.transaction { [school] in try WhatIsKept.forget(school.masha, at: School.noon, in: $0, school.outbox)
             }
             let after: SchoolDaysChanged = try await published()
-            #expect(after.homePeriods == nil && after.version == told.version + 1)
+            expect(after.homePeriods == nil && after.version == told.version + 1)
         }
     }
 }

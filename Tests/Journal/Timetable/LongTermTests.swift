@@ -18,18 +18,18 @@ import Testing
             let deputy = try await school.reader(school.director, client)
             let year = "/journal/schools/\(school.school.text)/school-year"
             let sent = try await deputy.post("\(year)/terms", ["name-0": "Год", "starts-0": "2026-09-01", "ends-0": "2199-05-31"])
-            #expect(sent.status == .unprocessableContent && sent.body.contains("проверьте годы"))
+            expect(sent.status == .unprocessableContent && sent.body.contains("проверьте годы"))
             let long = String(repeating: "я", count: 201)
             let list = try NamedRows(text: "name,starts,ends\nГод,2026-09-01,2199-05-31\n\(long),2026-09-01,2026-10-25\n")
             let refused = try await school.database.transaction { tx in
                 try ImportTerms(table: list).run(school: school.school, in: tx).bad.count
             }
-            #expect(refused == 2)
+            expectEqual(refused, 2)
 
             try await school.database.execute("update term set ends_on = '9999-12-31'")
             try await expect(deputy.get(year).body.contains("проверьте годы"))
             let terms = try await school.database.read { try SchoolCalendar.of(school: school.school, in: $0).terms }
-            #expect(terms.map { $0.starts.days(until: $0.ends) } == [SchoolCalendar.Term.longest])
+            expectEqual(terms.map { $0.starts.days(until: $0.ends) }, [SchoolCalendar.Term.longest])
         }
     }
 

@@ -1,3 +1,4 @@
+import Support
 import Testing
 
 @testable import Journal
@@ -10,6 +11,6 @@ import Testing
             "3 триместр": "3-й триместр", "Вторая четверть": "вторую четверть", "Третья четверть": "третью четверть",
             "2-я четверть": "2-ю четверть", "II четверть": "II четверть", "2026/27 учебный год": "2026/27 учебный год", "Term 2": "Term 2",
         ]
-        for (title, declined) in titles { #expect(StudyPeriods.accusative(title) == declined) }
+        for (title, declined) in titles { expectEqual(StudyPeriods.accusative(title), declined) }
     }
 }

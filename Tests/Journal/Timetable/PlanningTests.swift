@@ -75,7 +75,7 @@ import Web
         }
         let timetable = try await school.timetable()
         let tuesday = try #require(Day("2026-11-24"))
-        for one in classes.values { #expect(timetable.slots(of: one, on: tuesday).count == 2) }
+        for one in classes.values { expectEqual(timetable.slots(of: one, on: tuesday).count, 2) }
     }
 
     @Test("TI-3: nothing is saved while it is not known which group a file means; said once, it is remembered")
@@ -94,7 +94,7 @@ import Web
             var form = ["from": "2026-11-23", "take": "yes"]
             let address = try await bring()
             let refused = try await deputy.post(address, form)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Укажите, какие это группы"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Укажите, какие это группы"))
             try await expectEqual(school.database.rows("select count(*) from timetable_line", as: Int.self), before)
             form[NameFields.input(.init(kind: .group, text: "7Б Английский язык: Продолжающие")).name] = second.text
             try await expectEqual(deputy.post(address, form).status, .seeOther)

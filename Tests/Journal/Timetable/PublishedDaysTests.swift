@@ -36,13 +36,13 @@ import Testing
                 .run(school: school.school, at: School.noon, in: tx)
         }
         let published = try await announce()
-        #expect(published.map(\.version) == [1, 2])
+        expectEqual(published.map(\.version), [1, 2])
         let days = SchoolDays(try #require(published.last))
         let monday = try #require(Day("2026-11-23"))
         func week(_ schoolClass: UUID) -> [Int] { (0...13).filter { days.isSchoolDay(monday + $0, for: schoolClass) } }
-        #expect(week(school.schoolClass) == [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12])
+        expectEqual(week(school.schoolClass), [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12])
         // A class without lessons on Saturdays comes only on the one that works as a Friday.
-        #expect(week(.v7()) == [0, 1, 2, 3, 7, 8, 9, 10, 11, 12])
+        expectEqual(week(.v7()), [0, 1, 2, 3, 7, 8, 9, 10, 11, 12])
         try await expectEqual(school.database.read { try PublishSchoolDays.page(KeysetPage(limit: 9), in: $0) }, Array(published.suffix(1)))
     }
 }

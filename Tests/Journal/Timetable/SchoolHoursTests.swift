@@ -31,18 +31,18 @@ import Testing
         try await school.open()
         for _ in 1...2 {
             let told = try await announce()
-            #expect(told.map(\.version) == [1])
+            expectEqual(told.map(\.version), [1])
             let bells = told.flatMap(\.bells).map { "\($0.number) \($0.startsAt.text)–\($0.endsAt.text)" }
-            #expect(bells == ["2 9:25–10:10", "3 10:30–11:15", "4 12:20–13:05"])
-            #expect(told.flatMap(\.holidays).map(\.first.iso) == ["2026-12-29"])
+            expectEqual(bells, ["2 9:25–10:10", "3 10:30–11:15", "4 12:20–13:05"])
+            expectEqual(told.flatMap(\.holidays).map(\.first.iso), ["2026-12-29"])
         }
         try await school.database.transaction { [school] tx in
             _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n")).run(
                 school: school.school, in: tx)
         }
         let told = try await announce()
-        #expect(told.map(\.version) == [1, 2] && told.last?.holidays.first?.name == "Праздник")
+        expect(told.map(\.version) == [1, 2] && told.last?.holidays.first?.name == "Праздник")
         let again = try await school.database.read { try PublishSchoolHours.page(KeysetPage(limit: 9), in: $0) }
-        #expect(again == Array(told.suffix(1)))
+        expectEqual(again, Array(told.suffix(1)))
     }
 }

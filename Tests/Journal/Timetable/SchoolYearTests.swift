@@ -30,10 +30,10 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
 
     @Test func grades() {
         for (text, grades) in [("10–11", [10, 11]), ("5, 7-9", [5, 7, 8, 9]), ("", []), ("1", [1]), ("1 класс", [1])] {
-            #expect(GradeRange.read(text) == grades)
+            expectEqual(GradeRange.read(text), grades)
         }
-        for bad in ["11-10", "a", "5-6-7", "14", "класс"] { #expect(GradeRange.read(bad) == nil, "\(bad)") }
-        #expect(GradeRange.text([10, 11]) == "10–11" && GradeRange.text([1, 3]) == "1, 3" && GradeRange.text([]) == "")
+        for bad in ["11-10", "a", "5-6-7", "14", "класс"] { expectNil(GradeRange.read(bad), "\(bad)") }
+        expect(GradeRange.text([10, 11]) == "10–11" && GradeRange.text([1, 3]) == "1, 3" && GradeRange.text([]) == "")
     }
 
     @Test("LS-8: a day's own bells come before those of every day, a shift's before those of the first") func bells() throws {
@@ -46,8 +46,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             plans: [.init(): [1: try bell(8)], .init(shift: 1, weekday: 1): [1: try bell(9)], .init(shift: 2): [1: try bell(14)]],
             shifts: [late: 2])
         let monday = try day("2026-11-16")
-        #expect([1, 2].map { bells.bells(of: early, on: monday, following: $0)[1]?.starts.hour } == [9, 8])
-        #expect([1, 2].map { bells.bells(of: late, on: monday, following: 1)[$0]?.starts.hour } == [14, nil])
+        expectEqual([1, 2].map { bells.bells(of: early, on: monday, following: $0)[1]?.starts.hour }, [9, 8])
+        expectEqual([1, 2].map { bells.bells(of: late, on: monday, following: 1)[$0]?.starts.hour }, [14, nil])
     }
 
     @Test("Lessons of a short day keep their breaks, and the second shift its distance from the first") func short() throws {
@@ -91,7 +91,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 "grades-2": "10–11",
             ]
             let wrong = try await deputy.post("\(year)/terms", quarters.merging(["grades-2": ""]) { $1 })
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("Пересекается") && wrong.body.contains("1 полугодие"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("Пересекается") && wrong.body.contains("1 полугодие"))
             for _ in 1...2 { try await expectEqual(deputy.post("\(year)/terms", quarters).status, .seeOther) }
             try await expectEqual(school.database.rows("select count(*) from term", as: Int.self), [3])
             try await expect(mother.get("/journal/timetable").body.contains("Осенние каникулы"))
@@ -105,7 +105,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let shortened = try await deputy.post("\(year)/short-days/2026-11-20/end").location ?? ""
             try await expectEqual(unfolded(deputy.get(shortened).body), ["Сокращённые дни"])
             try await expectEqual(unfolded(deputy.post("\(year)/short-days", ["short": ""]).body), ["Сокращённые дни"])
-            #expect(unfolded(first) == [])
+            expectEqual(unfolded(first), [])
 
             // Short lessons on Fridays.
             let bells = ["shift": "1", "weekday": "5", "from-3": "10:00", "to-3": "10:30", "from-4": "10:40", "to-4": "11:10"]
@@ -170,7 +170,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 try await bring("day-lists", "Дата;Учимся как;Причина\n27.11.2026;выходной;Праздник\n28.11.2026;пятница;Перенос\n"))
             let days = try await school.database.rows(
                 "select day::text || coalesce(' ' || works_as, '') from unusual_day order by 1", as: String.self)
-            #expect(days == ["2026-11-27", "2026-11-28 5"])
+            expectEqual(days, ["2026-11-27", "2026-11-28 5"])
         }
     }
 
@@ -191,7 +191,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             for part in ["10:15–10:45", "11:50–12:20", "Уроки по 30 минут", "9:25–10:10"] { #expect(timetable.contains(part), "\(part)") }
             try await expect(mother.get(school.diary).body.contains("Уроки по 30 минут, до 12:20"))
             let today = try await terminal.get("/journal/kiosk")
-            #expect(today.status == .ok && today.body.contains("10:15–10:45") && today.body.contains("Уроки по 30 минут"))
+            expect(today.status == .ok && today.body.contains("10:15–10:45") && today.body.contains("Уроки по 30 минут"))
             try await expect(mother.get("/journal/timetable?week=2026-11-23").body.contains("10:30–11:15"))
 
             // Its bells are bells like others.

@@ -66,7 +66,7 @@ import Testing
             let ends: [String] = [school.schoolClass, early].map {
                 SchoolZone.moscow.timeOfDay(of: time.of(3, of: $0, on: friday - 7)).text
             }
-            #expect(ends == ["16:15", "11:15"] && timetable.numbers == [1, 2, 3, 4])
+            expect(ends == ["16:15", "11:15"] && timetable.numbers == [1, 2, 3, 4])
             #expect(!timetable.overlap((3, [early]), (3, [school.schoolClass]), onEvery: 5, from: friday))
             #expect(timetable.overlap((4, [early]), (1, [school.schoolClass]), onEvery: 5, from: friday))
         }
@@ -86,14 +86,14 @@ import Testing
         }
         let apart = timetable(of: classes)
         let meetings = apart.meetings(on: friday, order: classes)
-        #expect(meetings.map(\.classes) == (shifts == 1 ? [classes] : [[early], [school.schoolClass]]))
+        expectEqual(meetings.map(\.classes), shifts == 1 ? [classes] : [[early], [school.schoolClass]])
         let changes = meetings.flatMap { meeting in meeting.changes(on: friday) { $0.replace(school.biologist, by: school.stranger) } }
-        #expect(changes.map(\.lesson) == classes.map { LessonKey(classID: $0, day: friday, number: 3).lessonID })
+        expectEqual(changes.map(\.lesson), classes.map { LessonKey(classID: $0, day: friday, number: 3).lessonID })
         let hours = SubstitutionHours(changes, in: apart) { _ in true }
-        #expect(hours.given == [school.stranger: .init(substituted: shifts)])
+        expectEqual(hours.given, [school.stranger: .init(substituted: shifts)])
 
         let group = SchoolTimetable.Part(id: .v7(), title: "Поток", classIDs: classes, isWhole: true)
-        #expect(timetable(of: [group.id], parts: [group.id: group]).meetings(on: friday, order: classes).map(\.classes) == [classes])
+        expectEqual(timetable(of: [group.id], parts: [group.id: group]).meetings(on: friday, order: classes).map(\.classes), [classes])
     }
 
     @Test("LS-8: a short day is published for the classes whose bells it moves, until it is over") func shortDay() async throws {
@@ -109,7 +109,7 @@ import Testing
                 try AnnounceClassDays(school: school.school).run(at: School.noon + days * 86_400, in: tx, outbox: school.outbox)
                 return try PublishSchoolHours.page(KeysetPage(limit: 2), in: tx)
             }
-            #expect(hours.map(\.changedBells) == [expected])
+            expectEqual(hours.map(\.changedBells), [expected])
         }
     }
 }

@@ -26,7 +26,7 @@ struct ShownTimetable: Decodable {
 
     static func read(_ reader: Browser, _ query: String = "") async throws -> ShownTimetable {
         let seen = try await reader.get("/journal/timetable.json" + query)
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         return try JSONDecoder().decode(ShownTimetable.self, from: Data(seen.body.utf8))
     }
 

@@ -50,12 +50,12 @@ import Web
             }
             let before = try await week()
             let list = try await deputy.get(lines)
-            #expect(list.status == .ok && !list.body.contains("[[") && !list.body.contains("{{"))
+            expect(list.status == .ok && !list.body.contains("[[") && !list.body.contains("{{"))
             let fourthHour = list.body.split(separator: "<tr>").first { $0.hasPrefix(#"<th scope="row">4</th>"#) }
-            #expect(fourthHour?.contains("<b>История</b>") == true && !list.body.contains("clashing"))
+            expect(fourthHour?.contains("<b>История</b>") == true && !list.body.contains("clashing"))
             let history = "\(lines)/\(try await line("История").text)"
             let page = try await deputy.get(history)
-            #expect(page.status == .ok && page.body.contains("value=\"История\"") && !page.body.contains("[["))
+            expect(page.status == .ok && page.body.contains("value=\"История\"") && !page.body.contains("[["))
 
             // On Tuesdays both groups learn English at that hour, one of them with the same teacher.
             var form = [
@@ -63,7 +63,7 @@ import Web
                 "weeks": "1",
             ]
             let clash = try await deputy.post(history, form)
-            #expect(clash.status == .unprocessableContent && clash.body.contains("name=\"anyway\"") && clash.body.contains("value=\"214\""))
+            expect(clash.status == .unprocessableContent && clash.body.contains("name=\"anyway\"") && clash.body.contains("value=\"214\""))
             for reason in ["в это время ведёт урок", "в это время занят", "другой урок"] {
                 #expect(clash.body.contains(reason), "\(reason)")
             }
@@ -83,7 +83,7 @@ import Web
             for _ in 1...2 { try await expectEqual(deputy.post(next + "/end", ["last": "2026-12-04"]).status, .seeOther) }
             try await expectEqual(stored("История").last, "4/4 15+16 2026-11-23–2026-12-04")
             let over = try await deputy.post(next, form.merging(["from": "2026-12-07", "room": "1"]) { $1 })
-            #expect(over.status == .unprocessableContent && over.body.contains("только по 4"))
+            expect(over.status == .unprocessableContent && over.body.contains("только по 4"))
             for address in [lines, history, next] { try await expectEqual(mother.get(address).status, .notFound) }
         }
     }
@@ -97,7 +97,7 @@ import Web
                 "teacher": school.stranger.text, "second": school.biologist.text, "room": "20, 21", "weeks": "10",
             ]
             let wrong = try await deputy.post(lines, form)
-            #expect(
+            expect(
                 wrong.status == .unprocessableContent && wrong.body.contains("value=\"20, 21\"")
                     && wrong.body.contains("<details id=\"add\" open>"))
             form["subject"] = "Физика"
@@ -106,13 +106,13 @@ import Web
             let timetable = try await school.database.read { tx in try SchoolTimetable.of(school: school.school, in: tx) }
             // Week 13 is odd.
             let slots = timetable.slots(of: school.schoolClass, on: try #require(Day("2026-11-23")))
-            #expect(slots.map(\.subject) == ["Физика"] && Set(slots.flatMap(\.teachers)) == [school.stranger, school.biologist])
+            expect(slots.map(\.subject) == ["Физика"] && Set(slots.flatMap(\.teachers)) == [school.stranger, school.biologist])
 
             let groups = try await divided.groups()
             let first = try #require(groups["1 группа"])
             form.merge(["id": UUID.v7().text, "group": first.text, "weekday": "4"]) { $1 }
             let other = try await deputy.post(lines, form)
-            #expect(other.status == .unprocessableContent && other.body.contains("изучает предмет «Английский язык»"))
+            expect(other.status == .unprocessableContent && other.body.contains("изучает предмет «Английский язык»"))
             form["subject"] = "Английский язык"
             try await expectEqual(deputy.post(lines + "?class=\(school.schoolClass.text)", form).status, .seeOther)
             // A lesson 0 is allowed, with a word about it (LS-9).
@@ -157,8 +157,8 @@ import Web
             }
             let now = try await weeks()
             for (day, slots) in now {
-                if day < first { #expect(slots == known[day] ?? [], "\(day), from \(first)") }
-                #expect(Set(slots.map { "\($0.number) \($0.part?.id.text ?? "")" }).count == slots.count, "\(day)")
+                if day < first { expectEqual(slots, known[day] ?? [], "\(day), from \(first)") }
+                expectEqual(Set(slots.map { "\($0.number) \($0.part?.id.text ?? "")" }).count, slots.count, "\(day)")
             }
             known = now
         }

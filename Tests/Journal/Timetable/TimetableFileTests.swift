@@ -70,12 +70,13 @@ private let root = Repository.root
 
     @Test("aSc's XML: the card's room wins, a double lesson is two cards, what has no card is listed by name") func asc() throws {
         let timetable = try FileTimetable(Data(try #require(Windows1251.encode(Self.asc))))
-        #expect(
-            words(timetable) == [
+        expectEqual(
+            words(timetable),
+            [
                 "7 б 1 группа 2/3 Английский язык Ветрова А. П. 214 10", "7 б 2 группа 2/3 Английский язык Кто-то 1", "7 б * 1/4 Музыка 1",
                 "7 б * 1/5 Музыка 1",
             ])
-        #expect(timetable.left == [.init(place: 0, reason: .notPlaced, what: "7 б Музыка")])
+        expectEqual(timetable.left, [.init(place: 0, reason: .notPlaced, what: "7 б Музыка")])
         #expect(throws: FileTimetable.Refused.self) { try FileTimetable(Data("<timetable".utf8)) }
     }
 
@@ -88,8 +89,8 @@ private let root = Repository.root
 
             """
         let timetable = try FileTimetable(Data(("\u{feff}" + csv).utf8))
-        #expect(words(timetable) == ["10A+10B * 1/2 Sport T1 Hall 1", "10A G1 1/1 Deutsch T2 T3 1"])
-        #expect(timetable.left == [.init(place: 4, reason: .noDay, what: "10A Deutsch")])
+        expectEqual(words(timetable), ["10A+10B * 1/2 Sport T1 Hall 1", "10A G1 1/1 Deutsch T2 T3 1"])
+        expectEqual(timetable.left, [.init(place: 4, reason: .noDay, what: "10A Deutsch")])
     }
 
     @Test("A table as a secretary keeps it: two lessons of a class at one hour are those of its groups") func list() throws {
@@ -104,13 +105,14 @@ private let root = Repository.root
             """
         for data in [Data(table.utf8), Data(try #require(Windows1251.encode(table)))] {
             let timetable = try FileTimetable(data)
-            #expect(
-                words(timetable) == [
+            expectEqual(
+                words(timetable),
+                [
                     "7Б * 1/1 Математика S001 201 1", "7Б 1 группа 1/2 Английский язык S001 202 1",
                     "7Б 2 группа 1/2 Английский язык S002 203 1", "7Б 1 группа 1/3 Информатика S001 204 1",
                     "7Б 2 группа 1/3 Технология S002 101 1",
                 ])
-            #expect(timetable.left.map(\.reason) == [.twice])
+            expectEqual(timetable.left.map(\.reason), [.twice])
         }
         #expect(throws: FileTimetable.Refused.missing(columns: ["день", "урок"])) {
             try FileTimetable(Data("класс;предмет\n7Б;Труд\n".utf8))
@@ -131,22 +133,23 @@ private let root = Repository.root
             ;2;Алгебра (12);;—;
             """
         let timetable = try await FileTimetable.read(Data(grid.utf8), name: "hall.csv")
-        #expect(
-            words(timetable) == [
+        expectEqual(
+            words(timetable),
+            [
                 "5 «А» * 1/1 Математика 201 1", "5Б * 1/1 Русский язык 202 1", "5 «А» 1 группа 1/2 Английский язык 201 1",
                 "5 «А» 2 группа 1/2 Английский язык 203 1", "5Б 1 группа 1/2 Информатика 204 1",
                 "5Б 2 группа 1/2 Технология Мастерская 1", "5Б * 1/3 Физкультура Спортзал 1", "5 «А» * 2/1 Музыка 1",
                 "10А * 2/1 Физика Иванова А.П. 305 1", "11А * 2/1 Химия 1", "10А * 2/2 Алгебра 12 1",
             ])
-        #expect(timetable.left == [])
+        expectEqual(timetable.left, [])
         await #expect(throws: FileTimetable.Refused.self) { try await FileTimetable.read(Data("просто;слова\n".utf8), name: "x.csv") }
-        #expect(HallCell("  — ") == nil)
+        expectNil(HallCell("  — "))
     }
 
     @Test("An XHSTT archive of a real school is read whole") func archive() throws {
         let data = try Data(contentsOf: root.appendingPathComponent("deploy/demo/data/timetables/xhstt-ES-SS-08.xml"))
         let timetable = try FileTimetable(data)
-        #expect(timetable.left.allSatisfy { $0.reason == .noClass } && Set(timetable.lessons.flatMap(\.classes)).count == 20)
+        expect(timetable.left.allSatisfy { $0.reason == .noClass } && Set(timetable.lessons.flatMap(\.classes)).count == 20)
     }
 }
 
@@ -206,8 +209,8 @@ private let root = Repository.root
             }
             for (names, isRefused) in [(1_000, false), (1_001, true)] {
                 let page: Browser.Seen = try await preview((1...names).map { "Поток\($0 + 1_000);пн;1;Биология;;" })
-                #expect(page.status == (isRefused ? .unprocessableContent : .ok))
-                #expect(page.body.contains("больше тысячи незнакомых") == isRefused)
+                expectEqual(page.status, isRefused ? .unprocessableContent : .ok)
+                expectEqual(page.body.contains("больше тысячи незнакомых"), isRefused)
             }
         }
     }

@@ -17,7 +17,7 @@ import Web
 
     /// Expects that a form was refused with these words beside a field.
     private static func expectRefusal(_ seen: Browser.Seen, says words: String, beside field: String) {
-        #expect(seen.status == .unprocessableContent)
+        expectEqual(seen.status, .unprocessableContent)
         #expect(seen.body.contains("id=\"\(field)-wrong\">\(words)"), "\(field): \(words)")
     }
 

@@ -112,7 +112,7 @@ import Testing
         let read = Set(log.statements.flatMap { $0.text.matches(of: /(?:from|join) ([a-z_]+)/).map { String($0.output.1) } })
         let stamped = try await school.database.rows(
             "select tgrelid::regclass::text from pg_trigger where tgname = 'stamps_timetable'", as: String.self)
-        #expect(read == Set(stamped))
+        expectEqual(read, Set(stamped))
     }
 
     @Test("it is read once; a transaction sees its own change, which is gone with a rollback") func transactions() async throws {
@@ -126,7 +126,7 @@ import Testing
                 for number in [4, 3] {
                     try tx.execute("delete from bell where school_id = \(school.school) and number = \(number)")
                     let numbers = try SchoolTimetable.of(school: school.school, in: tx).numbers
-                    #expect(numbers.max() == number - 1)
+                    expectEqual(numbers.max(), number - 1)
                 }
                 throw Undone()
             }

@@ -28,7 +28,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         #expect(!odd.holds(inWeek: 16) && odd.holds(inWeek: 15))
         let even = try #require(WeekMask("01"))
         #expect(odd.meets(.everyWeek) && !odd.meets(even))
-        #expect(WeekMask("11") == .everyWeek && WeekMask("00") == nil && WeekMask("") == nil && WeekMask("12") == nil)
+        expect(WeekMask("11") == .everyWeek && WeekMask("00") == nil && WeekMask("") == nil && WeekMask("12") == nil)
     }
 
     @Test("JR-14: holidays lie between the terms and after the last one; single days off stand among them") func holidays() throws {
@@ -42,8 +42,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 try day("2026-11-07"): .init(worksAs: 1, name: ""),
             ])
         let found = calendar.holidays(inYearWith: try day("2026-12-21"))
-        #expect(found.map { "\($0.first) \($0.last)" } == ["2026-10-26 2026-11-01", "2026-11-04 2026-11-04", "2026-12-31 2027-08-31"])
-        #expect(found.map(\.name) == [nil, "День народного единства", nil])
+        expectEqual(found.map { "\($0.first) \($0.last)" }, ["2026-10-26 2026-11-01", "2026-11-04 2026-11-04", "2026-12-31 2027-08-31"])
+        expectEqual(found.map(\.name), [nil, "День народного единства", nil])
     }
 
     @Test("JR-14: in the summer one reads when it ends, whether the next year is planned or not; the year looked back on is the last")
@@ -56,15 +56,17 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         for today in try ["2027-07-01", "2027-08-29"].map(day) {
             let unplanned = SchoolCalendar(terms: over, unusual: [:])
             let planned = SchoolCalendar(terms: over + next, unusual: [:])
-            #expect(
-                unplanned.holidays(inYearWith: today).map { "\($0.first) \($0.last)" } == [
+            expectEqual(
+                unplanned.holidays(inYearWith: today).map { "\($0.first) \($0.last)" },
+                [
                     "2026-12-31 2027-01-10", "2027-06-01 2027-08-31",
                 ])
-            #expect(
-                planned.holidays(inYearWith: today).map { "\($0.first) \($0.last)" } == [
+            expectEqual(
+                planned.holidays(inYearWith: today).map { "\($0.first) \($0.last)" },
+                [
                     "2027-06-01 2027-08-29", "2027-12-31 2028-01-09", "2028-06-01 2028-08-31",
                 ])
-            #expect([unplanned, planned].map { $0.firstDay(ofYearBegunBy: today).iso } == ["2026-09-01", "2026-09-01"])
+            expectEqual([unplanned, planned].map { $0.firstDay(ofYearBegunBy: today).iso }, ["2026-09-01", "2026-09-01"])
         }
         expectEqual(SchoolCalendar(terms: over + next, unusual: [:]).firstDay(ofYearBegunBy: try day("2027-08-30")).iso, "2027-08-30")
     }
@@ -89,7 +91,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 timetable.lesson(of: school.schoolClass, near: try day($0), number: nil) { $0.subject == DividedClass.english }?.key.day.iso
             }
         }
-        #expect(found == ["2026-12-29", "2027-01-12", "2027-01-12"])
+        expectEqual(found, ["2026-12-29", "2027-01-12", "2027-01-12"])
     }
 
     @Test("A school day that is moved to a Sunday stands in the timetable of its week alone") func sunday() async throws {
@@ -99,9 +101,9 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let week = try await ShownTimetable.read(mother)
-            #expect(week.lessons(on: "22") == ["3 Английский язык 2 группа · И. П. Громова · 310"])
+            expectEqual(week.lessons(on: "22"), ["3 Английский язык 2 группа · И. П. Громова · 310"])
             let next = try await ShownTimetable.read(mother, "?week=2026-11-23")
-            #expect((next.left + next.right).count == 5)
+            expectEqual((next.left + next.right).count, 5)
         }
     }
 
@@ -120,13 +122,13 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let ofClass = "?of=class-\(school.schoolClass.text)"
             try await expectEqual(ShownTimetable.read(director, ofClass).lessons(on: "17"), all)
             let odd = try await ShownTimetable.read(director, ofClass + "&week=2026-11-23")
-            #expect(odd.lessons(on: "24") == all + ["4 Информатика И. П. Чужих · 12"])
+            expectEqual(odd.lessons(on: "24"), all + ["4 Информатика И. П. Чужих · 12"])
             // JR-13: any class, teacher and room, for families too; the time stands beside.
             try await expectEqual(ShownTimetable.read(mother, ofClass).lessons(on: "17"), all)
             let room = try await ShownTimetable.read(mother, "?of=room-310")
-            #expect(room.lessons(on: "17") == ["3 Английский язык 7 «Б» · 2 группа · И. П. Громова"])
+            expectEqual(room.lessons(on: "17"), ["3 Английский язык 7 «Б» · 2 группа · И. П. Громова"])
             let teacher = try await ShownTimetable.read(mother, "?of=teacher-\(school.biologist.text)")
-            #expect(teacher.lessons(on: "17") == ["3 Английский язык 7 «Б» · 1 группа · 214"] && teacher.name.contains("Ветрова"))
+            expect(teacher.lessons(on: "17") == ["3 Английский язык 7 «Б» · 1 группа · 214"] && teacher.name.contains("Ветрова"))
             #expect(teacher.left.flatMap(\.lessons).map(\.time).contains("10:30–11:15"))
             let html = try await mother.get("/journal/timetable")
             for part in ["Даты каникул", "Напечатать", "<optgroup label=\"Учителя\">", "Маша"] {
@@ -149,15 +151,15 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let form = ["homework": "Unit 4", "weight": "1", "cell-\(school.masha.text)": "5", "cell-\(school.egor.text)": "2"]
             try await expectEqual(ivanova.post(lesson, form).status, .notFound)
             let saved = try await petrova.post(lesson, form)
-            #expect(saved.status == .seeOther)
+            expectEqual(saved.status, .seeOther)
             let book = try await petrova.get(saved.location ?? "")
-            #expect(book.status == .ok && book.body.contains("Белова") && !book.body.contains("Агапов"))
+            expect(book.status == .ok && book.body.contains("Белова") && !book.body.contains("Агапов"))
             try await expectEqual(school.database.rows("select value from mark", as: String.self), ["5"])
             let diary = try await school.reader(school.mother, client, kids: [school.masha]).get(school.diary + "?week=2026-11-23")
             #expect(diary.body.contains("Unit 4"))
             let egor = try await school.reader(school.egor, client, isPupil: true)
                 .get("/journal/children/\(school.egor.text)/diary?week=2026-11-23")
-            #expect(egor.status == .ok && egor.body.contains("Английский язык") && !egor.body.contains("Unit 4"))
+            expect(egor.status == .ok && egor.body.contains("Английский язык") && !egor.body.contains("Unit 4"))
             // The class as a whole has no English now.
             try await expect(petrova.get("/journal/gradebook").body.contains("7\u{A0}«Б», 2 группа Английский язык"))
         }
@@ -189,9 +191,9 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 let report = try await school.database.transaction { tx in
                     try list.run(school: school.school, from: first, at: School.noon, in: tx)
                 }
-                #expect(report.bad == [])
+                expectEqual(report.bad, [])
                 let now = try await weeks()
-                for (day, slots) in now where day < first { #expect(slots == known[day] ?? [], "\(day), from \(first)") }
+                for (day, slots) in now where day < first { expectEqual(slots, known[day] ?? [], "\(day), from \(first)") }
                 known = now
             }
         }
@@ -202,6 +204,6 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             where coalesce(a.from_on, '-infinity') <= coalesce(b.until_on, 'infinity')
                 and coalesce(b.from_on, '-infinity') <= coalesce(a.until_on, 'infinity')
             """, as: Int.self)
-        #expect(double == [0])
+        expectEqual(double, [0])
     }
 }

@@ -106,18 +106,19 @@ extension School {
             let report = try await school.database.transaction { [school] tx in
                 try ImportTimetable(table: NamedRows(text: text)).run(school: school.school, from: from, at: School.noon, in: tx)
             }
-            #expect(report.bad == [] && report.taken == (from == nil ? 1 : 5))
+            expect(report.bad == [] && report.taken == (from == nil ? 1 : 5))
         }
         let timetable = try await school.timetable()
         func words(_ day: Day) -> [String] {
             timetable.slots(of: school.schoolClass, on: day).map { "\($0.number) \($0.subject) \($0.part?.title ?? "*") \($0.room ?? "")" }
         }
-        #expect(
-            words(Self.monday - 7) == [
+        expectEqual(
+            words(Self.monday - 7),
+            [
                 "1 Математика * 201", "2 Английский язык 1 группа 202", "2 Английский язык 2 группа 203", "3 Информатика 1 группа 204",
                 "3 Технология 2 группа 101",
             ])
-        #expect(words(Self.monday) == ["1 Математика * 201"])
+        expectEqual(words(Self.monday), ["1 Математика * 201"])
     }
 
     @Test("A table that names no teachers leaves each subject to whoever teaches it") func hall() async throws {
@@ -125,7 +126,7 @@ extension School {
         let file = try await FileTimetable.read(Data(";;7Б\nСреда;2;Биология 12\n;3;Химия\n".utf8), name: "hall.csv")
         _ = try await school.take(file, from: Self.monday)
         let slots = try await school.timetable().slots(of: school.schoolClass, on: Self.monday + 2)
-        #expect(slots.map(\.subject) == ["Биология", "Химия"] && slots.map(\.teachers) == [[school.biologist], []])
+        expect(slots.map(\.subject) == ["Биология", "Химия"] && slots.map(\.teachers) == [[school.biologist], []])
     }
 
     @Test("TI-1, TI-2: a real school's XHSTT archive comes in whole; its names are explained once and known in the next file")
@@ -169,19 +170,19 @@ extension School {
         for name in ofClasses.values {
             let id = try #require(classes[name])
             let week = (Self.monday...(Self.monday + 4)).flatMap { day in timetable.slots(of: id, on: day) }
-            #expect(week.count == 30, "\(name)")
+            expectEqual(week.count, 30, "\(name)")
         }
         // A teacher has what several classes learn together once (LS-5).
         let archive = try XHSTTTimetable(data)
         let hours = try await school.hours(from: Self.monday, to: Self.monday + 4)
         // The command takes the names from the map itself.
         let listed = Dictionary(grouping: ImportTimetable(archive: archive, map: map).lines, by: \.className)
-        #expect(Set(listed.keys) == Set(ofClasses.values))
+        expectEqual(Set(listed.keys), Set(ofClasses.values))
         #expect(listed.values.allSatisfy { lines in Set(lines.map { [$0.weekday, $0.number] }).count == 30 })
         for (reference, number) in ofTeachers {
             let own = Set(
                 archive.placements.filter { $0.resources.contains(reference) }.map { "\(Self.monday + $0.dayNumber - 1)/\($0.number)" })
-            #expect(hours[.derived(from: school.school, "staff \(number)")] ?? [] == own.sorted(), "\(reference)")
+            expectEqual(hours[.derived(from: school.school, "staff \(number)")] ?? [], own.sorted(), "\(reference)")
         }
     }
 }
@@ -218,15 +219,15 @@ struct OutsideTimetableTests {
         let table = try NamedRows(text: String(decoding: try data("lom-2007.csv"), as: UTF8.self))
         let expected = hours(table)
         let file = try FileTimetable(try data(name))
-        #expect(file.left == [])
+        expectEqual(file.left, [])
         try await school.open()
         try await school.grow(Set(file.lessons.flatMap(\.classes)), staff: Array(expected.keys))
         let matched = try await school.take(file, from: Self.monday)
-        #expect(matched.unknown.keys.filter { $0.kind != .subject } == [])
-        #expect(matched.newLines.count == 582)
+        expectEqual(matched.unknown.keys.filter { $0.kind != .subject }, [])
+        expectEqual(matched.newLines.count, 582)
         let found = try await school.hours(from: Self.monday, to: Self.monday + 13)
         for (number, hours) in expected {
-            #expect(found[.derived(from: school.school, "staff \(number)")] == hours, "\(number)")
+            expectEqual(found[.derived(from: school.school, "staff \(number)")], hours, "\(number)")
         }
     }
 
@@ -251,7 +252,7 @@ struct OutsideTimetableTests {
         }
         let taken = try await school.database.rows(
             "select count(*) from timetable_line where from_on = \(Self.monday) and until_on is null", as: Int.self)
-        #expect(taken == [582])
+        expectEqual(taken, [582])
     }
 
     @Test("A college with two weeks in turn, whose groups are no classes of ours: each is named once, then all of it comes in")
@@ -259,17 +260,17 @@ struct OutsideTimetableTests {
         let file = try FileTimetable(try data("medcollege-ru.csv"))
         let table = try NamedRows(text: String(decoding: try data("medcollege-ru.csv"), as: UTF8.self))
         let expected = hours(table)
-        #expect(file.left == [])
+        expectEqual(file.left, [])
         let names = Set(file.lessons.flatMap(\.classes)).sorted()
-        #expect(names.count == 14 && names.first == "ЛД101")
+        expect(names.count == 14 && names.first == "ЛД101")
         try await school.open()
         try await school.grow((1...14).map { "\(($0 - 1) % 7 + 1)\($0 > 7 ? "Щ" : "Ш")" }, staff: Array(expected.keys))
         let classes = try await school.classes().filter { $0.key != "7Б" }.sorted { $0.key < $1.key }.map(\.value)
         let unknown = try await school.database.read { [school] tx in
             try MatchedTimetable(file, try NameIndex(school.school, in: tx), school: school.school, in: tx)
         }
-        #expect(Set(unknown.unknown.keys.filter { $0.kind == .schoolClass }.map(\.text)) == Set(names))
-        #expect(unknown.homeless == file.lessons.count && unknown.newLines.isEmpty)
+        expectEqual(Set(unknown.unknown.keys.filter { $0.kind == .schoolClass }.map(\.text)), Set(names))
+        expect(unknown.homeless == file.lessons.count && unknown.newLines.isEmpty)
         let whole = try data("medcollege-ru.csv")
         try await school.serve { [school] client in
             let deputy = try await school.reader(school.director, client)
@@ -282,10 +283,10 @@ struct OutsideTimetableTests {
             zip(names, classes).map { (NameIndex.Name(kind: .schoolClass, text: $0), $1.text) }, uniquingKeysWith: { $1 })
         try await school.database.transaction { [school] tx in try NameIndex.say(said, school: school.school, in: tx) }
         let matched = try await school.take(file, from: Self.monday)
-        #expect(matched.homeless == 0 && matched.newLines.count == file.lessons.count)
+        expect(matched.homeless == 0 && matched.newLines.count == file.lessons.count)
         let found = try await school.hours(from: Self.monday, to: Self.monday + 13)
         for (number, hours) in expected {
-            #expect(found[.derived(from: school.school, "staff \(number)")] == hours, "\(number)")
+            expectEqual(found[.derived(from: school.school, "staff \(number)")], hours, "\(number)")
         }
     }
 }

@@ -116,7 +116,7 @@ struct DaySchool: Sendable {
                 try ImportBells(table: bells).run(school: school, in: tx), try ImportTerms(table: terms).run(school: school, in: tx),
                 try ImportTimetable(table: timetable).run(school: school, at: now, in: tx),
             ]
-            #expect(reports.flatMap(\.bad) == [])
+            expectEqual(reports.flatMap(\.bad), [])
         }
         try await head().submit("\(journal)/school-year/shifts", Self.field("late", plan.lateClasses.map { classes[$0] }))
         guard let (schoolClass, day) = plan.lateOnce else { return }

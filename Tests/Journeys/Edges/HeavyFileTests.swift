@@ -26,7 +26,7 @@ import Testing
     @Test("a small file that would unfold is refused for its size") func refused() async throws {
         for file in try await HeavyFiles.tables() {
             let refusal = await #expect(throws: FileRefused.self) { try await TableFile.read(file.content, name: file.name).name }
-            #expect(refusal?.isTooLarge == true, "\(file.name)")
+            expectEqual(refusal?.isTooLarge, true, "\(file.name)")
         }
     }
 

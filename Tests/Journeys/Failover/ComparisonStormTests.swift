@@ -128,7 +128,7 @@ private struct Storm {
         let charged = Set(posted.map(\.0))
         let unknown = Set(open.filter { $0.1 == "unknownSale" }.map(\.0))
         let completed = Set(states.filter { $0.1 == "completed" }.map(\.0))
-        #expect(charged.count == posted.count, "a sale is paid once")
+        expectEqual(charged.count, posted.count, "a sale is paid once")
         #expect(completed.subtracting(charged).isEmpty, "what was sold is paid")
         #expect(charged.subtracting(completed).subtracting(unknown).isEmpty, "what is paid was sold, or is listed")
         #expect(unknown.subtracting(charged).isEmpty, "what is listed as charged is charged")
@@ -137,7 +137,7 @@ private struct Storm {
         #expect(open.filter { $0.1 != "notPaid" && !unknown.contains($0.0) }.isEmpty, "everything else is settled")
         for child in buffet.children {
             let balance = try await ledger.database.rows("select balance from meals_account where person_id = \(child)", as: Money.self)
-            #expect(balance == [Self.paid - Buffet.price * posted.count { $0.1 == child }])
+            expectEqual(balance, [Self.paid - Buffet.price * posted.count { $0.1 == child }])
         }
         try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
         try await expectEqual(canteen.database.rows("select count(*) from sales_comparison where finished_at is null", as: Int.self), [0])

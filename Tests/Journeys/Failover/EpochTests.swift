@@ -139,7 +139,7 @@ import Testing
                 }
             }
         }
-        #expect(withoutVersion.sorted() == Self.keepNoVersion.keys.filter { $0.hasPrefix(S.name + ".") }.sorted())
+        expectEqual(withoutVersion.sorted(), Self.keepNoVersion.keys.filter { $0.hasPrefix(S.name + ".") }.sorted())
     }
 
     /// Ledger books cash only for a pupil of whom it has heard.

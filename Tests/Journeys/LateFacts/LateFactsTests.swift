@@ -21,7 +21,7 @@ import Testing
             let sums: [String: Int64] = try await played.sums()
             let expected: [String: Int64] = model.sums(with: money)
             for name in Set(sums.keys).union(expected.keys).sorted() {
-                #expect(sums[name] == expected[name], "\(name)")
+                expectEqual(sums[name], expected[name], "\(name)")
             }
             try await played.expectPapers()
             // A recount would hide a wrongly divided charge, so on time only a refund or a return may cause one.
@@ -154,7 +154,7 @@ private struct PlayedHistory: Sendable {
     func expectPapers() async throws {
         for (closing, papers) in signed {
             let now: [String] = try await accountants[closing.school].papers(month: closing.month)
-            for (before, after) in zip(papers, now) { #expect(before == after, "\(closing)") }
+            for (before, after) in zip(papers, now) { expectEqual(before, after, "\(closing)") }
         }
         for accountant in accountants {
             for month in AccountantAtWork.months.indices {
@@ -163,9 +163,9 @@ private struct PlayedHistory: Sendable {
                 let sheets: MonthPages.Sheets = try await accountant.browser.monthPage(
                     accountant.page("meal-sheets", of: "canteen", month: month), as: MonthPages.Sheets.self)
                 let claimed: Int64 = try await act(of: accountant, month: month).budget.kopecks
-                #expect(report.total.amount == claimed, "month \(month)")
-                #expect(sheets.classes?.total?.budget ?? 0 == claimed, "month \(month)")
-                #expect(sheets.agreement.differences == [], "month \(month)")
+                expectEqual(report.total.amount, claimed, "month \(month)")
+                expectEqual(sheets.classes?.total?.budget ?? 0, claimed, "month \(month)")
+                expectEqual(sheets.agreement.differences, [], "month \(month)")
             }
         }
     }

@@ -175,7 +175,7 @@ struct TwoCanteens: Sendable {
             meal: try #require(sale.goods[0].meal), ticks: MealTicks(eaten: [child(sale.child)]), by: site.staff)
         try await atCanteen { tx, outbox in
             let charges: Int = try confirmation.run(in: tx, outbox: outbox, at: site.now)
-            #expect(charges == 1, "\(sale)")
+            expectEqual(charges, 1, "\(sale)")
         }
     }
 

@@ -84,7 +84,7 @@ struct TwoTreasurers: Sendable {
         for (school, accountant) in accountants.enumerated() {
             let all: SupplierAccounts = try await accounts(at: school)
             for contract in all.terms.contracts {
-                #expect(all.account(of: contract.id).debt() == .zero)
+                expectEqual(all.account(of: contract.id).debt(), .zero)
                 for month in AccountantAtWork.months.indices {
                     let address: String = accountant.page("act", of: "ledger", month: month) + "&contract-id=\(contract.id.text)"
                     let act: Act = try await accountant.browser.monthPage(address, as: Act.self)

@@ -116,14 +116,14 @@ import Testing
             try await expectEqual(desk.list("2026-11").toBePaid, 15 * Self.rate)
             try await expect(desk.paper("2026-11").contains("Исправление за 16, 19, 20 октября: Больница"))
             let made: Corrections = try await desk.read()
-            #expect(made.proposals.isEmpty && made.corrections.map(\.reason) == ["Больница"])
-            #expect(made.corrections.first?.author.contains("Счётова") == true)
+            expect(made.proposals.isEmpty && made.corrections.map(\.reason) == ["Больница"])
+            expectEqual(made.corrections.first?.author.contains("Счётова"), true)
             for (change, day, words) in [
                 ("strike", School.october(19), "Ни за один"), ("strike", School.november(5), "открыта"),
                 ("restore", School.october(5), "нет исключённых"),
             ] {
                 let refused: Corrections = try await desk.read(desk.address(change, from: day, until: day))
-                #expect(refused.preview == nil && refused.refusal?.contains(words) == true, "\(words)")
+                expect(refused.preview == nil && refused.refusal?.contains(words) == true, "\(words)")
             }
 
             school.setClock(School.november(31))
@@ -151,7 +151,7 @@ import Testing
             try await school.sell(lunchFor: School.prices.lunch, to: .paying, on: School.october(21))
             try await school.give(.atHome, to: .paying, from: 19)
             let proposal: Corrections.Proposal = try #require(try await desk.read().proposals.first)
-            #expect(proposal.amount == 4 * Self.rate && !proposal.recounting.contains(school.id(.paying).text))
+            expect(proposal.amount == 4 * Self.rate && !proposal.recounting.contains(school.id(.paying).text))
             try await expect(desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт компенсации"))
             try await expectEqual(desk.list("2026-11").total, 0)
             try await desk.confirm(proposal.recounting, "Приказ принесли в ноябре")
@@ -180,16 +180,16 @@ import Testing
             school.setClock(School.november(31))
             try await school.close("2026-11", desk.accountant)
             let november: List = try await desk.list("2026-11")
-            #expect(november.total == -3 * Self.rate && november.toBePaid == 0)
-            #expect(november.children.first?.notes.last?.contains("удерживается") == true)
+            expect(november.total == -3 * Self.rate && november.toBePaid == 0)
+            expectEqual(november.children.first?.notes.last?.contains("удерживается"), true)
             school.setClock(School.november(62))
             let open: List = try await desk.list("2026-12")
-            #expect(open.total > 3 * Self.rate && open.toBePaid == open.total - 3 * Self.rate)
+            expect(open.total > 3 * Self.rate && open.toBePaid == open.total - 3 * Self.rate)
             try await school.close("2026-12", desk.accountant)
             try await expectEqual(desk.list("2026-12").toBePaid, open.toBePaid)
             school.setClock(School.november(92))
             let january: List = try await desk.list("2027-01")
-            #expect(january.total > 0 && january.toBePaid == january.total)
+            expect(january.total > 0 && january.toBePaid == january.total)
         }
     }
 
@@ -204,11 +204,11 @@ import Testing
             school.setClock(first + 30)
             let list: List = try await readers.accountant.monthPage(
                 school.canteen("compensation?month=2027-02"), as: List.self)
-            #expect(list.toBePaid == 19 * Self.rate)
+            expectEqual(list.toBePaid, 19 * Self.rate)
             let calendar: MealCalendar = try await school.site.canteen.database.read {
                 try MealCalendar.of(school.id, from: first, through: first + 27, in: $0)
             }
-            #expect([21, 22, 23].map { calendar.hasMeals(first + $0) } == [true, false, true])
+            expectEqual([21, 22, 23].map { calendar.hasMeals(first + $0) }, [true, false, true])
         }
     }
 }

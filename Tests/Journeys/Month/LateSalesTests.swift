@@ -67,7 +67,7 @@ import Testing
             try await school.sumUp()
             let sheets: MonthPages.Sheets = try await readers.accountant.monthPage(
                 school.canteen("meal-sheets?month=2026-10"), as: MonthPages.Sheets.self)
-            #expect(sheets.agreement.state == "agrees")
+            expectEqual(sheets.agreement.state, "agrees")
 
             // His former school's closing counts, and its tills cannot charge him for ever.
             school.setClock(School.november(2))
@@ -77,7 +77,7 @@ import Testing
             let november: Money = try await school.site.ledger.database.read {
                 try $0.supplierAct(of: school.id, month: Month(of: School.november(1))).total
             }
-            #expect(november.kopecks == lunch)
+            expectEqual(november.kopecks, lunch)
             await #expect(throws: SellGoods.Refused.noPupilHere) {
                 try await school.sell(lunchFor: lunch, to: .paying, on: School.october(14))
             }
@@ -136,7 +136,7 @@ import Testing
                 let statuses: [HTTPResponse.Status] = try await [
                     accountant.post(one.address, ["meal": "lunch"]).status, other.status,
                 ]
-                #expect(statuses == [.seeOther, .seeOther])
+                expectEqual(statuses, [.seeOther, .seeOther])
                 try await school.site.deliver()
             }
             try await expectEqual(Self.spent(.paying, school), School.prices.lunch + 2 * School.prices.bun)
@@ -210,17 +210,18 @@ import Testing
             }
             try await teach(on: School.october(1))
             let partly: Checks = try await readers.accountant.monthPage(address, as: Checks.self)
-            #expect(
-                partly.unchecked.map { "\($0.classes): \($0.days)".replacing("\u{A0}", with: " ") } == [
+            expectEqual(
+                partly.unchecked.map { "\($0.classes): \($0.days)".replacing("\u{A0}", with: " ") },
+                [
                     "6 «Б»: 2 октября"
                 ])
-            #expect(partly.passed.first?.contains("кроме 2") == true)
+            expectEqual(partly.passed.first?.contains("кроме 2"), true)
             try await expect(
                 readers.accountant.get(school.canteen("month/steps?month=2026-10")).body.contains(
                     "Не удалось проверить"))
             try await teach(on: School.october(2))
             let whole: Checks = try await readers.accountant.monthPage(address, as: Checks.self)
-            #expect(whole.unchecked.isEmpty && whole.passed.first?.contains("кроме") == false)
+            expect(whole.unchecked.isEmpty && whole.passed.first?.contains("кроме") == false)
         }
     }
 }

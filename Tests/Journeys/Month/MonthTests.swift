@@ -40,17 +40,17 @@ import Testing
             try await school.close("2026-10", accountant)
 
             let sheets = try await director.monthPage(school.canteen("meal-sheets"), as: MonthPages.Sheets.self)
-            #expect(sheets.classes?.total?.figures == [42, 474_303, 105_000] && sheets.agreement.state == "agrees")
+            expect(sheets.classes?.total?.figures == [42, 474_303, 105_000] && sheets.agreement.state == "agrees")
             var rows: [String: [Int64]] = [:]
             for address in sheets.classes?.rows.compactMap(\.address) ?? [] {
                 for row in try await director.monthPage(address, as: MonthPages.Sheet.self).rows { rows[row.title] = row.figures }
                 let sheet = try await director.get(address).body
                 #expect(sheet.contains("прокрутите таблицу") && sheet.contains("прокручивается вбок"))
             }
-            #expect(rows == ["Яшина Анна": [15, 106_635, 0], "Орлова Анна": [17, 285_668, 0], "Белова Анна": [10, 82_000, 105_000]])
+            expectEqual(rows, ["Яшина Анна": [15, 106_635, 0], "Орлова Анна": [17, 285_668, 0], "Белова Анна": [10, 82_000, 105_000]])
             let month = Month(of: School.october(1))
             let act = try await school.site.ledger.database.read { try $0.supplierAct(of: school.id, month: month).total }
-            #expect(act == Money(kopecks: 579_303))
+            expectEqual(act, Money(kopecks: 579_303))
             try await expect(accountant.get(school.ledger("month")).body.contains("5793,03"))
             try await expectEqual(accountant.monthPage(school.canteen("compensation"), as: MonthPages.Compensation.self).total, 235_256)
             let home = school.id(.atHome)
@@ -68,12 +68,12 @@ import Testing
             let byNumber = try await accountant.monthWorkbook(school.canteen("meal-sheets.xlsx"))
             #expect(byNumber.contains("1|«0270000002»|\(days)|17|10|1870|820|1050\n"), "\(byNumber)")
             let account = try #require(byNumber.split(separator: "\n").first { $0.hasPrefix("«0270000002»|") })
-            #expect(account == "«0270000002»|0|5000|0|1050|0|3950")
+            expectEqual(account, "«0270000002»|0|5000|0|1050|0|3950")
             let senior = school.canteen("meal-sheet?class=\(school.senior.text)")
             let pupils = try await accountant.monthPage(senior, as: MonthPages.Sheet.self).groups.flatMap(\.pupils)
             let shown = try #require(pupils.first { $0.row.cost == 187_000 })
-            #expect(shown.marks.joined() == String(repeating: "•", count: 7) + String(repeating: "+", count: 10))
-            #expect(shown.row.figures == [10, 82_000, 105_000] && shown.account == ["5000,00", "3950,00"])
+            expectEqual(shown.marks.joined(), String(repeating: "•", count: 7) + String(repeating: "+", count: 10))
+            expect(shown.row.figures == [10, 82_000, 105_000] && shown.account == ["5000,00", "3950,00"])
             let byName = try await director.monthWorkbook(school.canteen("meal-sheets.xlsx"))
             #expect(byName.contains("1|«Белова Анна»|\(days)|17|10|1870|820|1050\n"), "\(byName)")
             let list = try await director.monthWorkbook(school.canteen("compensation.xlsx"))
@@ -153,7 +153,7 @@ import Testing
             let ofClass = ["meal-sheet?\(own)", "meal-sheet/lines?\(own)&child=\(school.id(.primary).text)"].map(school.canteen)
             for path in ofSchool + ofClass {
                 let seen = try await readers.accountant.get(path)
-                #expect(seen.status == .ok && !School.Pupil.allCases.contains { seen.body.contains($0.surname) }, "\(path)")
+                expect(seen.status == .ok && !School.Pupil.allCases.contains { seen.body.contains($0.surname) }, "\(path)")
                 try await expectEqual(readers.teacher.get(path).status, ofClass.contains(path) ? .ok : .notFound, "\(path)")
             }
             for path in [
@@ -202,7 +202,7 @@ import Testing
             }
             @Sendable func refusal(_ path: String, _ form: [String: String]) async throws -> String {
                 let seen = try await accountant.post(path, form)
-                #expect(seen.status == .unprocessableContent, "\(form)")
+                expectEqual(seen.status, .unprocessableContent, "\(form)")
                 return seen.body
             }
             let closing = school.ledger("month/closing")
@@ -245,7 +245,7 @@ import Testing
             try await school.close("2026-12", accountant)
             try await expectEqual([compensation("2026-11"), compensation("2027-01")], [18 * rate + 200, 0])
             let closed = try await school.site.ledger.database.rows("select month from closed_month order by month", as: Day.self)
-            #expect(closed.map(\.iso) == ["2026-10-01", "2026-11-01", "2026-12-01"])
+            expectEqual(closed.map(\.iso), ["2026-10-01", "2026-11-01", "2026-12-01"])
         }
     }
 
@@ -264,7 +264,7 @@ import Testing
                 }
                 let form = ["month": "2026-10", "child": id, "from": "2026-10-06", "reason": "Больница"]
                 let answer = try await accountant.post(school.canteen("compensation/striking"), form)
-                #expect(answer.status == (opens ? .unprocessableContent : .seeOther))
+                expectEqual(answer.status, opens ? .unprocessableContent : .seeOther)
             }
             try await expect(!accountant.get(list).body.lowercased().contains(child))
 
@@ -274,7 +274,7 @@ import Testing
             for (days, isKept) in [(2199.0, true), (2200, false)] {
                 _ = try await sweeper.round(at: school.site.now + days * 86_400)
                 let page = try await accountant.get(list).body
-                #expect(page.contains("Больница") == isKept && page.contains("Приказ 17") == isKept)
+                expect(page.contains("Больница") == isKept && page.contains("Приказ 17") == isKept)
                 try await expectEqual(accountant.monthPage(list, as: MonthPages.Compensation.self).total, 16 * 16_804)
             }
         }

@@ -92,7 +92,7 @@ import Testing
             let account: Account? = try await school.site.ledger.database.read {
                 try $0.account(of: school.id(.disabled), at: school.site.now)
             }
-            #expect(account?.balance == Money(roubles: 5_000))
+            expectEqual(account?.balance, Money(roubles: 5_000))
         }
     }
 

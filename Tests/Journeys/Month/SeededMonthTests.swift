@@ -41,7 +41,7 @@ import Testing
             try await school.move(.primary, from: school.junior, to: school.senior, on: MonthSchool.october(10))
             try await school.sign(readers.accountant, head: "П. Сменщиков")
             try await school.sumUp()
-            for (before, after) in zip(frozen, try await Self.papers(of: school, readers)) { #expect(before == after, "seed \(seed)") }
+            for (before, after) in zip(frozen, try await Self.papers(of: school, readers)) { expectEqual(before, after, "seed \(seed)") }
         }
     }
 
@@ -187,14 +187,14 @@ private struct MonthStory {
         let total = figures { _ in true }
         #expect(lines.count { $0.month == month } > 8)
         let sheets = try await director.monthPage(school.canteen("meal-sheets?month=\(month)"), as: MonthPages.Sheets.self)
-        #expect(sheets.classes?.total?.figures == total && sheets.agreement.state == "agrees", "\(month)")
+        expect(sheets.classes?.total?.figures == total && sheets.agreement.state == "agrees", "\(month)")
         for (schoolClass, isJunior) in [(school.junior, true), (school.senior, false)] {
             let path = school.canteen("meal-sheet?month=\(month)&class=\(schoolClass.text)")
             let rows = try await director.monthPage(path, as: MonthPages.Sheet.self).rows
             for pupil in Pupil.allCases {
                 let own = rows.filter { $0.title.hasPrefix(pupil.surname) }
                 let shown = (0..<3).map { place in own.reduce(0) { $0 + $1.figures[place] } }
-                #expect(shown == figures { $0.pupil == pupil && Self.isJunior(pupil, on: $0.day) == isJunior }, "\(month), \(pupil)")
+                expectEqual(shown, figures { $0.pupil == pupil && Self.isJunior(pupil, on: $0.day) == isJunior }, "\(month), \(pupil)")
                 guard let row = own.first, let address = row.address else { continue }
                 try await expectEqual(
                     director.monthPage(address, as: MonthPages.SheetLines.self).lines.reduce(0) { $0 + $1.cost }, row.cost)
@@ -202,19 +202,19 @@ private struct MonthStory {
         }
 
         let report = try await director.monthPage(school.ledger("meal-report?month=\(month)"), as: MonthPages.Report.self)
-        #expect([Int64(report.total.childDays), report.total.amount] == Array(total.prefix(2)), "\(month)")
+        expectEqual([Int64(report.total.childDays), report.total.amount], Array(total.prefix(2)), "\(month)")
         #expect(month == "2026-10" ? report.corrections.isEmpty : report.rows.isEmpty)
         for row in report.rows + report.corrections {
             let expected = figures { Self.category(of: $0.pupil, on: $0.day)?.title == row.title }
-            #expect([Int64(row.childDays), row.amount] == Array(expected.prefix(2)), "\(month), \(row.title)")
+            expectEqual([Int64(row.childDays), row.amount], Array(expected.prefix(2)), "\(month), \(row.title)")
             let behind = try await director.monthPage(#require(row.lines), as: MonthPages.ReportLines.self).lines
-            #expect(behind.reduce(0) { $0 + $1.amount } == row.amount && behind.reduce(0) { $0 + $1.childDays } == row.childDays)
+            expect(behind.reduce(0) { $0 + $1.amount } == row.amount && behind.reduce(0) { $0 + $1.childDays } == row.childDays)
         }
 
         let id = school.id
         let shown = try #require(Month(month))
         let act = try await school.site.ledger.database.read { try $0.supplierAct(of: id, month: shown) }
         let buffet = lines.filter { $0.month == month }.reduce(0) { $0 + $1.change.bun }
-        #expect([act.budget.kopecks, act.total.kopecks] == [total[1], total[1] + total[2] + buffet], "\(month)")
+        expectEqual([act.budget.kopecks, act.total.kopecks], [total[1], total[1] + total[2] + buffet], "\(month)")
     }
 }

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Support
 import Testing
 
 @testable import Access
@@ -22,7 +23,7 @@ extension OrderSchool {
         }
         facts += try await six.member("journal").database.read { try announcedLessons(in: $0) }
         facts += try await six.member("access").database.read { try gate(in: $0) }
-        #expect(Set(facts).count == facts.count, "nobody is counted twice")
+        expectEqual(Set(facts).count, facts.count, "nobody is counted twice")
         return Set(facts)
     }
 
@@ -32,7 +33,7 @@ extension OrderSchool {
         let byClass: [UUID: [ChildRecord]] = try Directory.pupils(ofClasses: OrderModel.Home.allCases.map(classID), on: today + day, in: tx)
         let ofClasses: [ChildRecord] = [classID(.first), classID(.second)].flatMap { byClass[$0] ?? [] }
         let ofSchool: [ChildRecord] = try Directory.pupils(ofSchool: school, on: today + day, in: tx)
-        #expect(ofClasses.map(\.id) == ofSchool.map(\.id), "the classes add up to the school in \(service) on day \(day)")
+        expectEqual(ofClasses.map(\.id), ofSchool.map(\.id), "the classes add up to the school in \(service) on day \(day)")
         let hasRights: Bool = try day >= 0 && Directory.guardians(of: pupils[0], on: today + day, in: tx).contains(id("FATHER"))
         return OrderModel.Home.allCases.flatMap { home in
             (byClass[classID(home)] ?? []).map { .place(service: service, pupil: number(of: $0.id), day: day, home) }

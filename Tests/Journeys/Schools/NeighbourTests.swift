@@ -129,7 +129,7 @@ import Testing
                 if request.reader == "staff" { ofStaff.append(request) }
             }
             try await walk.expectUnchanged("something that was refused is sent")
-            for (route, name) in reaches { #expect(walk.replaced[route]?.contains(name) == true, "\(name) is not replaced at \(route)") }
+            for (route, name) in reaches { expectEqual(walk.replaced[route]?.contains(name), true, "\(name) is not replaced at \(route)") }
 
             try await schools.moveStaff(in: database, isIdentity: isIdentity)
             try await walk.watch(schools.domestic)

@@ -131,7 +131,7 @@ private struct Week {
                 return true
             }
         }
-        #expect(hasAsked == mustAsk, "child \(child), day \(day)")
+        expectEqual(hasAsked, mustAsk, "child \(child), day \(day)")
     }
 
     /// The kitchen's portions, each class's list of who ate, and the accountant's report.
@@ -142,25 +142,25 @@ private struct Week {
         let counts = try #require(kitchen?["classes"] as? [[String: Any]]).flatMap { $0["counts"] as? [String] ?? [] }.compactMap {
             Int($0)
         }
-        #expect(counts == portions.filter { $0 > 0 }, "day \(day)")
+        expectEqual(counts, portions.filter { $0 > 0 }, "day \(day)")
         for schoolClass in [0, 1] where model.isSchoolDay(day, for: schoolClass) {
             let page = try await read("/canteen/classes/\(school.classes[schoolClass].text)/eaten?day=\(date)&meal=lunch", staff)
             let listed = ["ordered", "others"].flatMap { page[$0] as? [[String: Any]] ?? [] }.compactMap { $0["id"] as? String }
-            #expect(Set(listed) == Set(model.pupils(of: schoolClass, on: day).map { school.children[$0].text }), "day \(day)")
-            #expect(figure(page["portions"]) == portions[schoolClass], "day \(day)")
+            expectEqual(Set(listed), Set(model.pupils(of: schoolClass, on: day).map { school.children[$0].text }), "day \(day)")
+            expectEqual(figure(page["portions"]), portions[schoolClass], "day \(day)")
         }
         let report = try await read("/canteen/sales?day=\(date)", staff)
-        #expect(figure(report["takings"]) == model.takings(on: day), "day \(day)")
-        #expect(report["hasDifferences"] as? Bool == false, "day \(day)")
+        expectEqual(figure(report["takings"]), model.takings(on: day), "day \(day)")
+        expectEqual(report["hasDifferences"] as? Bool, false, "day \(day)")
     }
 
     /// The family's purchases and statement.
     func expectPages(ofChild child: Int, _ mother: Browser) async throws {
         let id = school.children[child].text
         let purchases = try await read("/canteen/children/\(id)/purchases", mother)
-        #expect(figure(purchases["total"]) == model.purchases(of: child), "child \(child)")
+        expectEqual(figure(purchases["total"]), model.purchases(of: child), "child \(child)")
         let statement = try await read("/ledger/children/\(id)/statement", mother)
-        #expect(statement["closing"] as? Int == model.balance(of: child) * 100, "child \(child)")
+        expectEqual(statement["closing"] as? Int, model.balance(of: child) * 100, "child \(child)")
     }
 
     private func read(_ address: String, _ browser: Browser) async throws -> [String: Any] {

@@ -44,8 +44,8 @@ import Testing
             try await register.round()
             let told = try #require(try await register.told(child))
             let expected = "lji".filter(order.contains).compactMap { numbers[$0] }
-            #expect(told.number == expected.first && told.state == (order == "i" ? .issued : .active), "\(order)")
-            #expect(told.claims.map(\.number) == (order == "i" ? [] : expected), "\(order)")
+            expect(told.number == expected.first && told.state == (order == "i" ? .issued : .active), "\(order)")
+            expectEqual(told.claims.map(\.number), order == "i" ? [] : expected, "\(order)")
         }
         try await expectEqual(register.round(), 0)
     }
@@ -58,17 +58,17 @@ import Testing
         try await register.type("0512345678", for: masha, after: 2)
         try await register.type("0599999999", for: masha, after: 1)
         var told = try #require(try await register.told(masha))
-        #expect(
+        expect(
             told.state == .notIssued && told.number == nil && told.request == CertificateRequest(number: "0512345678", day: school.today))
         try await expect(register.decide(.decline, masha) == nil)
         try await register.type("0512345678", for: masha, after: 2)
         told = try #require(try await register.told(masha))
-        #expect(told.request == nil && told.declined?.reason == "Нет документов")
+        expect(told.request == nil && told.declined?.reason == "Нет документов")
         try await register.type("0512345678", for: masha, after: 3)
         try await expect(register.told(masha)?.declined == nil)
         try await expect(register.decide(.activate, masha, "0512345678") == nil)
         told = try #require(try await register.told(masha))
-        #expect(told.isActive(on: school.today) && told.activatedOn == school.today && told.request == nil && told.number == "0512345678")
+        expect(told.isActive(on: school.today) && told.activatedOn == school.today && told.request == nil && told.number == "0512345678")
         try await expectEqual(school.database.rows("select distinct number from certificate_claim", as: String.self).count, 2)
     }
 
@@ -77,11 +77,11 @@ import Testing
         try await school.open()
         try await register.type("", for: school.masha)
         let asked: CertificateAccountChanged = try #require(try await register.told(school.masha))
-        #expect(asked.state == .notIssued && asked.request?.number == "" && asked.claims.isEmpty)
+        expect(asked.state == .notIssued && asked.request?.number == "" && asked.claims.isEmpty)
         try await expect(register.decide(.activate, school.masha) == nil)
         try await register.type("", for: school.masha, after: 5)
         let told: CertificateAccountChanged = try #require(try await register.told(school.masha))
-        #expect(told.isActive(on: school.today) && told.number?.count == 10 && told.request == nil)
+        expect(told.isActive(on: school.today) && told.number?.count == 10 && told.request == nil)
     }
 
     @Test("CE-2: a command is checked against register, number and age, and counts once")
@@ -96,7 +96,7 @@ import Testing
         try await expectEqual(register.told(masha)?.state, .notIssued)
         try await expect(register.decide(.issue, masha, id: id) == nil)
         let issued = try #require(try await register.told(masha))
-        #expect(issued.state == .issued && issued.answer == CertificateAnswer(commandID: id))
+        expect(issued.state == .issued && issued.answer == CertificateAnswer(commandID: id))
         #expect(CertificateNumbers.isWellFormed(issued.number ?? ""))
         try await register.decide(.issue, masha, id: id)
         try await expectEqual(register.told(masha), issued)
@@ -119,7 +119,7 @@ import Testing
                 for child in school.children { group.addTask { try await register.decide(.settle, child, "051234567\(attempt)") } }
                 return try await group.reduce(into: [CertificateRefusal?]()) { $0.append($1) }
             }
-            #expect(refusals.compactMap(\.self) == [.numberTaken, .numberTaken])
+            expectEqual(refusals.compactMap(\.self), [.numberTaken, .numberTaken])
         }
     }
 
@@ -134,17 +134,17 @@ import Testing
         try await expect(register.decide(.settle, egor, "0700000001") == nil)
         for child in [masha, egor] {
             let told = try #require(try await register.told(child))
-            #expect(!told.isNumberShared && told.claims.isEmpty && told.state == .active && told.activatedOn == nil)
+            expect(!told.isNumberShared && told.claims.isEmpty && told.state == .active && told.activatedOn == nil)
         }
         try await school.database.transaction { [school] in try WhenChildIsForgotten.react(to: masha, in: $0, school.outbox, at: school.now)
         }
         try await register.type("0511111111", for: masha)
         let ended = try #require(try await register.told(masha))
-        #expect(ended.ended && ended.lastDay == nil && ended.request == nil && ended.number == "0512345678")
+        expect(ended.ended && ended.lastDay == nil && ended.request == nil && ended.number == "0512345678")
         try await expectEqual(register.decide(.issue, school.timur, "0512345678"), .numberTaken)
         let again = try await school.database.read { try CertificateStates.told(KeysetPage(limit: 10), in: $0) }
         for state in again { try await expectEqual(register.told(state.personID), state) }
-        #expect(again.count == 3)
+        expectEqual(again.count, 3)
     }
 
     @Test("CE-1, CE-2, BY-20: a certificate follows its school into a municipality, its pupil out of it, and ends at eighteen")
@@ -285,13 +285,13 @@ private let beforeRegister = LedgerService.migrations.map { series in
         try await register.round()
 
         let first = try #require(try await register.told(masha))
-        #expect(first.number == "0512345678" && first.state == .active && first.activatedOn == nil && first.isNumberShared)
-        #expect(Set(first.claims.map(\.number)) == ["0512345678", "АБ-17"])
-        #expect(first.years == [2025, 2026].map { CertificateYear(year: $0, nominal: .roubles(12_000), programmes: 2) })
+        expect(first.number == "0512345678" && first.state == .active && first.activatedOn == nil && first.isNumberShared)
+        expectEqual(Set(first.claims.map(\.number)), ["0512345678", "АБ-17"])
+        expectEqual(first.years, [2025, 2026].map { CertificateYear(year: $0, nominal: .roubles(12_000), programmes: 2) })
         try await expectEqual(register.told(egor)?.years.first?.chosenOn, Day("2026-09-01"))
         try await expectEqual(register.told(timur)?.number, "0700000001")
         let terms = try #require(try await register.last(CertificateTermsChanged.self, id))
-        #expect(
+        expect(
             terms.years == [CertificateYearTerms(year: 2026, isCapReached: true)] && terms.regulation == "Положение"
                 && terms.contact == "Центр")
         // What Notifier has heard is not said again, and what has changed has a higher version than it had.

@@ -38,13 +38,14 @@ import Testing
                 body.post(path + "/regulation", ["excerpt": "Номинал <не> деньги.", "contact": "Спутник"]).status, .seeOther)
             let told = try #require(try await register.last(CertificateTermsChanged.self, city))
             let rates = [CertificateRate(direction: "arts", perHour: .roubles(120))]
-            #expect(
-                told.years == [
+            expectEqual(
+                told.years,
+                [
                     CertificateYearTerms(year: 2026, nominal: .roubles(12_000), cap: .roubles(5_000_000), rates: rates),
                     CertificateYearTerms(year: 2027, nominal: .roubles(13_000)),
                 ])
             let page = try await body.get(path + "?year=2027")
-            #expect(page.status == .ok && page.body.contains("Условия на 2027 год") && page.body.contains("Художественная"))
+            expect(page.status == .ok && page.body.contains("Условия на 2027 год") && page.body.contains("Художественная"))
             #expect(!page.body.contains("[[") && page.body.contains("&lt;не&gt;"))
 
             try await register.decide(.issue, school.masha, "0512345678", register: city)
@@ -90,7 +91,7 @@ import Testing
             try await expectEqual(cabinet.reader(cabinet.otherAccountant).post(path, form).status, .notFound)
             try await expectEqual(accountant.post(path, form).status, .seeOther)
             let brother = try await accountant.post(path, form.merging(["account": "I44F2EUE2"]) { $1 })
-            #expect(brother.status == .unprocessableContent && brother.body.contains("Такой же номер есть у другого ребёнка"))
+            expect(brother.status == .unprocessableContent && brother.body.contains("Такой же номер есть у другого ребёнка"))
             try await expectEqual(accountant.post(path, ["account": "I44F2EUE2", "action": "decline"]).status, .unprocessableContent)
             try await expectEqual(
                 accountant.post(path, ["account": "I44F2EUE2", "action": "decline", "reason": "Это номер сестры"]).status,

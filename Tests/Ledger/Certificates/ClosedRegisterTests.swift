@@ -126,11 +126,11 @@ private struct PayerOfTests: Sendable {
         }
         for register in frozen {
             let today: MonthlyRegister = try await payer.read(register.month).register
-            #expect(today == register)
+            expectEqual(today, register)
         }
         let left: [WaitingRegister] = try await payer.waiting(on: lastDay)
         let breach: String? = try await town.firstDifference()
-        #expect(left.isEmpty && breach == nil && frozen.count >= 3)
+        expect(left.isEmpty && breach == nil && frozen.count >= 3)
         let paid: Money = try await payer.read(Self.september).account.payments.map(\.amount).total
         let budgets = try await town.database.read { try FundingSums.of(registers: [town.municipality], in: $0) }
         let spent: Int64 = budgets[town.municipality]?[2026]?.used.kopecks ?? 0
@@ -146,8 +146,8 @@ private struct PayerOfTests: Sendable {
             let owed: Int64 = facts.map(\.owed).reduce(0, +)
             let onTime = try await play(facts) { 0 }
             let late = try await play(facts) { Int.random(in: 0...65, using: &dice) }
-            #expect(onTime.sums == [owed, owed] && late.sums == [owed, owed], "seed \(seed)")
-            #expect(onTime.corrections == 0, "seed \(seed)")
+            expect(onTime.sums == [owed, owed] && late.sums == [owed, owed], "seed \(seed)")
+            expectEqual(onTime.corrections, 0, "seed \(seed)")
             corrections += late.corrections
         }
         #expect(corrections > 3)
@@ -173,9 +173,9 @@ private struct PayerOfTests: Sendable {
         try await make("4 made later", from: "2026-09-20", at: town.noon("2026-09-20"))
         try await town.round(on: "2026-09-20")
         let (account, register) = try await payer.read(Self.september)
-        #expect(register.lines.map(\.advance.kopecks) == [65_575, 0, 0, 0])
+        expectEqual(register.lines.map(\.advance.kopecks), [65_575, 0, 0, 0])
         #expect(register.lines.dropFirst().allSatisfy { $0.due == $0.sum && $0.sum > .zero })
-        #expect(account.paid(for: Self.september).kopecks == 65_575)
+        expectEqual(account.paid(for: Self.september).kopecks, 65_575)
     }
 
     private static func staff(_ role: Role, at place: UUID, _ cabinet: Cabinet) async throws -> Browser {
@@ -189,7 +189,7 @@ private struct PayerOfTests: Sendable {
     @discardableResult
     private static func see(_ path: String, by reader: Browser, _ texts: String...) async throws -> String {
         let seen: Browser.Seen = try await reader.get(path)
-        #expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(path)")
+        expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(path)")
         for text in texts { #expect(seen.body.contains(text), "\(text)") }
         return seen.body
     }
@@ -225,7 +225,7 @@ private struct PayerOfTests: Sendable {
             let open: String = try await Self.see("\(page)?month=2026-09", by: body, "Закрыть реестр")
             let closing: [String: String] = ["seen": try Self.digest(in: open)]
             let denied: Browser.Seen = try await keeper.post("\(page)/closing?month=2026-09", closing)
-            #expect(!looked.contains("/closing") && !looked.contains("/payments") && denied.status == .notFound)
+            expect(!looked.contains("/closing") && !looked.contains("/payments") && denied.status == .notFound)
             try await Self.send("\(page)/closing?month=2026-11", closing, by: body, refused: "после окончания месяца")
             try await Self.send("\(page)/closing?month=2026-10", closing, by: body, refused: "реестр за сентябрь")
             try await Self.send("\(page)/closing?month=2026-09", [:], by: body, refused: "суммы изменились")
@@ -243,7 +243,7 @@ private struct PayerOfTests: Sendable {
             let ids: [UUID] = try await town.database.rows("select id from register_payment", as: UUID.self)
             let paid = "\(page)/payments/\(try #require(ids.first).text)"
             let without: Browser.Seen = try await body.get("\(paid)/order.txt")
-            #expect(ids.count == 1 && without.status == .conflict)
+            expect(ids.count == 1 && without.status == .conflict)
             try await Self.see("\(page)/details", by: body, "Дом техники", "КБК")
             func details(_ side: String, vat: String = "") -> [String: String] {
                 [
@@ -255,7 +255,7 @@ private struct PayerOfTests: Sendable {
             for side in ["organisation", "payer"] { try await Self.send("\(page)/details", details(side), by: body) }
             let order: String? = Windows1251.decode(try await body.bytes("\(paid)/order.txt"))
             for line in ["Сумма=819.69", "Получатель1=organisation", "Плательщик1=payer", "договоров за 09.2026. Без НДС."] {
-                #expect(order?.contains(line) == true, "\(line)")
+                expectEqual(order?.contains(line), true, "\(line)")
             }
             try await Self.send("\(page)/details", details("organisation", vat: "51"), by: body, refused: "от 0 до 50")
             for rate in ["22", "5"] { try await Self.send("\(page)/details", details("organisation", vat: rate), by: body) }
@@ -266,7 +266,7 @@ private struct PayerOfTests: Sendable {
                 _ = try tx.execute("update register_party set changed_at = '2100-01-01' where vat_percent = 5")
             }
             let taxed: String? = Windows1251.decode(try await body.bytes("\(paid)/order.txt"))
-            #expect(taxed?.contains("за 09.2026. В том числе НДС 22% - 147.81 руб.") == true)
+            expectEqual(taxed?.contains("за 09.2026. В том числе НДС 22% - 147.81 руб."), true)
             try await Self.see("\(page)?month=2026-09", by: body, "за 09.2026. В том числе НДС 22% - 147.81 руб.")
 
             let half = UndeliveredShare(month: Self.september.first, percent: 50)
@@ -287,7 +287,7 @@ private struct PayerOfTests: Sendable {
             for _ in 1...2 { try await Self.send("\(paid)/reversal", ["why": "Банк вернул"], by: body) }
             try await Self.see("\(page)?month=2026-09", by: body, "закрыт, не оплачен", "Банк вернул")
             let breach: String? = try await town.firstDifference()
-            #expect(breach == nil)
+            expectNil(breach)
         }
     }
 }

@@ -91,8 +91,8 @@ import Testing
             seen.insert(expected.answer)
             if answer.state == .reserved, answer.year > today.year { seen.insert("ahead") }
             guard answer.state != .needsConsent else { return }
-            #expect(answer.months.map(\.certificate.kopecks) == expected.owed.map(\.certificate), "\(today): \(message)")
-            #expect(answer.months.map(\.parents.kopecks) == expected.owed.map(\.parents), "\(today): \(message)")
+            expectEqual(answer.months.map(\.certificate.kopecks), expected.owed.map(\.certificate), "\(today): \(message)")
+            expectEqual(answer.months.map(\.parents.kopecks), expected.owed.map(\.parents), "\(today): \(message)")
         }
 
         private func compare() async throws {
@@ -103,11 +103,11 @@ import Testing
             let budgets = try await town.database.read { [town] in try FundingSums.of(registers: [town.municipality], in: $0) }
             for year in [2026, 2027] {
                 let budget = budgets[town.municipality]?[year] ?? FundingSums()
-                #expect([budget.reserved.kopecks, budget.paid.kopecks] == sums(model.months(in: year)), "\(today)")
+                expectEqual([budget.reserved.kopecks, budget.paid.kopecks], sums(model.months(in: year)), "\(today)")
                 for child in children {
                     let free = year < today.year ? 0 : model.balance(of: child, in: year, on: today)
                     let held = try await town.certificate(of: child, year, on: today.iso)
-                    #expect(held == sums(model.months(of: child, in: year)) + [free], "\(today)")
+                    expectEqual(held, sums(model.months(of: child, in: year)) + [free], "\(today)")
                 }
             }
             for child in children {
@@ -126,6 +126,6 @@ import Testing
             try await expect(history.town.firstDifference() == nil, "seed \(seed)")
             seen.formUnion(history.seen)
         }
-        #expect(seen == ["reserved", "needsConsent", "cap", "notActive", "ended", "ahead", "repeat", "disorder"])
+        expectEqual(seen, ["reserved", "needsConsent", "cap", "notActive", "ended", "ahead", "repeat", "disorder"])
     }
 }

@@ -15,7 +15,7 @@ import Testing
 @Suite("Pages of certificate money", .database(LedgerService.migrations)) struct FundingPagesTests {
     private static func whole(_ path: String, by reader: Browser) async throws -> String {
         let seen = try await reader.get(path)
-        #expect(seen.status == .ok, "\(path)")
+        expectEqual(seen.status, .ok, "\(path)")
         #expect(!seen.body.contains("[[") && !seen.body.contains("{{") && !seen.body.contains(" style="))
         return seen.body
     }
@@ -103,8 +103,8 @@ import Testing
             #expect(second.contains("Кружок 151") && !second.contains("Кружок 150") && second.contains("154,02"))
             let file = try await TableFile.read(accountant.bytes("\(path).xlsx?month=2026-09"), name: "register.xlsx")
             let lines = try #require(try file.grids().first).rows.map(\.cells).filter { $0.first == "Город Энск" }
-            #expect(lines.count == 51 && lines.allSatisfy { $0[4].count == 10 })
-            #expect(lines.last?.suffix(4).map { Money($0)?.kopecks } == [10_000, 302, 241, 61])
+            expect(lines.count == 51 && lines.allSatisfy { $0[4].count == 10 })
+            expectEqual(lines.last?.suffix(4).map { Money($0)?.kopecks }, [10_000, 302, 241, 61])
         }
     }
 
@@ -132,7 +132,7 @@ import Testing
             let ofMasha = "/ledger/children/\(school.masha.text)"
             let ofEgor = "/ledger/children/\(school.egor.text)"
             let services = try await Self.whole("/ledger/services", by: mother)
-            #expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
+            expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
             let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)
             #expect(page.contains("₽ за ноябрь") && !page.contains("в месяц"))
             #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("\(service)/subscription"))
@@ -152,7 +152,7 @@ import Testing
             #expect(!page.contains(refund) && explained.contains("только организация"))
             #expect(!explained.contains("name=\"amount\""))
             let asked: Browser.Seen = try await mother.post(refund, ["amount": "10", "reason": "Болел"])
-            #expect(asked.status == .unprocessableContent && asked.body.contains("только организация"))
+            expect(asked.status == .unprocessableContent && asked.body.contains("только организация"))
             let earlier: UUID = .v7()
             try await school.database.execute(
                 """
@@ -186,11 +186,11 @@ import Testing
             try await town.hear(ContractOfTests(child: school.masha, organisation: town.robots, agreed: 482_637), on: "2026-11-10")
             let second = ContractOfTests(child: school.masha, organisation: town.dance, agreed: 482_637)
             let answer = try await town.hear(second, on: "2026-11-10")
-            #expect(answer.certificatePart == .zero)
+            expectEqual(answer.certificatePart, .zero)
             let ofDance = try await school.database.read {
                 try ParentsPayment.of(organisation: town.dance, in: Month(of: TownOfTests.day("2026-11-01")), $0)
             }
-            #expect(ofDance[second.id].map { $0.paid + $0.owed } == answer.months.dropFirst(2).first?.parents && ofDance.count == 1)
+            expect(ofDance[second.id].map { $0.paid + $0.owed } == answer.months.dropFirst(2).first?.parents && ofDance.count == 1)
         }
     }
 }
@@ -205,6 +205,6 @@ import Testing
         ])
     func days(_ iso: String, _ advance: String, _ payment: String) throws {
         let month = try #require(Month(iso))
-        #expect([MonthlyRegister.advanceDay(of: month).iso, MonthlyRegister.paymentDay(of: month).iso] == [advance, payment])
+        expectEqual([MonthlyRegister.advanceDay(of: month).iso, MonthlyRegister.paymentDay(of: month).iso], [advance, payment])
     }
 }

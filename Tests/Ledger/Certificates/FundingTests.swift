@@ -29,11 +29,11 @@ import Testing
         try await expectEqual(town.certificate(of: child, 2026, on: "2026-09-01"), [0, 0, 333_333])
         let autumn = ContractOfTests(child: child, organisation: town.robots, agreed: 149_304)
         var answer = try await town.hear(autumn, on: "2026-09-01")
-        #expect(answer.state == .reserved)
-        #expect([answer.price, answer.normativeCost].map(\.kopecks) == [482_637, 386_109])
-        #expect([answer.certificatePart, answer.parentsPart].map(\.kopecks) == [333_333, 149_304])
-        #expect(answer.months.map(\.certificate.kopecks) == [81_969, 83_788, 83_788, 83_788])
-        #expect(answer.months.map(\.parents.kopecks) == [36_717, 37_529, 37_529, 37_529])
+        expectEqual(answer.state, .reserved)
+        expectEqual([answer.price, answer.normativeCost].map(\.kopecks), [482_637, 386_109])
+        expectEqual([answer.certificatePart, answer.parentsPart].map(\.kopecks), [333_333, 149_304])
+        expectEqual(answer.months.map(\.certificate.kopecks), [81_969, 83_788, 83_788, 83_788])
+        expectEqual(answer.months.map(\.parents.kopecks), [36_717, 37_529, 37_529, 37_529])
         try await expectEqual(town.certificate(of: child, 2026, on: "2026-09-01"), [251_364, 81_969, 0])
         try await expectEqual(town.round(on: "2026-09-30"), 0)
         for month in ["10", "11", "12"] {
@@ -45,17 +45,17 @@ import Testing
         let spring = ContractOfTests(
             child: child, organisation: town.robots, from: day("2027-01-01"), confirmedOn: day("2026-12-10"), agreed: 119_472)
         answer = try await town.hear(spring, on: "2026-12-10")
-        #expect([answer.price, answer.normativeCost].map(\.kopecks) == [597_362, 477_890])
-        #expect(answer.months.map(\.certificate.kopecks) == [98_110, 94_945, 94_945, 94_945, 94_945])
-        #expect(answer.months.map(\.parents.kopecks) == [24_528, 23_736, 23_736, 23_736, 23_736])
+        expectEqual([answer.price, answer.normativeCost].map(\.kopecks), [597_362, 477_890])
+        expectEqual(answer.months.map(\.certificate.kopecks), [98_110, 94_945, 94_945, 94_945, 94_945])
+        expectEqual(answer.months.map(\.parents.kopecks), [24_528, 23_736, 23_736, 23_736, 23_736])
         try await expectEqual(town.certificate(of: child, 2026, on: "2026-12-31"), [0, 333_333, 0])
         try await expectEqual(town.certificate(of: child, 2027, on: "2026-12-31"), [477_890, 0, 622_110])
         try await expectEqual(town.balance(of: child), 150_696)
         for month in ["01", "02", "03"] { try await expectEqual(town.round(on: "2027-\(month)-01"), 1) }
 
         answer = try await town.hear(spring.changed { $0.endsOn = day("2027-03-31") }, on: "2027-03-10")
-        #expect(answer.state == .ended && answer.returned.kopecks == 189_890)
-        #expect(answer.months.map(\.parents).total.kopecks == 72_000)
+        expect(answer.state == .ended && answer.returned.kopecks == 189_890)
+        expectEqual(answer.months.map(\.parents).total.kopecks, 72_000)
         try await expectEqual(town.round(on: "2027-04-01"), 0)
         try await expectEqual(town.balance(of: child), 78_696)
         try await expectEqual(town.certificate(of: child, 2027, on: "2027-12-31"), [0, 288_000, 812_000])
@@ -66,8 +66,8 @@ import Testing
         let settlement = try await town.database.read { [town] in
             try $0.settlement(of: town.school, from: town.noon("2026-01-01"), until: town.noon("2028-01-01"))
         }
-        #expect(settlement.dueToSupplier == .zero && settlement.moved == .zero)
-        #expect(settlement.dueToProviders.map { "\($0.name) \($0.amount.kopecks)" } == ["Дом техники 221304"])
+        expect(settlement.dueToSupplier == .zero && settlement.moved == .zero)
+        expectEqual(settlement.dueToProviders.map { "\($0.name) \($0.amount.kopecks)" }, ["Дом техники 221304"])
     }
 
     @Test("CE-3, CE-7, CE-12, CE-13: nothing is reserved without an active certificate, a nominal, room under the cap and the parent's yes")
@@ -89,12 +89,12 @@ import Testing
         try await town.cap(333_333, in: 2026)
         contract = contract.changed { _ in }
         let asked = try await town.hear(contract, on: "2026-09-01")
-        #expect(asked.state == .needsConsent && asked.parentsPart.kopecks == 149_304 && asked.months.count == 4)
+        expect(asked.state == .needsConsent && asked.parentsPart.kopecks == 149_304 && asked.months.count == 4)
         // Not frozen either.
         try await expectEqual(town.certificate(of: child, 2026, on: "2026-10-01"), [0, 0, 250_000])
         try await expectEqual(town.balance(of: child), 100_000)
         let agreed = try await town.hear(contract.changed { $0.agreed = 149_304 }, on: "2026-09-02")
-        #expect(agreed.state == .reserved && agreed.version == 3 && agreed.requestVersion == 3)
+        expect(agreed.state == .reserved && agreed.version == 3 && agreed.requestVersion == 3)
         // A running contract goes on under a cap that is lowered.
         try await town.cap(0, in: 2026)
         try await town.round(on: "2026-10-01")
@@ -131,17 +131,17 @@ import Testing
         try await expectEqual(town.hear(contract, on: "2026-11-10").returned.kopecks, 167_576)
         contract = contract.changed { $0.undelivered = [UndeliveredShare(month: day("2026-10-15"), percent: 25)] }
         let answer = try await town.hear(contract, on: "2026-11-11")
-        #expect(answer.months.map { [$0.certificate.kopecks, $0.parents.kopecks] } == [[81_969, 36_717], [62_841, 28_146]])
+        expectEqual(answer.months.map { [$0.certificate.kopecks, $0.parents.kopecks] }, [[81_969, 36_717], [62_841, 28_146]])
         try await expectEqual(town.certificate(of: child, 2026, on: "2026-11-11"), [0, 144_810, 188_523])
         try await expectEqual(town.balance(of: child), 135_137)
         for (month, line) in [("2026-10", [75, 62_841, 67_030, -4_189] as [Int64]), ("2026-11", [0, 0, 67_030, -67_030])] {
             let lines = try await town.register(of: town.robots, month)
-            #expect(lines.map { [Int64($0.delivered), $0.sum.kopecks, $0.advance.kopecks, $0.due.kopecks] } == [line])
+            expectEqual(lines.map { [Int64($0.delivered), $0.sum.kopecks, $0.advance.kopecks, $0.due.kopecks] }, [line])
         }
         try await expect(town.register(of: town.robots, "2026-12").isEmpty)
         // What has gone back is not taken again.
         let again = try await town.hear(contract.changed { ($0.endsOn, $0.undelivered) = (nil, []) }, on: "2026-12-01")
-        #expect(again.state == .ended && again.months == answer.months)
+        expect(again.state == .ended && again.months == answer.months)
         try await expect(town.firstDifference() == nil)
     }
 
@@ -156,7 +156,7 @@ import Testing
             let messages = [contract, contract, contract.changed { $0.isWithdrawn = true }, contract]
             for message in isReversed ? Array(messages.dropFirst(2)) : messages { try await town.hear(message, on: "2026-12-12") }
             let answer = try await town.answer(to: contract)
-            #expect(answer.state == .ended && answer.months.isEmpty && answer.version == (isReversed ? 1 : 2))
+            expect(answer.state == .ended && answer.months.isEmpty && answer.version == (isReversed ? 1 : 2))
         }
         try await expectEqual(town.round(on: "2027-01-01"), 0)
         try await expectEqual(town.certificate(of: child, 2027, on: "2027-01-01"), [0, 0, 1_100_000])
@@ -191,7 +191,7 @@ import Testing
         let settlement = try await town.database.read { [town] in
             try $0.settlement(of: other, from: town.noon("2026-11-02"), until: town.noon("2026-12-01"))
         }
-        #expect(settlement.dueToProviders.map(\.amount.kopecks) == [93_010] && settlement.moved == .zero)
+        expect(settlement.dueToProviders.map(\.amount.kopecks) == [93_010] && settlement.moved == .zero)
         // The reserve stays with the register that made it.
         try await expectEqual(town.register(of: town.robots, "2026-11").map(\.sum.kopecks), [83_788])
         try await expect(town.database.read { try $0.subscriptions(.page(KeysetPage(limit: 10))) }.isEmpty)
@@ -209,15 +209,15 @@ import Testing
             ContractOfTests(child: child, organisation: town.robots, confirmedOn: day("2026-11-20"), chargedFrom: day("2026-12-01"))
         }
         var answer = try await town.hear(inherited(first), on: "2026-11-20")
-        #expect(
-            answer.months == [FundedMonth(month: day("2026-12-01"), certificate: Money(kopecks: 98_109), parents: .zero, isPaid: false)])
+        expectEqual(
+            answer.months, [FundedMonth(month: day("2026-12-01"), certificate: Money(kopecks: 98_109), parents: .zero, isPaid: false)])
         // Ledger was restored from before this one's reserve, and the cap has filled meanwhile.
         let lost = ContractOfTests(child: second, organisation: town.dance, version: 4, agreed: 149_304, reservedBefore: 333_333)
         answer = try await town.hear(lost, on: "2026-11-20")
-        #expect([answer.certificatePart, answer.parentsPart].map(\.kopecks) == [301_891, 149_304])
-        #expect(answer.months.map(\.isPaid) == [true, true, true, false])
+        expectEqual([answer.certificatePart, answer.parentsPart].map(\.kopecks), [301_891, 149_304])
+        expectEqual(answer.months.map(\.isPaid), [true, true, true, false])
         answer = try await town.hear(inherited(third), on: "2026-11-20")
-        #expect(answer.state == .reserved && answer.certificatePart == .zero && answer.parentsPart == .zero)
+        expect(answer.state == .reserved && answer.certificatePart == .zero && answer.parentsPart == .zero)
         await #expect(throws: NotYet.self) { try await town.hear(inherited(.v7()), on: "2026-11-20") }
         try await town.round(on: "2026-12-01")
         try await expectEqual(dues(first) + dues(third), [])
@@ -239,7 +239,7 @@ import Testing
         }
         try await town.round(on: "2026-10-12")
         let told = try await town.database.read { try Funding.page(KeysetPage(limit: 10), in: $0) }.map(\.changed)
-        #expect(contracts.map { contract in told.first { $0.contractID == contract.id }?.months.count } == [4, 2, 4])
+        expectEqual(contracts.map { contract in told.first { $0.contractID == contract.id }?.months.count }, [4, 2, 4])
         try await expect(town.firstDifference() == nil)
     }
 
@@ -288,7 +288,7 @@ import Testing
             async let one = town.hear(first, on: "2026-09-01")
             async let other = town.hear(second, on: "2026-09-01")
             let answers = try await [one, other].map { $0.refusal?.rawValue ?? $0.state.rawValue }
-            #expect(answers.sorted() == [isCap ? "cap" : "needsConsent", "reserved"])
+            expectEqual(answers.sorted(), [isCap ? "cap" : "needsConsent", "reserved"])
         }
         try await expect(town.firstDifference() == nil)
     }
@@ -308,7 +308,7 @@ import Testing
             select register_id, organisation_id, month, paid, '', '', contract_id, now() from funding_month where is_paid
             """,
         ]
-        #expect(damages.count == VerifyBooks.claimsOfCertificates.count)
+        expectEqual(damages.count, VerifyBooks.claimsOfCertificates.count)
         for (damage, claim) in zip(damages, VerifyBooks.claimsOfCertificates) {
             let found = await #expect(throws: Found.self) {
                 try await town.database.transaction { tx -> Void in
@@ -316,7 +316,7 @@ import Testing
                     throw Found(difference: try VerifyBooks.firstDifference(in: tx))
                 }
             }
-            #expect(found?.difference?.hasPrefix(claim.text) == true, "\(found?.difference ?? "nothing found")")
+            expectEqual(found?.difference?.hasPrefix(claim.text), true, "\(found?.difference ?? "nothing found")")
         }
     }
 }

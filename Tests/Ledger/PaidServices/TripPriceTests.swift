@@ -61,9 +61,9 @@ import Web
     @Test("An English reader gets a due's day in English, and its title as it was typed") func englishDay() {
         for day in (0..<366).map({ school.today + $0 }) {
             let stored: String = PaidService.words("Парад, 9 мая", on: day)
-            for format in [Format(.english), Format(.russian)] { #expect(format.dueTitle(stored) == "Парад, 9 мая, \(format.date(day))") }
+            for format in [Format(.english), Format(.russian)] { expectEqual(format.dueTitle(stored), "Парад, 9 мая, \(format.date(day))") }
         }
-        #expect(Format(.english).dueTitle("Парад, 9 мая") == "Парад, 9 мая")
+        expectEqual(Format(.english).dueTitle("Парад, 9 мая"), "Парад, 9 мая")
     }
 
     @Test("Shuffled and repeated versions cost what the last one owes", arguments: Seeds.of(UInt64(1)...6))
@@ -143,7 +143,7 @@ import Web
             let charges: [UUID] = try await school.database.rows("select charge_id from service_due", as: UUID.self)
             let refund = "\(child)/charges/\(try #require(charges.first).text)/refund"
             let asked: Browser.Seen = try await mother.post(refund, ["amount": "450", "reason": "Болела"])
-            #expect(asked.status == .unprocessableContent && asked.body.contains("Она вернётся сама"))
+            expect(asked.status == .unprocessableContent && asked.body.contains("Она вернётся сама"))
 
             try await moveOrClose(school.masha, to: school.school, version: 2, ended: true)
             try await hear(place(id, of: school.masha, version: 2, owed: 0))
@@ -161,7 +161,7 @@ import Web
                 return debt
             }
             try await round()
-            #expect(debt == .roubles(400))
+            expectEqual(debt, .roubles(400))
             try await expectEqual(payment(id), [.zero, .zero])
             try await expect(school.firstDifference() == nil)
         }

@@ -136,7 +136,7 @@ import Testing
         let taken: [Int?] = try await school.database.read { tx in
             try [0, 6, 7].map { try tx.paidService(service, on: school.today + $0)?.subscribers }
         }
-        #expect(taken == [1, 1, order == .rights ? 1 : 0])
+        expectEqual(taken, [1, 1, order == .rights ? 1 : 0])
     }
 
     @Test("an excursion that waited for money is owed again when a leaving is cancelled, and paid once") func once() async throws {
@@ -192,9 +192,9 @@ import Testing
         try await expectEqual(lunch(at: school.now), .ended(.posted, nil))
         try await expectEqual(lunch(at: school.now), .ended(.declined, .dailyLimit))
         let suppliers: [UUID] = try await school.database.rows("select supplier_id from meal_line", as: UUID.self)
-        #expect(suppliers == [OrganisationAccount.supplier.id(of: school.school)])
+        expectEqual(suppliers, [OrganisationAccount.supplier.id(of: school.school)])
         let rights: Entitlements = try await school.database.read { try Entitlements(of: [school.masha], at: school.school, in: $0) }
-        #expect([-1, 0, 1].map { rights.grade(of: school.masha, on: school.today + $0) } == [nil, 3, nil])
+        expectEqual([-1, 0, 1].map { rights.grade(of: school.masha, on: school.today + $0) }, [nil, 3, nil])
         if !isTransfer { try await expectEqual(lunch(at: family.moment(24)), .ended(.declined, .accountClosed)) }
         try await expect(school.firstDifference() == nil)
     }

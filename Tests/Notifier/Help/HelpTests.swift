@@ -44,8 +44,8 @@ import Testing
             ]
             for reader in readers {
                 let page = try await reader.browser.get("/notifier/help").body
-                #expect(Guide.allCases.filter { page.contains("href=\"\($0.address)\"") } == reader.guides)
-                #expect(page.contains("Подробные руководства") == !reader.guides.isEmpty)
+                expectEqual(Guide.allCases.filter { page.contains("href=\"\($0.address)\"") }, reader.guides)
+                expectEqual(page.contains("Подробные руководства"), !reader.guides.isEmpty)
             }
         }
     }
@@ -68,7 +68,7 @@ import Testing
                         uri: guide.address, method: .get, headers: [.accept: "text/html", .acceptLanguage: language])
                     let page = String(buffer: answer.body)
                     let found = topics.filter { page.contains($0.value[language, default: "no such language"]) }
-                    #expect(Array(found.keys) == [guide], "\(guide.address) in \(language)")
+                    expectEqual(Array(found.keys), [guide], "\(guide.address) in \(language)")
                 }
             }
         }
@@ -78,11 +78,11 @@ import Testing
         try await TalkingSchool(seed: 24).story { browsers in
             let piece = try await browsers.client.execute(
                 uri: "/notifier/help/videos/password.mp4", method: .get, headers: [.range: "bytes=4-7"])
-            #expect(piece.status == .partialContent && piece.headers[.contentType] == "video/mp4")
-            #expect(String(buffer: piece.body) == "ftyp")
+            expect(piece.status == .partialContent && piece.headers[.contentType] == "video/mp4")
+            expectEqual(String(buffer: piece.body), "ftyp")
             for name in ["none.mp4", "..%2Fshow.mustache", "..%2Fvideos%2Fpassword.mp4"] {
                 let answer = try await browsers.client.execute(uri: "/notifier/help/videos/\(name)", method: .get, headers: [:])
-                #expect(answer.status == .notFound, "\(name)")
+                expectEqual(answer.status, .notFound, "\(name)")
             }
         }
     }

@@ -76,9 +76,9 @@ import Web
                 try await expectEqual(keeper.get("/access/\(entry)").location, "/access/schools/\(school.school.text)/\(page)")
             }
             let desk = (try await json(keeper, inside()) as Inside).desk
-            #expect(desk.lines.map(\.name) == ["Волков Егор", "Белова Маша"])
-            #expect(desk.lines.map(\.group) == ["7\u{A0}«Б»", "7\u{A0}«Б»"])
-            #expect(desk.refused?.refusal?.hasPrefix("Отказ. Карта заблокирована") == true && desk.lines.last?.refusal == nil)
+            expectEqual(desk.lines.map(\.name), ["Волков Егор", "Белова Маша"])
+            expectEqual(desk.lines.map(\.group), ["7\u{A0}«Б»", "7\u{A0}«Б»"])
+            expect(desk.refused?.refusal?.hasPrefix("Отказ. Карта заблокирована") == true && desk.lines.last?.refusal == nil)
             let page = try await keeper.get(inside("бел")).body
             for text in ["passage--refused", "/fire/start", "/early-leave", "/access/roll-call", "inside/live?who=%D0%B1%D0%B5%D0%BB"] {
                 #expect(page.contains(text), "\(text)")
@@ -115,8 +115,8 @@ import Web
             let first = try await find(day: day)
             try await school.pass(0, .left, at: morning + 9000)
             let second: Log = try await json(keeper, try #require(first.pager?.after))
-            #expect(first.lines.count == 30 && second.lines.count == 6 && second.pager?.after == nil)
-            #expect(Set((first.lines + second.lines).map(\.id)).count == 36)
+            expect(first.lines.count == 30 && second.lines.count == 6 && second.pager?.after == nil)
+            expectEqual(Set((first.lines + second.lines).map(\.id)).count, 36)
             try await expectEqual(find(who: "волков").lines.map(\.name), Array(repeating: "Волков Егор", count: 7))
             try await expectEqual(find(who: SchoolWithLibrary.gateCard(2)).lines.map(\.name), Array(repeating: "Гусева Анна", count: 7))
             try await expectEqual(find(who: "7Б", gate: yard.id).lines.map(\.name), ["Ежова Нина", "Дятлов Пётр"])
@@ -124,13 +124,13 @@ import Web
             try await expectEqual(find(day: day, refused: "yes").lines.map(\.name), ["Карта 00BC614E"])
             try await expect(find(who: "волков", day: day - 1).lines.isEmpty)
             let line = try #require(first.lines.first)
-            #expect(line.address == "/access/schools/\(school.school.text)/passages/\(line.id)")
+            expectEqual(line.address, "/access/schools/\(school.school.text)/passages/\(line.id)")
             try await expectEqual(keeper.post(try #require(line.address), ["take-back": "yes", "reason": "чужая карта"]).status, .seeOther)
             let other = try #require(first.lines.dropFirst().first?.address)
             try await expectEqual(keeper.post(other, ["direction": "left", "at": "9:07", "reason": "не туда"]).status, .seeOther)
             let corrected = try await find(day: day, gate: yard.id).lines
-            #expect(corrected.map(\.correction) == ["Отменён: чужая карта", "Исправлен: не туда"])
-            #expect(corrected.map(\.isTakenBack) == [true, false])
+            expectEqual(corrected.map(\.correction), ["Отменён: чужая карта", "Исправлен: не туда"])
+            expectEqual(corrected.map(\.isTakenBack), [true, false])
 
             let path = Routes.address("/access/schools/{school}/log", school.school, query: ["day": day])
             let page = try await keeper.get(path).body
@@ -174,10 +174,10 @@ import Web
             try await expectEqual(inside("гусев").desk.found.map(\.name), ["Гусева Анна"])
             try await expectEqual(inside("петр гусевич").desk.found.map(\.name), ["Дятлов Пётр"])
             let page = try await inside("белова")
-            #expect(page.desk.found.map(\.isInside) == [true])
-            #expect(page.list.groups.filter(\.hasPeople).map(\.name) == ["Не из этой школы"])
+            expectEqual(page.desk.found.map(\.isInside), [true])
+            expectEqual(page.list.groups.filter(\.hasPeople).map(\.name), ["Не из этой школы"])
             let log: Log = try await json(keeper, Routes.address("/access/schools/{school}/log", school.school, query: ["who": "волков"]))
-            #expect(log.lines.map(\.group) == ["не из этой школы"])
+            expectEqual(log.lines.map(\.group), ["не из этой школы"])
             let next = try await school.browser(client, otherGuard)
             let elsewhere: Log = try await json(next, Routes.address("/access/schools/{school}/log", other, query: ["who": "волков"]))
             #expect(elsewhere.lines.isEmpty)

@@ -101,9 +101,9 @@ import Testing
                 "\(here)/by-hand", ["person": school.pupils[2].text, "way": "entered", "building": school.school.text])
             let passages: [PassageRecorded] = try await told()
             let own: [PassageRecorded?] = school.pupils.prefix(3).map { pupil in passages.first { $0.personID == pupil } }
-            #expect(own.map { $0?.buildingID } == [annex, annex, nil] && own.map { $0?.byHand } == [nil, true, true])
+            expect(own.map { $0?.buildingID } == [annex, annex, nil] && own.map { $0?.byHand } == [nil, true, true])
             let desk: String = try await keeper.get("\(here)/inside").body
-            #expect(desk.ranges(of: ", Филиал</td>").count == 2 && desk.ranges(of: ", Основное</td>").count == 1)
+            expect(desk.ranges(of: ", Филиал</td>").count == 2 && desk.ranges(of: ", Основное</td>").count == 1)
             #expect(!desk.contains("в здании нет турникета"))
         }
     }
@@ -126,7 +126,7 @@ import Testing
             let expected: ExpectedByLessons? = try await site.database.read { tx in
                 try Directory.school(school.school, in: tx).map { try ExpectedByLessons(at: $0, site.at("16:00"), in: tx) }
             }
-            #expect((expected?.people[school.school]?[school.teacher] != nil) == isExpected, "\(version)")
+            expectEqual(expected?.people[school.school]?[school.teacher] != nil, isExpected, "\(version)")
         }
     }
 
@@ -151,8 +151,8 @@ import Testing
             let teacher: Browser = try await school.browser(client, school.teacher)
             let kept: RollCallList = try JSONDecoder().decode(
                 RollCallList.self, from: Data(try await teacher.get("/access/roll-call/list").body.utf8))
-            #expect(kept.buildingName == "Филиал" && kept.isByLessons == true && kept.otherBuildings?.map(\.buildingName) == ["Основное"])
-            #expect(kept.groups.first?.people.map { $0.hours != nil } == [false, false, true, true, true])
+            expect(kept.buildingName == "Филиал" && kept.isByLessons == true && kept.otherBuildings?.map(\.buildingName) == ["Основное"])
+            expectEqual(kept.groups.first?.people.map { $0.hours != nil }, [false, false, true, true, true])
 
             let keeper: Browser = try await school.browser(client, school.gateGuard)
             try await expect(keeper.get("\(here)/inside").body.contains("в здании нет турникета"))
@@ -190,7 +190,7 @@ import Testing
             let unwatched: [UUID: ExpectedByLessons.Reason] = try await site.database.read { tx in
                 try ExpectedByLessons.unwatchedBuildings(of: try #require(try Directory.school(gate.schoolID, in: tx)), at: now, in: tx)
             }
-            #expect(unwatched == [school.school: .silentGate])
+            expectEqual(unwatched, [school.school: .silentGate])
         }
     }
 

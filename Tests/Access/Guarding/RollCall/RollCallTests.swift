@@ -29,12 +29,12 @@ import Web
         let heard = now - 3600
         let pressed = now - 600
         for jump in [0, 86_400, -86_400, 4e9, -4e9, -300] as [TimeInterval] {
-            #expect(Self.press(.v7(), at: pressed, heard: heard, sent: now, jump: jump).moment.time(receivedAt: now) == pressed)
+            expectEqual(Self.press(.v7(), at: pressed, heard: heard, sent: now, jump: jump).moment.time(receivedAt: now), pressed)
         }
         // The clock was set before the press.
         for jump in [86_400, -86_400, 300] as [TimeInterval] {
             let moment = RollCallMarks.Moment(heardAt: Self.milliseconds(heard), at: Self.milliseconds(pressed + jump), age: 600_000)
-            #expect(moment.time(receivedAt: now) == pressed)
+            expectEqual(moment.time(receivedAt: now), pressed)
         }
         for wild in [1e308, -1e308, 0] {
             let time = RollCallMarks.Moment(heardAt: wild, at: wild, age: wild).time(receivedAt: now)
@@ -81,10 +81,10 @@ import Web
                 for marks in order { try marks.merge(at: place, from: sender, mayEnd: true, now: now, in: tx) }
                 return try RollCall.all(at: place, in: tx).map { (call: $0, out: Set(try $0.ticks(at: place, in: tx).map(\.person))) }
             }
-            #expect(found.map(\.out) == expected, "seed \(seed)")
-            #expect(found.map(\.call.starts.count) == [3, 3, 3], "seed \(seed)")
-            #expect(found.map(\.call.endedAt) == [nil, alarms[1] + 600, nil], "seed \(seed)")
-            #expect(found.map { $0.call.isRunning(at: now) } == [false, false, true], "seed \(seed)")
+            expectEqual(found.map(\.out), expected, "seed \(seed)")
+            expectEqual(found.map(\.call.starts.count), [3, 3, 3], "seed \(seed)")
+            expectEqual(found.map(\.call.endedAt), [nil, alarms[1] + 600, nil], "seed \(seed)")
+            expectEqual(found.map { $0.call.isRunning(at: now) }, [false, false, true], "seed \(seed)")
         }
     }
 
@@ -111,19 +111,19 @@ import Web
             let phone = RollCallMarks(starts: [start])
             for batches in [[phone, guarded], [guarded, phone, phone]] {
                 let calls = try await stored(batches)
-                #expect(calls.map(\.starts) == [[own, guards]] && calls.map(\.beganAt) == [alarm])
+                expect(calls.map(\.starts) == [[own, guards]] && calls.map(\.beganAt) == [alarm])
             }
         }
         let ended = RollCallMarks(starts: [press(own, alarm, jump: change)], ends: [press(own, alarm + 600, jump: change)])
         let endOnly = RollCallMarks(starts: [press(own, alarm)], ends: ended.ends)
         for phone in [ended, endOnly] {
             let calls = try await stored([phone, guarded])
-            #expect(calls.map(\.endedAt) == [alarm + 600])
+            expectEqual(calls.map(\.endedAt), [alarm + 600])
         }
         // A drill of three hours ago stays apart, although its phone's clock was set back by just that much.
         let drill = RollCallMarks(starts: [press(own, alarm - change, jump: -change), press(.v7(), alarm - change + 60)])
         let apart = try await stored([drill, guarded])
-        #expect(apart.map(\.starts.count) == [2, 1])
+        expectEqual(apart.map(\.starts.count), [2, 1])
     }
 
     private struct Result: Decodable {
@@ -166,12 +166,12 @@ import Web
             ]
             let list = try await send(RollCallMarks(starts: [begin], ends: [begin], ticks: ticks), by: teacher)
             let call = try #require(list.call, "a teacher does not end it")
-            #expect(list.own == "class-7Б" && !list.mayEnd && call.ticks.count == 3)
-            #expect(list.groups.first?.people.map(\.isInside) == [true, false, true, false, false])
+            expect(list.own == "class-7Б" && !list.mayEnd && call.ticks.count == 3)
+            expectEqual(list.groups.first?.people.map(\.isInside), [true, false, true, false, false])
             let running = try await result(call.address, teacher)
-            #expect(
+            expect(
                 running.missing.map(\.name) == ["Волков Егор", "Гусева Анна"] && running.missing.first?.note.hasPrefix("выход в") == true)
-            #expect(running.out.map(\.name) == ["Белова Маша", "Ежова Нина", "<b>Курьер"])
+            expectEqual(running.out.map(\.name), ["Белова Маша", "Ежова Нина", "<b>Курьер"])
             try await expect(teacher.get(call.address).body.contains("&lt;b&gt;Курьер"))
 
             // The same without scripts.
@@ -182,10 +182,10 @@ import Web
             try await school.pass(3, .entered, at: Date() + 60)
             try await expectEqual(result(call.address, keeper).missing.map(\.name), ["Гусева Анна"])
             let after = try await send(RollCallMarks(ticks: [Tick(id: .v7(), start: start, person: pupils[2])]), by: teacher)
-            #expect(after.call == nil && after.ended?.address == call.address)
+            expect(after.call == nil && after.ended?.address == call.address)
             let kept = try await result(call.address, keeper)
-            #expect(kept.missing.isEmpty && kept.out.map(\.name) == ["Белова Маша", "Волков Егор", "Гусева Анна", "<b>Курьер"])
-            #expect(kept.out.map { $0.note.contains("после завершения") } == [false, false, true, false])
+            expect(kept.missing.isEmpty && kept.out.map(\.name) == ["Белова Маша", "Волков Егор", "Гусева Анна", "<b>Курьер"])
+            expectEqual(kept.out.map { $0.note.contains("после завершения") }, [false, false, true, false])
 
             let next = try #require(try await keeper.post("/access/roll-calls").location)
             try await expect(result(next, keeper).out.isEmpty)
@@ -216,9 +216,9 @@ import Web
             try await school.pass(1, .entered, at: Date() + 1)
             let after = try #require(try await send(RollCallMarks(), by: keeper).call)
             let expected: Bool? = isSomebodyInside ? nil : true
-            #expect(before.expectsEverybody == expected && after.expectsEverybody == expected)
+            expect(before.expectsEverybody == expected && after.expectsEverybody == expected)
             let warns = try await keeper.get(after.address).body.contains("Сверьтесь со списками классов")
-            #expect(warns == !isSomebodyInside)
+            expectEqual(warns, !isSomebodyInside)
         }
     }
 
@@ -295,7 +295,7 @@ import Web
             let all = ["Белова Маша", "Волков Егор", "Гость"]
             try await expectEqual([located(keeper), located(teacher), located(colleague)], [all, pupils, []])
             let copy = try await send(RollCallMarks(), by: colleague).groups
-            #expect(copy.first?.people.count { $0.isWithheld == true } == 5 && !copy.contains { $0.id == "visitors" })
+            expect(copy.first?.people.count { $0.isWithheld == true } == 5 && !copy.contains { $0.id == "visitors" })
 
             try await school.database.transaction { try FireMode.start(school: place, by: other, at: now, in: $0) }
             try await expectEqual(located(colleague), all)
@@ -309,7 +309,7 @@ import Web
             _ = try await keeper.post(call + "/end")
             try await expect(located(colleague).isEmpty)
             let own = try await result(call, teacher)
-            #expect((own.out + own.missing).map(\.name) == pupils)
+            expectEqual((own.out + own.missing).map(\.name), pupils)
             let page = try await colleague.get(call).body
             #expect(page.contains("Вышли: 2") && page.contains("Полный итог") && !(all + ["Курьер"]).contains { page.contains($0) })
         }

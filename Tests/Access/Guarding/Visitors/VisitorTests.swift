@@ -96,7 +96,7 @@ import Testing
         let today = school.today
         let inside = try await school.database.read { try Presence.inside(school: here, on: today, in: $0) }
         let expected = last.filter { $0.value.way == .entered }
-        #expect(Set(inside.keys) == Set(expected.keys))
+        expectEqual(Set(inside.keys), Set(expected.keys))
     }
 
     @Test("BY-09: pressed twice, and the card found after all: it is one passage; the family reads who has written it down")
@@ -167,7 +167,7 @@ import Testing
             try await expect(teacher.get("/access/visitors").body.contains("Вы никого не ждёте"))
             let wrong = try await teacher.post(
                 "/access/visitors", ["name": "", "purpose": "о поездке", "from": "2020-01-01", "begins": "11:00", "ends": "10:00"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"о поездке\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"о поездке\""))
             for text in ["Напишите, кто придёт.", "Этот день уже прошёл.", "Время ухода должно быть позже времени прихода."] {
                 #expect(wrong.body.contains(text), "\(text)")
             }
@@ -213,7 +213,7 @@ import Testing
             let desk = "/access/schools/\(school.school.text)/visitors"
             let keeper = try await school.browser(client, school.gateGuard)
             let wrong = try await keeper.post(desk, ["name": "Курьер", "host": "Никтоев"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"Курьер\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"Курьер\""))
             try await expectEqual(told(), 0)
             let done = try await keeper.visit(try #require(try await keeper.post(desk, ["name": "Курьер", "host": "ветр"]).location))
             #expect(done.body.contains("Вход записан: Курьер. Сообщили:"))
@@ -247,7 +247,7 @@ import Testing
             try AnnounceVisitor(school: school.school, facts: facts, by: school.teacher).run(id, at: now - 20 * 86_400, in: tx)
             return try admit.letIn(in: tx)
         }
-        #expect(outcome == .cameIn)
+        expectEqual(outcome, .cameIn)
         let forget = EraseVisitors(context: JobContext(school.database, school.outbox))
         try await expectEqual(forget.round(at: now), 1, "nobody has noted that he has gone")
         try await expectEqual(told(), 2)

@@ -31,10 +31,10 @@ import Testing
                 return try await group.reduce(into: [(UUID, Wardrobe.Touched)]()) { $0.append($1) }
             }
             let coats = try await database.read { try wardrobe.coats(in: $0) }
-            #expect(Set(coats.map(\.hook)).count == coats.count && coats.allSatisfy { (1...3).contains($0.hook) })
+            expect(Set(coats.map(\.hook)).count == coats.count && coats.allSatisfy { (1...3).contains($0.hook) })
             let after = Set(coats.map(\.person))
             for person in school.pupils {
-                if !people.contains(person) { #expect(before.contains(person) == after.contains(person)) }
+                if !people.contains(person) { expectEqual(before.contains(person), after.contains(person)) }
                 if people.contains(person), before.contains(person) { #expect(!after.contains(person)) }
             }
             // Nobody is sent away while a hook is free.

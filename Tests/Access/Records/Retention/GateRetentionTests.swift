@@ -52,7 +52,7 @@ import Testing
     @Test("a term that is too short, negative or endless stops the start", arguments: ["59", "-1", "9223372036854775807"])
     func refused(days: String) async throws {
         let refusal = try await #require(throws: ConfigurationRefused.self) { try await sweeper(["retention.passageDays": days]) }
-        #expect(refusal.faults == ["retention.passageDays must be 0, or from 60 to 36500, not \(days)"])
+        expectEqual(refusal.faults, ["retention.passageDays must be 0, or from 60 to 36500, not \(days)"])
     }
 
     @Test(

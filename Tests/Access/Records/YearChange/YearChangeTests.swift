@@ -113,7 +113,7 @@ import Testing
         try await expectEqual(opens("0007654321"), school.pupils[2])
         try await expectEqual(school.database.read { try Admission.cards(of: school.school, in: $0) }.count, isApplied ? 1 : 2)
         let permitted = try await school.database.read { try LeavePermission.of(school: school.school, on: school.today + 3, in: $0) }
-        #expect(Set(permitted.map(\.personID)) == Set(school.pupils.dropFirst(isApplied ? 1 : 0)))
+        expectEqual(Set(permitted.map(\.personID)), Set(school.pupils.dropFirst(isApplied ? 1 : 0)))
         let answers = try await school.database.rows("select count(*) from outbox where type = \(AccessFollowedYear.name)", as: Int.self)
         #expect((answers.first ?? 0) >= 2)
     }
@@ -177,12 +177,12 @@ import Testing
                 try WhenYearChanges.react(to: Received(scheduled), in: tx, school.outbox)
                 return try school.counter.lend([physics], toClass: nextClass, in: tx)
             }
-            #expect(given == 3)
+            expectEqual(given, 3)
             try await expectEqual(school.open(of: school.pupils[1]).map(\.title), ["Алгебра"])
             let librarian = try await school.browser(client, school.librarian)
             let page = try await librarian.get("/access/classes/\(nextClass.text)/textbooks").body
             #expect(page.contains("уже новые составы") && page.contains("Гусева Анна") && !page.contains("Белова"))
-            #expect(page.matches(of: /name="loan" value="[^"]+" checked/).count == 3)
+            expectEqual(page.matches(of: /name="loan" value="[^"]+" checked/).count, 3)
             let list = try await librarian.get("/access/schools/\(school.school.text)/library/last-year").body
             #expect(list.contains(/(?s)Выпускники и выбывшие.*Белова Маша.*Волков Егор.*8\u{a0}«Б».*Гусева Анна/))
         }
@@ -235,9 +235,9 @@ import Testing
             let nextClass = nextClass
             let counterOfBooks = school.counter
             let given = try await school.database.transaction { try counterOfBooks.lend([geometry, physics], toClass: nextClass, in: $0) }
-            #expect(given == 6)
+            expectEqual(given, 6)
             let page = try await librarian.get("/access/classes/\(nextClass.text)/textbooks").body
-            #expect(
+            expect(
                 page.matches(of: /name="loan" value="[^"]+" checked/).count == 3 && page.contains("Отмечены только учебники прошлого года"))
             let line = try await head.get("\(here)/year-change/line").body
             #expect(
@@ -245,11 +245,11 @@ import Testing
                     && !line.contains("Белова"))
 
             let files = try Self.files(of: try await head.bytes("\(here)/export.zip"))
-            #expect(
+            expect(
                 files.count == 6 && files["cards.xlsx"] != nil && files["README.txt"]?.contains("loans.csv") == true)
-            #expect(files["catalogue.csv"]?.split(whereSeparator: \.isNewline).count == 16)
-            #expect(files["loans.csv"]?.split(whereSeparator: \.isNewline).count == 14)
-            #expect(files.first { $0.key.hasPrefix("passages-") }?.value.contains("Гусева Анна;7Б;вход") == true)
+            expectEqual(files["catalogue.csv"]?.split(whereSeparator: \.isNewline).count, 16)
+            expectEqual(files["loans.csv"]?.split(whereSeparator: \.isNewline).count, 14)
+            expectEqual(files.first { $0.key.hasPrefix("passages-") }?.value.contains("Гусева Анна;7Б;вход"), true)
             try await expectEqual(school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self), [1])
             for path in ["export.zip", "year-change/line"] { try await expectEqual(librarian.get("\(here)/\(path)").status, .notFound) }
             try await expectEqual(school.browser(client, school.teacher).get("\(here)/library/last-year").status, .notFound)

@@ -24,14 +24,14 @@ import Web
     @Test("a controller is asked for Basic, and needs its own password, make and address")
     func basic() async throws {
         let asked = try await client(nil).say()
-        #expect(asked.status == 401 && asked.headers[.wwwAuthenticate]?.hasPrefix("Basic realm=") == true)
+        expect(asked.status == 401 && asked.headers[.wwwAuthenticate]?.hasPrefix("Basic realm=") == true)
         for (caller, status) in [
             (client("gate-1"), 200), (client("device.gate-1"), 200), (client("gate-1", "wrong"), 401), (client("gate-1", ""), 401),
             (client("nobody"), 401), (client("hall"), 401), (client("gate-2"), 403), (client("gate-2", from: "203.0.113.9"), 200),
         ] {
             try await expectEqual(caller.say().status, status)
         }
-        #expect(site.link.with { $0.refusals } == [.wrongPassword, .wrongPassword, .unknownCaller, .unknownCaller, .wrongAddress])
+        expectEqual(site.link.with { $0.refusals }, [.wrongPassword, .wrongPassword, .unknownCaller, .unknownCaller, .wrongAddress])
         try await expectEqual(site.client.get("/ironlogic").status, 404)
     }
 

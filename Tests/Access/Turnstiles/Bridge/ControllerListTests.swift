@@ -21,19 +21,19 @@ import Testing
     func loading() async throws {
         var controller = ModelController(cards: [9999])
         try await controller.settle(site.client)
-        #expect(controller.cards == [9999], "nothing is cleared before the list is at hand")
+        expectEqual(controller.cards, [9999], "nothing is cleared before the list is at hand")
         try site.send(version: 1, add: 1...3000)
         var calls = 0
         while case let reply = try await controller.call(site.client), reply.text.contains("_cards") {
             calls += 1
-            #expect(reply.text.utf8.count <= IronLogicAnswer.mostBytes && reply.object["interval"] as? Int == 1)
-            #expect(controller.isOnline && site.memory.state.confirmedVersion == 0, "while cards are missing it asks")
+            expect(reply.text.utf8.count <= IronLogicAnswer.mostBytes && reply.object["interval"] as? Int == 1)
+            expect(controller.isOnline && site.memory.state.confirmedVersion == 0, "while cards are missing it asks")
             if calls == 20 { try site.send(version: 2, since: 1, remove: [7]) }
-            #expect(controller.cards.contains(7) == (calls <= 20))
+            expectEqual(controller.cards.contains(7), calls <= 20)
         }
         try await controller.settle(site.client)
-        #expect(calls <= 85 && controller.cards == Set(1...3000).subtracting([7]) && !controller.isOnline)
-        #expect(controller.operations.count { $0 == "clear_cards" } == 1)
+        expect(calls <= 85 && controller.cards == Set(1...3000).subtracting([7]) && !controller.isOnline)
+        expectEqual(controller.operations.count { $0 == "clear_cards" }, 1)
         try await eventually("version 2 is confirmed") { site.statuses.contains { $0.list == 2 } }
         #expect(!site.statuses.contains { $0.list == 1 || $0.problem != nil })
     }
@@ -45,7 +45,7 @@ import Testing
         try await controller.call(site.client)
         #expect(controller.isOnline)
         try await controller.settle(site.client)
-        #expect(!controller.isOnline && controller.cards == Set(101...200))
+        expect(!controller.isOnline && controller.cards == Set(101...200))
     }
 
     @Test("a three-byte card has flag 32, and a command has no other fields than its own")
@@ -67,10 +67,10 @@ import Testing
         try site.send(version: 5, add: 2...100)
         try site.send(version: 6, since: 5, add: [200], until: Day("2026-12-01"))
         try await controller.settle(site.client)
-        #expect(controller.operations == ["del_cards", "add_cards"] && controller.cards.contains(200))
+        expect(controller.operations == ["del_cards", "add_cards"] && controller.cards.contains(200))
         site.pass(seconds: 16 * 3600)
         try await controller.call(site.client)
-        #expect(controller.cards == Set(2...100))
+        expectEqual(controller.cards, Set(2...100))
     }
 
     @Test("parts count only when all have come, and changes only on top of a version that is held")
@@ -83,12 +83,12 @@ import Testing
         for twice in [part(5, number: 2, of: 2, user: 2), part(5, number: 2, of: 2, user: 2), part(5, number: 3, of: 2, user: 9)] {
             list.take(twice)
         }
-        #expect(!early && list.version == 0)
+        expect(!early && list.version == 0)
         list.take(part(5, number: 1, of: 2, user: 1))
         let gap = list.take(part(8, since: 7, user: 8))
         let stale = list.take(part(4, since: 3, user: 4))
         let overlapping = list.take(part(6, since: 4, user: 6))
-        #expect(!gap && stale && overlapping && list.version == 6 && Set(list.entries.map(\.user)) == [1, 2, 6])
+        expect(!gap && stale && overlapping && list.version == 6 && Set(list.entries.map(\.user)) == [1, 2, 6])
     }
 
     @Test("a controller that was reset gets its cards again; one that was replaced, or long away, is cleared first")
@@ -97,14 +97,14 @@ import Testing
         controller.cards = []
         controller.obey(try await site.client.say(#"{"id":1,"operation":"power_on","active":0,"mode":0}"#))
         try await controller.settle(site.client)
-        #expect(controller.cards == Set(1...50) && !controller.operations.contains("clear_cards"))
+        expect(controller.cards == Set(1...50) && !controller.operations.contains("clear_cards"))
         controller = ModelController(cards: [777], serial: 60000)
         try await controller.settle(site.client)
-        #expect(controller.cards == Set(1...50))
+        expectEqual(controller.cards, Set(1...50))
         controller.cards.insert(888)
         site.pass(seconds: 4 * 86_400)
         try await controller.settle(site.client)
-        #expect(controller.cards == Set(1...50) && site.memory.state.confirmedVersion == 1)
+        expect(controller.cards == Set(1...50) && site.memory.state.confirmedVersion == 1)
     }
 
     @Test("a full controller is filled to its last place, reported, left in peace, and tried again later")
@@ -112,12 +112,12 @@ import Testing
         var controller = ModelController(capacity: 50)
         try site.send(version: 1, add: 1...60)
         try await controller.settle(site.client)
-        #expect(controller.cards.count == 50 && site.memory.state.confirmedVersion == 0 && controller.isOnline)
+        expect(controller.cards.count == 50 && site.memory.state.confirmedVersion == 0 && controller.isOnline)
         try await site.reports(.additionsRefused)
         controller.capacity = 60
         site.pass(seconds: 600)
         try await controller.settle(site.client)
-        #expect(controller.cards.count == 60 && site.memory.state.confirmedVersion == 1 && site.memory.state.problem == nil)
+        expect(controller.cards.count == 60 && site.memory.state.confirmedVersion == 1 && site.memory.state.problem == nil)
     }
 
     @Test("a card that cannot be deleted is reported, holds up no other, and goes by clearing the controller")
@@ -126,14 +126,14 @@ import Testing
         controller.stuck = [3]
         try site.send(version: 2, since: 1, remove: [3, 4])
         try await controller.settle(site.client)
-        #expect(controller.cards.contains(3) && !controller.cards.contains(4) && site.memory.state.confirmedVersion == 1)
+        expect(controller.cards.contains(3) && !controller.cards.contains(4) && site.memory.state.confirmedVersion == 1)
         try await site.reports(.removalsRefused)
         for _ in 0..<4 {
             site.pass(seconds: 60)
             try await controller.settle(site.client)
         }
-        #expect(controller.cards == Set(1...10).subtracting([3, 4]) && site.memory.state.confirmedVersion == 2)
-        #expect(site.memory.state.problem == nil)
+        expect(controller.cards == Set(1...10).subtracting([3, 4]) && site.memory.state.confirmedVersion == 2)
+        expectNil(site.memory.state.problem)
     }
 
     @Test("answers that keep getting lost are reported, and the controller is no longer hurried")
@@ -142,10 +142,10 @@ import Testing
         try site.send(version: 2, since: 1, remove: [3])
         var intervals: [Int?] = []
         for _ in 0..<3 { intervals.append(try await controller.call(site.client, losingAnswer: true).object["interval"] as? Int) }
-        #expect(intervals == [1, 1, 10])
+        expectEqual(intervals, [1, 1, 10])
         try await site.reports(.noConfirmation)
         try await controller.settle(site.client)
-        #expect(!controller.cards.contains(3) && site.memory.state.problem == nil)
+        expect(!controller.cards.contains(3) && site.memory.state.problem == nil)
     }
 
     @Test("a controller that confirms one call late still gets its list")
@@ -157,7 +157,7 @@ import Testing
             swap(&controller.confirmations, &late)
             try await controller.call(site.client)
         }
-        #expect(controller.cards == Set(1...100) && site.memory.state.confirmedVersion == 1)
+        expect(controller.cards == Set(1...100) && site.memory.state.confirmedVersion == 1)
     }
 
     @Test("whatever is lost, late or restarted, a confirmed version is what the controller holds", arguments: Seeds.of(0..<8))
@@ -184,9 +184,9 @@ import Testing
             let isLost = random.chance(20)
             try await controller.call(site.client, losingAnswer: isLost)
             if !isLost { #expect(controller.cards.isSubset(of: wanted), "a removal waits for one call only") }
-            if site.memory.state.confirmedVersion == version { #expect(controller.cards == wanted) }
+            if site.memory.state.confirmedVersion == version { expectEqual(controller.cards, wanted) }
         }
         try await controller.settle(site.client)
-        #expect(controller.cards == wanted && site.memory.state.confirmedVersion == version && !controller.isOnline)
+        expect(controller.cards == wanted && site.memory.state.confirmedVersion == version && !controller.isOnline)
     }
 }

@@ -50,7 +50,7 @@ import Testing
         let clients = [copy(of: site), copy(of: site)].map { BridgeClient(bridge: $0.bridge, user: "gate-1", password: made.password) }
         var controller = ModelController(cards: [1])
         for turn in 0..<4 { try await controller.call(clients[turn % 2]) }
-        #expect(controller.cards == [0xBC614E, 0xAA0002] && controller.operations.count { $0.hasSuffix("_cards") } == 2)
+        expect(controller.cards == [0xBC614E, 0xAA0002] && controller.operations.count { $0.hasSuffix("_cards") } == 2)
         try await eventually("the list is confirmed") { try await site.state(of: "gate-1")?.isConfirmed == true }
 
         let time = WallClock(Date(), in: .moscow).text
@@ -61,14 +61,14 @@ import Testing
         try await site.set(card, .blocked)
         _ = try await site.sent()
         try await controller.call(clients[0])
-        #expect(controller.cards == [0xAA0002])
+        expectEqual(controller.cards, [0xAA0002])
         let asked = try await clients[1].say(#"{"id":5,"operation":"check_access","card":"000000BC614E","reader":1}"#)
-        #expect(asked.messages.first?["granted"] as? Int == 0)
+        expectEqual(asked.messages.first?["granted"] as? Int, 0)
         try await eventually("the guard is shown the refusal") { try await site.count("refusal") == 1 }
 
         try await clients[0].say(#"{"id":8,"operation":"events","events":[{"event":38,"time":"\#(time)","flag":771}]}"#)
         try await controller.call(clients[1])
-        #expect(controller.mode == 2)
+        expectEqual(controller.mode, 2)
 
         try await expectEqual(BridgeClient(bridge: clients[0].bridge, user: "gate-1", password: "wrong").say().status, 401)
         try await eventually("the installer is shown it") { try await site.count("device_message where fault = 'wrongPassword'") == 1 }
@@ -97,14 +97,14 @@ import Testing
         let client = BridgeClient(bridge: copy(of: site).bridge, user: "gate-1", password: made.password)
         var controller = ModelController()
         try await controller.settle(client)
-        #expect(controller.cards == [0xBC614E, 0x7F_22AA_0002])
+        expectEqual(controller.cards, [0xBC614E, 0x7F_22AA_0002])
         try await eventually("the list is confirmed") { try await site.state(of: "gate-1")?.isConfirmed == true }
 
         try await client.say(#"{"id":1,"operation":"power_on","active":1,"mode":0,"reader_protocol":"wiegand"}"#)
         try await eventually("it sees 24 bits") { try await site.count("device where settings #>> '{cards,bits}' = '24'") == 1 }
         _ = try await site.sent()
         try await controller.settle(client)
-        #expect(controller.cards == [0xBC614E, 0xAA0002])
+        expectEqual(controller.cards, [0xBC614E, 0xAA0002])
     }
 
     @Test("a call without a password is shown at the devices that may have made it, by either bridge, and is no sign of life")
@@ -123,9 +123,9 @@ import Testing
         let shown = try await site.database.rows(
             "select name || ' ' || body from device_message join device d on d.id = device_id where kind = 'call' order by name",
             as: String.self)
-        #expect(shown == ["hall 10.0.0.7", "listed 192.168.1.40 …123", "new …123"])
+        expectEqual(shown, ["hall 10.0.0.7", "listed 192.168.1.40 …123", "new …123"])
         let health = try await site.database.read { [school = site.school] in try DeviceHealth.all(of: school, at: Date(), in: $0) }
-        #expect(health.values.count { $0.heardAt != nil } == 1 && health.values.count { $0.fault != nil } == 3)
+        expect(health.values.count { $0.heardAt != nil } == 1 && health.values.count { $0.fault != nil } == 3)
     }
 
     @Test(
@@ -149,7 +149,7 @@ import Testing
         try await copy(of: site).link.note(refused, as: .zkTeco, of: nil)
         let shown = try await site.database.rows(
             "select name from device_message join device d on d.id = device_id order by name", as: String.self)
-        #expect(shown == shownAt)
+        expectEqual(shown, shownAt)
     }
 
     @Test("AX-01: a terminal's own user 1 is not the list's user 1")
@@ -185,10 +185,10 @@ import Testing
         let log = TerminalLog("\(marks[0])\t1\t1\n\(marks[1])\t1\t0\n\(marks[2])\t1\t0\n")
         let users = try NamedRows(Data("user,person_number\n1,P0217\n".utf8), name: "users.csv", as: CardList.users)
         let done = try #require(try await ImportLog(log, device: "door", users: users).run(site.database, site.outbox, at: Date()))
-        #expect(done.strangers == ["900000002"] && done.result.passages == 1 && done.result.doubleTouches == 1)
+        expect(done.strangers == ["900000002"] && done.result.passages == 1 && done.result.doubleTouches == 1)
         let ways = try await site.database.rows(
             "select direction from passage where person_id = \(masha) order by occurred_at", as: String.self)
-        #expect(ways == ["entered", "left"])
+        expectEqual(ways, ["entered", "left"])
     }
 
     @Test("while the database is away a copy still signs a server in, takes its passages and opens the way out")

@@ -34,8 +34,8 @@ import Testing
         let command = #"{"id":880268351,"operation":"set_active","active":1,"online":\#(asksOnline ? 1 : 0)}"#
         for body in [#"{"type":"Z5-R WEB BT","sn":50123,"messages":[\#(message)]}"#, message] {
             let reply = try await site.client.post("/ironlogic", body)
-            #expect(reply.text == #"{"date":"2026-12-01 17:05:12","interval":10,"messages":[\#(command)]}"#)
-            #expect(reply.headers[.connection] == "close")
+            expectEqual(reply.text, #"{"date":"2026-12-01 17:05:12","interval":10,"messages":[\#(command)]}"#)
+            expectEqual(reply.headers[.connection], "close")
         }
         try await expect(site.client.say(#"{"id":2,"operation":"ping","active":1,"mode":0}"#).text.hasSuffix(#""messages":[]}"#))
         try await expect(site.client.say(#"{"id":880268351,"operation":"ping","active":0,"mode":0}"#).text.contains(command))
@@ -49,7 +49,7 @@ import Testing
         let told = site.readings().map { "\($0.key.split(separator: "/")[1]) \($0.result) \($0.direction?.rawValue ?? "")" }
         let refused = ["2 refused entered", "7 refused left", "10 refused entered", "55 refused left"]
         let withSensor = ["16 passed entered", "17 passed left", "41 abandoned left"] + refused
-        #expect(told == (hasSensor ? withSensor : ["4 passed entered", "5 passed left"] + refused + ["8 passed entered"]))
+        expectEqual(told, hasSensor ? withSensor : ["4 passed entered", "5 passed left"] + refused + ["8 passed entered"])
     }
 
     @Test("events travel as stored readings in local time, and keep their keys in any batch")
@@ -59,13 +59,13 @@ import Testing
         try await site.client.say(events([old]))
         let alone = site.readings()
         let message = try EdgeMessage.readings(alone).brokerMessage(from: "gate-1", to: "school.edge")
-        #expect(message.routingKey == "device.gate-1.reading" && message.isPersistent)
+        expect(message.routingKey == "device.gate-1.reading" && message.isPersistent)
         let read = try ReadingMessage(message.body, from: "gate-1")
-        #expect(read.isStored && read.readings.map(\.direction) == [.left] && read.readings.map(\.slips) == [[]])
+        expect(read.isStored && read.readings.map(\.direction) == [.left] && read.readings.map(\.slips) == [[]])
         expectEqual(read.readings.first?.deviceTime, try Date("2026-11-28T04:59:03Z", strategy: .iso8601))
-        #expect(read.readings.first?.card?.value == 0xB5_009E_C1A8)
+        expectEqual(read.readings.first?.card?.value, 0xB5_009E_C1A8)
         try await site.client.say(events([event(5), old]), events([old]))
-        #expect(site.readings().dropFirst() == (alone + alone)[...])
+        expectEqual(site.readings().dropFirst(), (alone + alone)[...])
     }
 
     @Test("nothing is acknowledged that the broker has not confirmed, and the clock is set all the same")
@@ -73,7 +73,7 @@ import Testing
         let site = site()
         site.link.with { $0.isBrokerAway = true }
         let reply = try await site.client.say(events([event(4)]))
-        #expect(taken(reply) == 0 && reply.object["date"] as? String == "2026-12-01 08:05:12")
+        expect(taken(reply) == 0 && reply.object["date"] as? String == "2026-12-01 08:05:12")
         site.link.with { ($0.isBrokerAway, $0.isMemoryAway) = (false, true) }
         expect(taken(try await site.client.say(events([event(4)]))) == 1 && site.readings().count == 1)
     }
@@ -84,10 +84,10 @@ import Testing
         let bad = ["17", #"{"event":[]}"#, event(4, "yesterday"), event(4, card: "BC614G")]
         let reset = [event(4, "2000-01-01 00:00:09"), event(4, "2000-00-00 00:00:09")]
         expectEqual(taken(try await site.client.say(events(bad + [event(4, "2026-05-20 08:00:00"), event(4)] + reset))), 8)
-        #expect(site.readings().map(\.at) == ["2026-12-01T08:05:11", "2000-01-01T00:00:09", nil])
+        expectEqual(site.readings().map(\.at), ["2026-12-01T08:05:11", "2000-01-01T00:00:09", nil])
         try await site.reports(.unreadableRecords(4))
         try await site.reports(.outdatedRecords(1))
-        #expect(BridgeProblem.unreadableRecords(4).text == "Пропущено нечитаемых записей: 4.")
+        expectEqual(BridgeProblem.unreadableRecords(4).text, "Пропущено нечитаемых записей: 4.")
     }
 
     @Test("a log that begins with a reset clock is old at first contact, after a silence, and if it spreads over hours")
@@ -95,7 +95,7 @@ import Testing
         let site = site()
         func kept(_ times: String...) async throws -> Int {
             let reply = try await site.client.say(events(times.map { event(4, "2000-01-01 \($0):00") }))
-            #expect(taken(reply) == times.count)
+            expectEqual(taken(reply), times.count)
             return site.readings().count
         }
         try await expectEqual(kept("08:05"), 0)
@@ -110,7 +110,7 @@ import Testing
         try await site.client.say(#"{"id":1,"operation":"power_on","active":0,"mode":0}"#)
         try await expectEqual(kept("00:02"), 0)
         try await site.client.say(events([event(4)]))
-        #expect(site.readings().count == 1)
+        expectEqual(site.readings().count, 1)
         try await expectEqual(kept("00:04"), 1)
     }
 
@@ -135,7 +135,7 @@ import Testing
         site.link.with { $0.allows = false }
         try await expectEqual(granted(site, "000000BC614E", reader: 2), 0)
         let asked = site.link.with { $0.questions }
-        #expect(asked.map { $0.direction.flatMap(Direction.init(sent:)) } == [.entered, .left] && asked[0].id != asked[1].id)
+        expect(asked.map { $0.direction.flatMap(Direction.init(sent:)) } == [.entered, .left] && asked[0].id != asked[1].id)
         #expect(asked.allSatisfy { $0.card == "000000BC614E" && $0.form == "hex12" })
     }
 
@@ -160,18 +160,18 @@ import Testing
         var controller = ModelController()
         controller.mode = 1
         try await controller.settle(site.client)
-        #expect(controller.mode == 1)
+        expectEqual(controller.mode, 1)
         try site.change { $0.state.isFire = true }
         try await controller.call(site.client, losingAnswer: true)
         try await controller.call(site.client)
-        #expect(controller.mode == 2)
+        expectEqual(controller.mode, 2)
         try await controller.settle(site.client)
         controller.mode = 0
         try await controller.settle(site.client)
-        #expect(controller.mode == 2)
+        expectEqual(controller.mode, 2)
         try site.change { $0.state.isFire = false }
         try await controller.settle(site.client)
-        #expect(controller.mode == 0)
+        expectEqual(controller.mode, 0)
     }
 
     @Test("a fire input is told at once; one in a backlog only if it has not ended, and only once")
@@ -181,16 +181,16 @@ import Testing
         var fires: Int { site.statuses.count { $0.fire == true } }
         for flag in [0x0303, 0x0001, 0x0100] { try await site.client.say(events([event(38, flag: flag)])) }
         try await site.client.say(events([event(38, flag: 0x0200)]), ping)
-        #expect(fires == 3)
+        expectEqual(fires, 3)
         let old = event(38, "2026-11-28 10:00:00", flag: 0x0303)
         try await site.client.say(events([old]))
         try await site.client.say(events([event(38, "2026-11-28 10:20:00", flag: 0x0002)]))
         try await site.client.say(ping)
-        #expect(fires == 3)
+        expectEqual(fires, 3)
         site.link.with { $0.isMemoryAway = true }
         expectEqual(taken(try await site.client.say(events([old]))), 0)
         site.link.with { $0.isMemoryAway = false }
         for message in [events([old]), ping, ping] { try await site.client.say(message) }
-        #expect(fires == 4)
+        expectEqual(fires, 4)
     }
 }

@@ -29,13 +29,13 @@ import Testing
         let logs = [log(503, point: 2), log(501), log(502, direction: 1, card: ""), log(504, direction: 3)]
         try await expectEqual(deliver(logs, by: site.client).text, #"{"confirmedLogId":504}"#)
         let hall = site.readings()
-        #expect(hall.first == BridgedReading(key: "501/1796101511", at: "2026-12-01T05:05:11Z", card: "BC614E", direction: .entered))
-        #expect(hall.map(\.direction) == [.entered, .left, nil] && hall.map(\.user) == [nil, 17, nil])
-        #expect(
-            site.readings(of: "gym") == [BridgedReading(key: "503/1796101511", at: "2026-12-01T05:05:11", card: "BC614E", direction: .left)]
+        expectEqual(hall.first, BridgedReading(key: "501/1796101511", at: "2026-12-01T05:05:11Z", card: "BC614E", direction: .entered))
+        expect(hall.map(\.direction) == [.entered, .left, nil] && hall.map(\.user) == [nil, 17, nil])
+        expectEqual(
+            site.readings(of: "gym"), [BridgedReading(key: "503/1796101511", at: "2026-12-01T05:05:11", card: "BC614E", direction: .left)]
         )
         _ = try await deliver([log(501)], by: site.client)
-        #expect(site.readings() == [hall[0]])
+        expectEqual(site.readings(), [hall[0]])
     }
 
     @Test("a server without a number of its own stands for every access point, and never for another server's devices")
@@ -44,7 +44,7 @@ import Testing
         var client = site.client
         client.user = "other"
         _ = try await deliver([log(1, point: 2), log(2, point: 9)], by: client)
-        #expect(site.readings(of: "other").count == 2 && site.readings(of: "gym").isEmpty)
+        expect(site.readings(of: "other").count == 2 && site.readings(of: "gym").isEmpty)
         client.user = "gym"
         try await expectEqual(deliver([log(3, point: 2)], by: client).status, 401)
     }
@@ -63,7 +63,7 @@ import Testing
         let site = site()
         let many = (1...SigurServer.mostLogs + 1).reversed().map { log($0) }
         try await expectEqual(deliver(many, by: site.client).text, #"{"confirmedLogId":\#(SigurServer.mostLogs)}"#)
-        #expect(site.readings().count == SigurServer.mostLogs)
+        expectEqual(site.readings().count, SigurServer.mostLogs)
         site.link.with { $0.isBrokerAway = true }
         try await expectEqual(deliver([log(1)], by: site.client).status, 503)
     }
@@ -75,10 +75,10 @@ import Testing
             try await site.client.post("/sigur/decision", #"{"keyHex":"BC614E",\#(fields)}"#).object
         }
         let answer = try await ask(#""accessPoint":1"#)
-        #expect(answer["allow"] as? Bool == true && answer["message"] as? String == "Проходите" && answer.count == 2)
+        expect(answer["allow"] as? Bool == true && answer["message"] as? String == "Проходите" && answer.count == 2)
         site.link.with { $0.allows = false }
         try await expectEqual(ask(#""accessPoint":2,"direction":2"#)["allow"] as? Bool, false)
-        #expect(site.link.with { $0.questions.map(\.direction) } == [nil, "left"])
+        expectEqual(site.link.with { $0.questions.map(\.direction) }, [nil, "left"])
         try await expectEqual(ask(#""accessPoint":9,"direction":2"#)["allow"] as? Bool, false)
         try await expectEqual(ask(#""accessPoint":9,"direction":1"#)["allow"] as? Bool, true)
     }

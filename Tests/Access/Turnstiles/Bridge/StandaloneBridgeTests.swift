@@ -66,7 +66,7 @@ import Testing
         let names = all.keys.sorted()
         for name in names { made.append(try await register(name, all[name] ?? DeviceSettings(), direction: .left, school: school)) }
         let read = try await file(made.map(\.lines).joined(separator: "\n"))
-        #expect(read.devices.map(\.device.name) == names && read.devices.map(\.user) == names.map(place.user))
+        expect(read.devices.map(\.device.name) == names && read.devices.map(\.user) == names.map(place.user))
         #expect(read.devices.allSatisfy { $0.device.settings == all[$0.device.name] && $0.device.direction == .left })
         #expect(zip(read.devices, made).allSatisfy { $0.device.hasPassword($1.password) })
         #expect(!read.configuration.printed.joined().contains(made[0].password))
@@ -83,7 +83,7 @@ import Testing
         ])
     func slips(lines: String, fault: String) async throws {
         let refused = await #expect(throws: ConfigurationRefused.self) { try await file("  one:\n    password: x\n    \(lines)") }
-        #expect(refused?.description.contains(fault) == true)
+        expectEqual(refused?.description.contains(fault), true)
     }
 
     @Test("over a socket it sets a terminal's clock by the Date header, and closes after answering IronLogic in HTTP/1.0")
@@ -143,7 +143,7 @@ import Testing
         try await expectEqual(client.say(Self.passage).messages.map { $0["events_success"] as? Int }, [0])
         for (card, granted) in [("000000AA0002", 1), ("000000AA0001", 0)] {
             let reply = try await client.say(#"{"id":5,"operation":"check_access","card":"\#(card)","reader":1}"#)
-            #expect(reply.messages.first?["granted"] as? Int == granted)
+            expectEqual(reply.messages.first?["granted"] as? Int, granted)
         }
     }
 

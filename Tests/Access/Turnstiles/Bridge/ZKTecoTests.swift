@@ -30,7 +30,7 @@ import Testing
     func options(zone: String, told: String) async throws {
         let site = BridgeOfTests(BridgeOfTests.device("door", Self.settings, zone: try #require(SchoolZone(zone))))
         let lines = try await site.client.get("/iclock/cdata?SN=ABC123&options=all&pushver=2.4.1").text.split(separator: "\n")
-        #expect(lines.first == "GET OPTION FROM: ABC123")
+        expectEqual(lines.first, "GET OPTION FROM: ABC123")
         for line in ["TimeZone=\(told)", "Delay=5", "Realtime=1", "TransFlag=TransData AttLog", "ATTLOGStamp=None", "ServerVer=2.2.14"] {
             #expect(lines.contains(line[...]))
         }
@@ -45,9 +45,9 @@ import Testing
         let path = "/iclock/cdata?SN=ABC123&table=ATTLOG&Stamp=9999"
         try await expectEqual(site.client.post(path, lines.joined(separator: "\r\n") + "\r\n").text, "OK: 6")
         let readings = site.readings()
-        #expect(readings.map(\.user) == [17, 900_000_018, 19, 20] && readings.map(\.direction) == [.entered, .left, nil, .entered])
-        #expect(readings[0] == BridgedReading(key: "2026-12-01 08:05:11/0/17", at: "2026-12-01T08:05:11", user: 17, direction: .entered))
-        #expect(site.statuses.map(\.problem) == [BridgeProblem.unreadableRecords(1).text, BridgeProblem.outdatedRecords(1).text])
+        expect(readings.map(\.user) == [17, 900_000_018, 19, 20] && readings.map(\.direction) == [.entered, .left, nil, .entered])
+        expectEqual(readings[0], BridgedReading(key: "2026-12-01 08:05:11/0/17", at: "2026-12-01T08:05:11", user: 17, direction: .entered))
+        expectEqual(site.statuses.map(\.problem), [BridgeProblem.unreadableRecords(1).text, BridgeProblem.outdatedRecords(1).text])
         site.link.with { $0.isBrokerAway = true }
         try await expectEqual(site.client.post(path, lines[0]).status, 503)
         try await expectEqual(site.client.post(path, String(repeating: "x", count: 5 << 20)).status, 413)
@@ -92,7 +92,7 @@ import Testing
         for start in stride(from: 0, to: lines.count, by: size) {
             for _ in 0..<2 { try await site.client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", lines[start...].prefix(size).joined()) }
         }
-        #expect(Set(site.readings().map(\.user)) == [4, 6, 7, 8, 9])
+        expectEqual(Set(site.readings().map(\.user)), [4, 6, 7, 8, 9])
         #expect(site.statuses.contains { $0.problem?.contains("со сброшенными часами") == true })
     }
 
@@ -104,7 +104,7 @@ import Testing
         for (days, kept) in cases {
             let lines = days.enumerated().map { "\($0 + 1)\t\($1) 07:00:0\(kept.count + days.count)\t0\n" }
             try await site.client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", lines.joined())
-            #expect(site.readings().map(\.user) == kept)
+            expectEqual(site.readings().map(\.user), kept)
             site.pass(seconds: 3600)
         }
     }
@@ -114,13 +114,13 @@ import Testing
         try await expectEqual(site.client.get("/iclock/getrequest?SN=ABC123").text, "OK")
         try site.send(version: 1, add: 1...70)
         let first = try await poll(users: 0)
-        #expect(first.count == ZKTecoPush.commandsInAnswer && first[0].text == "DATA UPDATE USERINFO PIN=900000001\tName=\tPri=0\tCard=1")
+        expect(first.count == ZKTecoPush.commandsInAnswer && first[0].text == "DATA UPDATE USERINFO PIN=900000001\tName=\tPri=0\tCard=1")
         try await confirm(first)
         try site.send(version: 2, since: 1, remove: [7])
         let second = try await poll(users: 50)
-        #expect(second.count == 21 && second[0].text == "DATA DELETE USERINFO PIN=900000007")
+        expect(second.count == 21 && second[0].text == "DATA DELETE USERINFO PIN=900000007")
         try await confirm(Array(second.dropFirst()))
-        #expect(site.memory.state.confirmedVersion == 0)
+        expectEqual(site.memory.state.confirmedVersion, 0)
         // The terminal has deleted the user, and its confirmation was lost.
         try await confirm(try await poll(users: 69), code: -10)
         try await eventually("version 2 is confirmed") { site.statuses.contains { $0.list == 2 } }
@@ -135,7 +135,7 @@ import Testing
         try await expect(poll().isEmpty)
         site.pass(seconds: 10)
         try await confirm(try await poll())
-        #expect(site.memory.state.confirmedVersion == 1 && site.memory.state.problem == nil)
+        expect(site.memory.state.confirmedVersion == 1 && site.memory.state.problem == nil)
     }
 
     @Test("a terminal of unknown contents is not cleared: after the additions, the list's other numbers are deleted")
@@ -148,10 +148,10 @@ import Testing
         }
         #expect(
             all.prefix(2).allSatisfy { $0.contains("UPDATE") } && all.dropFirst(2).allSatisfy { $0.contains("DELETE USERINFO PIN=9000") })
-        #expect(all[2].hasSuffix("900000002") && all.count == 103 && site.memory.state.confirmedVersion == 1)
+        expect(all[2].hasSuffix("900000002") && all.count == 103 && site.memory.state.confirmedVersion == 1)
         // Somebody wipes it.
         let again = try await poll(users: 0)
-        #expect(again.count == 2)
+        expectEqual(again.count, 2)
         try await confirm(again)
         try await expect(poll(users: 0).isEmpty, "a terminal that miscounts is not loaded without end")
     }
@@ -163,6 +163,6 @@ import Testing
         try await expectEqual(poll().count, ZKTecoPush.commandsInAnswer)
         try site.send(version: 2, since: 1, add: [400], remove: [200])
         let first = try await poll().prefix(2).map { String($0.text.prefix { $0 != "\t" }) }
-        #expect(first == ["DATA DELETE USERINFO PIN=900000200", "DATA UPDATE USERINFO PIN=900000400"])
+        expectEqual(first, ["DATA DELETE USERINFO PIN=900000200", "DATA UPDATE USERINFO PIN=900000400"])
     }
 }

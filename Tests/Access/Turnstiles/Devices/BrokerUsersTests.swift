@@ -84,7 +84,7 @@ import Testing
             try await management.put("permissions", place.virtualHost, service, body: ["configure": "", "write": ".*", "read": ".*"])
             for name in [service, "admin", "guest"] {
                 let device = try await register(name)
-                #expect(device.user == "\(place.virtualHost).device.\(name)" && device.mqttTopic == "device/\(name)/reading")
+                expect(device.user == "\(place.virtualHost).device.\(name)" && device.mqttTopic == "device/\(name)/reading")
                 try await users().reconcile()
                 try await expect(speaks(device.user, device.password, as: name))
             }
@@ -159,7 +159,7 @@ import Testing
                 }
                 try await expect(speaks(ours.user, ours.password, as: "gate-1"))
                 try await expect(speaks(theirs.user, theirs.password, as: "gate-1", at: other))
-                #expect(theirs.mqttUser == "\(other.virtualHost):\(theirs.user)")
+                expectEqual(theirs.mqttUser, "\(other.virtualHost):\(theirs.user)")
             }
         }
     }
@@ -176,7 +176,7 @@ import Testing
                 """)
             try await Migrations.apply(AccessService.migrations, to: old.database)
             let devices = try await old.database.read { try Device.all(in: $0) }
-            #expect(devices.map(\.brokerUser) == ["device.canteen", "gate-1"])
+            expectEqual(devices.map(\.brokerUser), ["device.canteen", "gate-1"])
         }
     }
 }

@@ -39,7 +39,7 @@ import Testing
     func ownDevice() async throws {
         try await story { [self] installer in
             let made = try await installer.post(devices, ["name": "gate-1", "place": "Двор", "list": "yes"])
-            #expect(made.status == .created && made.body.contains("mosquitto_pub -h localhost -p 8883") && !made.body.contains("$PASSWORD"))
+            expect(made.status == .created && made.body.contains("mosquitto_pub -h localhost -p 8883") && !made.body.contains("$PASSWORD"))
             let first = try await device("gate-1")
             let path = "/access/devices/\(first.id.text)"
             try await send("<script>", as: "gate-1")
@@ -54,8 +54,8 @@ import Testing
             try await expectEqual(installer.post(path, form.merging(["name": "Ворота"]) { $1 }).status, .unprocessableContent)
             try await expectEqual(installer.post(path, form).status, .seeOther)
             let renamed = try await device("gate-2")
-            #expect(renamed.id == first.id && renamed.brokerUser == "device.gate-2" && renamed.passwordHash == first.passwordHash)
-            #expect(renamed.settings == DeviceSettings(cards: CardFormat(notation: .hex, isReversed: true)))
+            expect(renamed.id == first.id && renamed.brokerUser == "device.gate-2" && renamed.passwordHash == first.passwordHash)
+            expectEqual(renamed.settings, DeviceSettings(cards: CardFormat(notation: .hex, isReversed: true)))
             // What the broker still held under the former name is not lost.
             try await send(#"{"at":"\#(Date().iso8601)","card":"87D61200"}"#, as: "gate-1")
             try await expectEqual(school.database.rows("select person_id from passage", as: UUID.self), [school.masha])
@@ -67,7 +67,7 @@ import Testing
             for answer in [
                 try await installer.get(path), try await installer.post(path, form), try await installer.post(path + "/password"),
             ] {
-                #expect(answer.status == .notFound)
+                expectEqual(answer.status, .notFound)
             }
         }
     }
@@ -112,13 +112,13 @@ import Testing
         try await story { [self] installer in
             for make in DeviceMake.allCases {
                 let page = try await installer.get("\(devices)?make=\(make.rawValue)").body
-                #expect(page.contains(#"name="list" value="yes" checked"#) == [.ironLogic, .zkTeco].contains(make))
+                expectEqual(page.contains(#"name="list" value="yes" checked"#), [.ironLogic, .zkTeco].contains(make))
             }
             let form = ["make": "ironlogic", "name": "gate-1", "place": "Двор"]
             _ = try await installer.post(devices, form)
             let gate = try await device("gate-1")
             let path = "/access/devices/\(gate.id.text)"
-            #expect(gate.settings == DeviceSettings(make: .ironLogic))
+            expectEqual(gate.settings, DeviceSettings(make: .ironLogic))
             try await expect(installer.get(path).body.contains("карты его не открывают"))
             _ = try await installer.post(path, form.merging(["online": "yes"]) { $1 })
             try await expect(!installer.get(path).body.contains("не получает карты"))
@@ -174,7 +174,7 @@ import Testing
             _ = try await installer.post(devices, ["name": "gate-1", "place": "Двор", "list": "yes"])
             let path = "/access/devices/\(try await device("gate-1").id.text)/reader"
             let early = try await installer.post(path)
-            #expect(early.status == .unprocessableContent && early.body.contains("Номера карты пока нет"))
+            expect(early.status == .unprocessableContent && early.body.contains("Номера карты пока нет"))
             #expect(early.body.contains(#"name="list" value="yes" checked"#))
             try await send(#"{"key":"a","card":"B16B00B5"}"#, as: "gate-1")
             try await expect(installer.post(path).body.contains("ни при каком порядке"))
@@ -200,7 +200,7 @@ import Testing
             try await send(#"{"readings":[\#(reading("2000-01-01T00:00:09Z")),\#(old[0])]}"#, as: "gate-1")
             try await send(#"{"sentAt":"2000-01-01T00:10:00Z","readings":[\#(old[1])]}"#, as: "gate-1")
             let times = try await school.database.rows("select occurred_at from reading", as: Date.self)
-            #expect(times.count == 2 && times.allSatisfy { $0 < Date() - 86_400 })
+            expect(times.count == 2 && times.allSatisfy { $0 < Date() - 86_400 })
             try await expect(installer.get("/access/devices/\(device("gate-1").id.text)").body.contains("со сброшенными часами"))
         }
     }
@@ -210,7 +210,7 @@ import Testing
             for make in DeviceMake.allCases {
                 let page = try await installer.get("\(devices)?make=\(make.rawValue)").body
                 let fields: [String: DeviceSettings.Key] = ["serial": .serial, "list": .keepsList, "poll": .pollSeconds, "server": .server]
-                for (name, setting) in fields { #expect(page.contains(#"name="\#(name)""#) == make.has(setting), "\(make) \(name)") }
+                for (name, setting) in fields { expectEqual(page.contains(#"name="\#(name)""#), make.has(setting), "\(make) \(name)") }
             }
             let terminal = ["make": "zkteco", "serial": "ABC123", "addresses": "192.168.1.40, 10.0.0.0/8"]
             let cases: [(name: String, form: [String: String], wrong: String?)] = [
@@ -226,7 +226,7 @@ import Testing
                 #expect(wrong.map { answer.body.contains("\($0)-wrong") } ?? (answer.status == .created), "\(name) \(form)")
             }
             let door = try await device("door").settings
-            #expect(door == DeviceSettings(make: .zkTeco, serial: "ABC123", addresses: ["192.168.1.40", "10.0.0.0/8"]))
+            expectEqual(door, DeviceSettings(make: .zkTeco, serial: "ABC123", addresses: ["192.168.1.40", "10.0.0.0/8"]))
             let hall = "/access/devices/\(try await device("hall").id.text)"
             try await expect(installer.get(hall).body.contains("passages"))
             try await expectEqual(installer.post(hall, ["name": "lobby", "place": "Вход", "serial": "1"]).status, .seeOther)
@@ -253,7 +253,7 @@ import Testing
                 }
                 try DeviceMessage.sweep(at: now, in: tx)
                 let kept = try DeviceMessage.last(of: gate, in: tx)
-                #expect(kept.map(\.body.count) == [401, 401, 401, 401, 401, 0] && kept.last?.fault == .notJSON)
+                expect(kept.map(\.body.count) == [401, 401, 401, 401, 401, 0] && kept.last?.fault == .notJSON)
                 try DeviceMessage.forget(masha, in: tx)
             }
             try await expectEqual(school.database.rows("select body from device_message", as: String.self), Array(repeating: "", count: 6))
@@ -269,6 +269,6 @@ import Testing
             nil: "cabinet.example 8883 true", "mq.school": "mq.school 8883 true", "10.0.0.5:1883": "10.0.0.5 1883 false",
             "mqtts://mq.school:443": "mq.school 443 true", "mqtt://mq.school": "mq.school 1883 false",
         ]
-        for (address, meant) in expected { #expect(listener(address) == meant) }
+        for (address, meant) in expected { expectEqual(listener(address), meant) }
     }
 }

@@ -80,7 +80,7 @@ import Testing
         }
         for body in bodies {
             let sent = try JSONDecoder().decode([String: String].self, from: Data(body))
-            #expect(sent["card"] == "FFFFFFFFFF" && sent["at"]?.hasPrefix("20") == true)
+            expect(sent["card"] == "FFFFFFFFFF" && sent["at"]?.hasPrefix("20") == true)
         }
 
         // One connection of each protocol stays open.

@@ -61,12 +61,12 @@ import Testing
             try hear("controller", at: night + 1000, fault: .wrongPassword, in: tx)
             seen.append(try silent(at: night + 7200, in: tx))
             let health = try DeviceHealth.all(of: school, at: night + 7200, in: tx)[controller]
-            #expect(health == DeviceHealth(heardAt: night, isSilent: true, fault: .wrongPassword))
+            expectEqual(health, DeviceHealth(heardAt: night, isSilent: true, fault: .wrongPassword))
             try hear("controller", at: night + 7300, in: tx)
             seen += [try silent(at: night + 7400, in: tx), try silent(at: night + 9000, in: tx)]
             _ = try RetireDevice(device: controller).run(in: tx, outbox: outbox)
             seen.append(try silent(at: night + 9100, in: tx))
-            #expect(seen == [[], ["controller"], ["controller"], [], ["controller"], []])
+            expectEqual(seen, [[], ["controller"], ["controller"], [], ["controller"], []])
         }
         try await expectEqual(database.rows("select count(*) from outbox where type = \(SilenceChanged.name)", as: Int.self), [4])
     }
@@ -84,7 +84,7 @@ import Testing
             var seen = [try silent(at: morning, in: tx)]
             if byCalendar { try calendar(2, daysOff: [], in: tx) } else { try crowd(register("side", in: tx), at: morning - 600, in: tx) }
             seen += [try silent(at: morning - 5 * 3600, in: tx), try silent(at: morning, in: tx)]
-            #expect(seen == [[], [], ["entrance"]])
+            expectEqual(seen, [[], [], ["entrance"]])
         }
     }
 }

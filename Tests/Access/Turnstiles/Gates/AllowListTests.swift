@@ -79,8 +79,8 @@ import Testing
         let before = site.gates["here"]?.version
         try await site.set(own, .blocked)
         let block = try await site.deliver()
-        #expect(block.count == 1 && block.first?.since == before && block.first?.add == [])
-        #expect(block.first?.remove == [GateList.Entry(card: "AA0001", user: user)])
+        expect(block.count == 1 && block.first?.since == before && block.first?.add == [])
+        expectEqual(block.first?.remove, [GateList.Entry(card: "AA0001", user: user)])
         try await expectEqual(database.read { try AllowList.cards(ofUsers: [user], school: school, in: $0) }[user]?.id, own)
         try await site.set(own, .active)
         try await expectEqual(site.deliver().flatMap(\.add), [GateList.Entry(card: "AA0001", user: user)])
@@ -95,7 +95,7 @@ import Testing
             try temporary.run(in: tx, outbox: outbox)
         }
         try await expectEqual(site.opening(at: "here"), ["BB0009", "AA0002"])
-        #expect(site.gates["here"]?.entries["BB0009"]?.until == site.today)
+        expectEqual(site.gates["here"]?.entries["BB0009"]?.until, site.today)
         site.now += 12 * 3600 - 1
         try await expect(site.deliver().isEmpty)
         site.now += 1
@@ -151,7 +151,7 @@ import Testing
         try await site.database.execute("update device set settings = \(narrow)")
         try await expect(site.deliver().map(\.since) == [nil] && site.gates["gate"]?.entries.isEmpty == true)
         let state = try #require(try await site.state(of: "gate"))
-        #expect(state.isConfirmed && state.cards == 0 && Set(state.alike.map(\.personID)) == [masha, egor])
+        expect(state.isConfirmed && state.cards == 0 && Set(state.alike.map(\.personID)) == [masha, egor])
 
         try await site.database.transaction { [outbox = site.outbox] in
             try AccessService.afterLosing(DateInterval(), in: $0, outbox: outbox)
@@ -185,17 +185,17 @@ import Testing
         async let one = SchoolWithLists.sent(at: now, in: database)
         async let another = SchoolWithLists.sent(at: now, in: database)
         let all = try await one + another
-        #expect(all.count == 10 * 30 + 1)
+        expectEqual(all.count, 10 * 30 + 1)
         for (name, part) in all where site.gates[name]?.take(part) == true { try await site.confirm(name) }
-        #expect(site.gates.values.map(\.entries.count).sorted() == [0] + Array(repeating: 3000, count: 10))
-        #expect(Set(site.gates["gate-0"]?.entries.values.map(\.user) ?? []) == Set(1...3001).subtracting([2]))
+        expectEqual(site.gates.values.map(\.entries.count).sorted(), [0] + Array(repeating: 3000, count: 10))
+        expectEqual(Set(site.gates["gate-0"]?.entries.values.map(\.user) ?? []), Set(1...3001).subtracting([2]))
 
         try await site.set(pupils[0], .blocked)
         try await expectEqual(DueLists.schools(at: now, in: database), [site.school])
         try await expectEqual(site.deliver().map { $0.remove.map(\.card) + $0.add.map(\.card) }, Array(repeating: ["A00001"], count: 10))
         let log = StatementLog()
         try await expect(log.noting { try await SchoolWithLists.sent(at: now + 86_400, in: database) }.isEmpty)
-        #expect(log.statements.count == 1)
+        expectEqual(log.statements.count, 1)
     }
 
     @Test("a status is a sign of life, stands on the device's page, starts fire mode and is owed a reply") func status() async throws {
@@ -207,9 +207,9 @@ import Testing
             let device = try #require(try Device.named(["gate"], in: tx)["gate"])
             return (device, try DeviceMessage.last(of: device, in: tx), try FireMode.isOn(school: device.schoolID, in: tx))
         }
-        #expect(device.lastSeenAt == site.now && isOn)
-        #expect(messages.map(\.kind) == [.status] && messages.map(\.fault) == [.wrongFields])
-        #expect(site.replies.take().map(\.name) == ["gate"])
+        expect(device.lastSeenAt == site.now && isOn)
+        expect(messages.map(\.kind) == [.status] && messages.map(\.fault) == [.wrongFields])
+        expectEqual(site.replies.take().map(\.name), ["gate"])
     }
 
     @Test("while the broker is away the round fails, and its gates do not count as away") func brokerIsAway() async throws {
@@ -288,8 +288,8 @@ import Testing
             }
             let held = site.gates[gate.name]?.entries ?? [:]
             let cards = try await site.database.read { try AllowList.cards(ofUsers: held.values.map(\.user), school: gate.school, in: $0) }
-            #expect(held.mapValues { cards[$0.user]?.id } == expected, "\(gate.name), seed \(seed)")
-            #expect(gate.school == site.other || expected.count > 50)
+            expectEqual(held.mapValues { cards[$0.user]?.id }, expected, "\(gate.name), seed \(seed)")
+            expect(gate.school == site.other || expected.count > 50)
             try await expectEqual(site.state(of: gate.name)?.isConfirmed, true)
         }
     }

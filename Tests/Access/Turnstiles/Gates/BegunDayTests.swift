@@ -114,7 +114,7 @@ import Testing
             let tomorrow: Admission = try await site.database.read {
                 try Admission.of(CardNumber(SchoolWithLibrary.card), at: school.school, on: school.today + 1, in: $0)
             }
-            #expect(tomorrow.reason == (isTransfer ? .notOfThisSchool : .unknownCard))
+            expectEqual(tomorrow.reason, isTransfer ? .notOfThisSchool : .unknownCard)
         }
     }
 
@@ -210,7 +210,7 @@ import Testing
                 }
             }
             let expected: [Range<Date>] = [site.at("8:45")..<site.at("11:45")]
-            #expect(hours == expected)
+            expectEqual(hours, expected)
 
             // A note of her own class goes by its numbers, and so does one whose class is unknown.
             try await tell(2, of: school.schoolClass)
@@ -253,7 +253,7 @@ import Testing
         let isInBoth: Bool = shift == 2 && (school.today - 1).month != 8
         for (time, isHeld) in [("9:30", true), ("13:59", false), ("14:00", isInBoth), ("15:44", isInBoth), ("15:45", false)] {
             let verdict: GateVerdict = try await site.verdict("out", at: time)
-            #expect(verdict == (isHeld ? GateVerdict.refused(.earlyLeave) : GateVerdict.admitted), "\(time)")
+            expectEqual(verdict, isHeld ? GateVerdict.refused(.earlyLeave) : GateVerdict.admitted, "\(time)")
         }
         let hours: [Range<Date>]? = try await site.database.read { tx in
             try Directory.school(school.school, in: tx).flatMap {
@@ -262,7 +262,7 @@ import Testing
         }
         var expected: [Range<Date>] = [site.at("8:45")..<site.at("9:45")]
         if isInBoth { expected.append(site.at("14:45")..<site.at("16:00")) }
-        #expect(hours == expected)
+        expectEqual(hours, expected)
     }
 
     @Test("a parent has no say about the days after his last")
@@ -277,7 +277,7 @@ import Testing
             try await site.database.transaction { try Directory.apply([Told(rights)], in: $0) }
             let father = try await school.browser(client, rights.personID)
             let page: String = try await father.get(leavePath).body
-            #expect(page.ranges(of: "early-leave/withdrawal").count == 1 && page.contains("последнего дня вашего доступа"))
+            expect(page.ranges(of: "early-leave/withdrawal").count == 1 && page.contains("последнего дня вашего доступа"))
             let later: [UUID] = try await site.database.rows(
                 "select id from leave_permission where day = \(school.today + 5)", as: UUID.self)
             let answer: Browser.Seen = try await father.post("\(leavePath)/withdrawal", ["permission": try #require(later.first).text])

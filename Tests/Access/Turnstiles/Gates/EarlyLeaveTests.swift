@@ -98,7 +98,7 @@ import Testing
                 }
             }
             try await expectEqual(isHeld(at: "16:12"), !isOut)
-            #expect(expected == site.at("15:45")..<site.at(lastMinute), "the roll call looks for her")
+            expectEqual(expected, site.at("15:45")..<site.at(lastMinute), "the roll call looks for her")
         }
 
         let alone: PickupPermissionChanged = PickupPermissionChanged(
@@ -154,7 +154,7 @@ import Testing
             try await hear(1, from: school.today)
             var held: [Bool] = []
             for time in ["9:44", "9:45", "11:30", "11:31"] { held.append(try await isHeld(at: time)) }
-            #expect(held == [true, false, false, true])
+            expectEqual(held, [true, false, false, true])
             try await hear(3, from: school.today, ended: true)
             try await hear(2, from: school.today)
             try await expect(isHeld(at: "10:00"))
@@ -221,7 +221,7 @@ import Testing
                 try await expectEqual(other.post(childPath, form("9:00")).status, .notFound)
                 try await expectEqual(other.post("\(childPath)/withdrawal", ["permission": given]).status, .notFound)
                 let seen = try await other.get(childPath).body
-                #expect(seen.contains("сегодня с 11:00") == [school.masha, site.aunt].contains(person) && !seen.contains(#"name="from""#))
+                expect(seen.contains("сегодня с 11:00") == [school.masha, site.aunt].contains(person) && !seen.contains(#"name="from""#))
             }
             let ofHerSon = "/access/children/\(school.pupils[1].text)/early-leave/withdrawal"
             try await expectEqual(

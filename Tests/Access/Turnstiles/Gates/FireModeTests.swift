@@ -67,7 +67,7 @@ import Testing
             try await expectEqual(send(), [#"clock {"mode":"normal"}"#, #"gate-1 {"mode":"normal"}"#])
             try await expectEqual(site.verdict("out", at: "9:10"), .refused(.earlyLeave))
             let record = try await site.database.rows("select array[started_by, ended_by] from fire_mode", as: [UUID].self)
-            #expect(record == [[site.school.gateGuard, site.head]])
+            expectEqual(record, [[site.school.gateGuard, site.head]])
             try await expect(keeper.get(path).body.contains("Когда он включался"))
 
             // A gate that only sends its readings cannot be told either, and at an alarm the guard's own page says so.
@@ -92,16 +92,16 @@ import Testing
         try await expect(!isOn())
         for fire in [true, true, false] { try await site.database.transaction { try FireMode.heard(fire, from: gate, in: $0) } }
         let times = try await site.database.read { try FireMode.latest(5, school: school.school, in: $0) }
-        #expect(times.map(\.place) == ["Главный вход"] && times.first?.endedAt == nil)
+        expect(times.map(\.place) == ["Главный вход"] && times.first?.endedAt == nil)
         try await expect(site.database.read { try !FireMode.isOn(school: .v7(), in: $0) })
 
         let failed = await #expect(throws: ItemsFailed.self) { try await send { throw BrokerAway() } }
-        #expect(failed?.errors.values.map { $0 is BrokerAway } == [true])
+        expectEqual(failed?.errors.values.map { $0 is BrokerAway }, [true])
         let overtaken = try await send {
             try await school.database.transaction { try FireMode.end(school: school.school, by: school.gateGuard, at: Date(), in: $0) }
             _ = try await send()
         }
-        #expect(overtaken == [#"gate-1 {"mode":"fire"}"#])
+        expectEqual(overtaken, [#"gate-1 {"mode":"fire"}"#])
         try await expectEqual(send(), [#"gate-1 {"mode":"normal"}"#])
 
         try await site.database.transaction { try FireMode.heard(true, from: gate, in: $0) }

@@ -52,8 +52,8 @@ import Testing
         let asked = DecideAtGate(device: try await site.gate(), question: GateQuestion(id: "1", card: card, direction: "in"), now: Date())
         let log = StatementLog()
         let decision = try await log.noting { try await site.database.read { try asked.decide(in: $0) } }
-        #expect(decision.verdict == .admitted && log.statements.count == 3, "\(log.statements.map(\.text))")
-        #expect(decision.verdict.answer(to: asked.question) == GateAnswer(id: "1", allow: true, reason: "admitted", text: "Проходите"))
+        expect(decision.verdict == .admitted && log.statements.count == 3, "\(log.statements.map(\.text))")
+        expectEqual(decision.verdict.answer(to: asked.question), GateAnswer(id: "1", allow: true, reason: "admitted", text: "Проходите"))
 
         let asker = Asker()
         let published = try await site.count("outbox")
@@ -67,7 +67,7 @@ import Testing
         let kept = try await site.database.rows(
             "select reason || ' ' || direction || ' ' || was_let_through || ' ' || (person_id is not null) from refusal order by 1",
             as: String.self)
-        #expect(kept == ["blocked entered false true", "blocked left true true", "unknownCard entered false false"])
+        expectEqual(kept, ["blocked entered false true", "blocked left true true", "unknownCard entered false false"])
         try await expectEqual(site.count("passage") + site.count("presence"), 0)
         try await expectEqual(site.count("outbox"), published)
     }
@@ -104,8 +104,8 @@ import Testing
         for id in 11...13 { await expectEqual(asker.ask(desk, question("\(id)", "in")), "admitted") }
         let gate = try await site.gate()
         let faults = try await site.database.read { try DeviceMessage.last(of: gate, in: $0) }.map(\.fault)
-        #expect(Set(faults) == [nil, .notJSON, .wrongFields, .noText, .unreadableCard, .unknownNotation])
-        #expect(faults.count { $0 == nil } == 1)
+        expectEqual(Set(faults), [nil, .notJSON, .wrongFields, .noText, .unreadableCard, .unknownNotation])
+        expectEqual(faults.count { $0 == nil }, 1)
     }
 
     @Test("BY-09: when the database fails, the way out opens and the way in gets no answer") func failure() async throws {
@@ -155,7 +155,7 @@ import Testing
                     }
                 }
             }
-            #expect(allowed == [listed, texts], "\(name), seed \(seed)")
+            expectEqual(allowed, [listed, texts], "\(name), seed \(seed)")
             #expect(listed.count > 10 && listed.count < texts.count - 10)
         }
     }
@@ -218,7 +218,7 @@ import Testing
         try await running.value
         #expect(throws: (any Error).self) { try answering.watch.state() }
         let answer = try JSONDecoder().decode(GateAnswer.self, from: Data(try #require(first).body))
-        #expect(answer == GateAnswer(id: "fresh", allow: true, reason: "admitted", text: "Проходите"))
+        expectEqual(answer, GateAnswer(id: "fresh", allow: true, reason: "admitted", text: "Проходите"))
         try await channel.delete(queues: [questions, answers], exchanges: [edge])
         await publisher.close()
         await channel.close()

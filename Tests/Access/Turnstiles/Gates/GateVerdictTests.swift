@@ -28,20 +28,20 @@ import Web
             let verdict = GateVerdict(facts)
             let isLeaving = facts.direction == .left || (facts.direction == nil && facts.isInside)
             if facts.isFire {
-                #expect(verdict == .fireMode, "\(facts)")
+                expectEqual(verdict, .fireMode, "\(facts)")
             } else if isLeaving {
-                #expect(verdict.allows == (facts.exit != .held), "\(facts)")
-                #expect(verdict.fault == (facts.exit == .held ? .earlyLeave : facts.fault), "the guard sees it: \(facts)")
+                expectEqual(verdict.allows, facts.exit != .held, "\(facts)")
+                expectEqual(verdict.fault, facts.exit == .held ? .earlyLeave : facts.fault, "the guard sees it: \(facts)")
             } else {
-                #expect(verdict == facts.fault.map(GateVerdict.refused) ?? .admitted, "the card alone decides: \(facts)")
+                expectEqual(verdict, facts.fault.map(GateVerdict.refused) ?? .admitted, "the card alone decides: \(facts)")
             }
         }
     }
 
     @Test("A failure lets out, and leaves the way in to the gate's own list") func failure() {
-        #expect(GateVerdict.afterFailure(direction: .left)?.allows == true)
-        #expect(GateVerdict.afterFailure(direction: nil)?.allows == true)
-        #expect(GateVerdict.afterFailure(direction: .entered) == nil)
+        expectEqual(GateVerdict.afterFailure(direction: .left)?.allows, true)
+        expectEqual(GateVerdict.afterFailure(direction: nil)?.allows, true)
+        expectNil(GateVerdict.afterFailure(direction: .entered))
     }
 
     @Test("Every answer has a Russian text") func texts() {
@@ -71,11 +71,11 @@ import Web
             seen.append(exit)
             guard let next = numbers.sorted().first(where: { minute < (8 + $0) * 60 + 45 }), minute >= (7 + (numbers.min() ?? 0)) * 60
             else {
-                #expect(exit == .free, "\(day) at \(minute)")
+                expectEqual(exit, .free, "\(day) at \(minute)")
                 continue
             }
             let isNoted = !day.absences.isEmpty && ((absence.first ?? 0)...(absence.last ?? 99)).contains(next)
-            #expect(exit == (isNoted || minute >= permission ?? .max ? .permitted : .held), "\(day) at \(minute)")
+            expectEqual(exit, isNoted || minute >= permission ?? .max ? .permitted : .held, "\(day) at \(minute)")
         }
         #expect([.free, .permitted, .held].allSatisfy(seen.contains))
     }

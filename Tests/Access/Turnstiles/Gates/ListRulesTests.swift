@@ -39,18 +39,18 @@ import Testing
         ]
         for (other, reason) in cases {
             let verdict = Admission.of(try CardNumber("BC614E", as: .hex), among: [own, other], on: today)
-            #expect(verdict.reason == reason && verdict.person == (reason == .ambiguous ? nil : masha))
+            expect(verdict.reason == reason && verdict.person == (reason == .ambiguous ? nil : masha))
             let narrow = ListContents(of: [own, other], as: CardFormat(notation: .threeFiveC), on: today)
-            #expect(Array(narrow.opening.keys) == (reason == nil ? ["188,24910"] : []))
-            #expect(narrow.alike.contains(own.id) == (reason != nil))
-            #expect(ListContents(of: [own, other], as: CardFormat(notation: .hex, bits: 32), on: today).opening["11BC614E"] == own)
+            expectEqual(Array(narrow.opening.keys), reason == nil ? ["188,24910"] : [])
+            expectEqual(narrow.alike.contains(own.id), reason != nil)
+            expectEqual(ListContents(of: [own, other], as: CardFormat(notation: .hex, bits: 32), on: today).opening["11BC614E"], own)
         }
     }
 
     @Test("a card of which fewer bits are known than the reader sees is left out, and named") func tooShort() throws {
         let short = try card("BC614E", of: masha)
         let contents = ListContents(of: [short], as: CardFormat(notation: .dez10), on: today)
-        #expect(contents.opening.isEmpty && contents.tooShort == [short.id])
+        expect(contents.opening.isEmpty && contents.tooShort == [short.id])
     }
 
     @Test("whatever IronLogic is given opens for the chip, and a card that it is not given is named") func shortCodes() throws {
@@ -64,8 +64,8 @@ import Testing
                     var list = ReceivedList(format: format)
                     list.take(GateList(version: 1, add: contents.opening.keys.map { GateList.Entry(card: $0, user: 1) }))
                     let opens = IronLogicAnswer.opens(try #require(format.write(chip)), by: list, on: today)
-                    #expect(opens == (!isReversed || digits * 4 >= min(bits, 48)), "\(digits) \(format)")
-                    #expect(contents.tooShort.isEmpty == opens && contents.doubtful.isEmpty)
+                    expectEqual(opens, !isReversed || digits * 4 >= min(bits, 48), "\(digits) \(format)")
+                    expect(contents.tooShort.isEmpty == opens && contents.doubtful.isEmpty)
                 }
             }
         }
@@ -76,7 +76,7 @@ import Testing
         let cards = [try card(number, of: masha), try card("7F22BC614E", of: egor, .blocked)]
         for bits in [nil, 40] {
             let contents = ListContents(of: cards, as: CardFormat(notation: .hex12, bits: bits), withShortCodes: true, on: today)
-            #expect(contents.opening.isEmpty && contents.alike == [cards[0].id])
+            expect(contents.opening.isEmpty && contents.alike == [cards[0].id])
         }
         // Its neighbours in a batch of cards differ only in the byte that a short code would leave out.
         #expect(!CardFormat(notation: .hex12, bits: 32, isReversed: true).isShortCode(0x61BC11))
@@ -85,7 +85,7 @@ import Testing
     @Test("a card that a terminal is given with guessed zeros is named") func doubtful() throws {
         let cards = [try card("BC614E", of: masha), try card("00AA0002", of: egor)]
         let contents = ListContents(of: cards, as: DeviceMake.zkTeco.usualCards, on: today)
-        #expect(contents.opening.count == 2 && contents.doubtful == [cards[0].id])
+        expect(contents.opening.count == 2 && contents.doubtful == [cards[0].id])
     }
 
     @Test("a gate that is away gets its list at doubling pauses, no changes, and all at once when it is back") func away() {
@@ -95,21 +95,21 @@ import Testing
             // From the second minute on the list changes all the time.
             if gate.next(present: Int64(max(120, second)), at: start + Double(second)) != nil { sentAt.append(second) }
         }
-        #expect(sentAt == [0, 5, 15, 35, 75, 155, 315, 635, 1275, 2555, 5115, 8715] && gate.isAway)
+        expect(sentAt == [0, 5, 15, 35, 75, 155, 315, 635, 1275, 2555, 5115, 8715] && gate.isAway)
         gate.hear(nil, present: 9999, at: start + 10_000)
-        #expect(gate.next(present: 9999, at: start + 10_000) == .init(since: nil))
+        expectEqual(gate.next(present: 9999, at: start + 10_000), .init(since: nil))
     }
 
     @Test("changes follow each other without waiting, and are repeated from what was confirmed") func changes() {
         var gate = ListDelivery(dueAt: start)
         gate.hear(10, present: 10, at: start)
-        #expect(gate.next(present: 10, at: start + 1000) == nil)
-        #expect(gate.next(present: 11, at: start + 1000) == .init(since: 10))
-        #expect(gate.next(present: 12, at: start + 1001) == .init(since: 11))
-        #expect(gate.next(present: 12, at: start + 1004) == nil)
-        #expect(gate.next(present: 12, at: start + 1005) == .init(since: 10))
+        expectNil(gate.next(present: 10, at: start + 1000))
+        expectEqual(gate.next(present: 11, at: start + 1000), .init(since: 10))
+        expectEqual(gate.next(present: 12, at: start + 1001), .init(since: 11))
+        expectNil(gate.next(present: 12, at: start + 1004))
+        expectEqual(gate.next(present: 12, at: start + 1005), .init(since: 10))
         gate.hear(12, present: 12, at: start + 1006)
-        #expect(gate.dueAt == nil && gate.confirmedAt == start + 1006)
+        expect(gate.dueAt == nil && gate.confirmedAt == start + 1006)
     }
 
     @Test("a gate that keeps asking for a list that it cannot take is answered ever more slowly") func asking() {
@@ -132,7 +132,7 @@ import Testing
         ]
         for (body, status, fault) in cases {
             let read = ReadStatus(Array(body.utf8))
-            #expect(read.status == status && read.fault == fault, "\(body)")
+            expect(read.status == status && read.fault == fault, "\(body)")
         }
     }
 }

@@ -94,15 +94,15 @@ import Testing
         for (person, touches) in lives {
             let expected = Self.model(touches)
             let own = stored.filter { $0.personID == person }
-            #expect(own.map { mark($0.occurredAt, $0.place, $0.direction == .entered) } == expected, "\(touches)")
-            #expect(own.map { heard[$0.id] } == expected)
+            expectEqual(own.map { mark($0.occurredAt, $0.place, $0.direction == .entered) }, expected, "\(touches)")
+            expectEqual(own.map { heard[$0.id] }, expected)
             let last = try #require(expected.last)
-            #expect(presence.filter { $0.0 == person }.map { mark($2, last.device, $1) } == [last])
+            expectEqual(presence.filter { $0.0 == person }.map { mark($2, last.device, $1) }, [last])
         }
-        #expect(heard.count == stored.count)
+        expectEqual(heard.count, stored.count)
         try await expectEqual(database.rows("select count(*) from reading where outcome = 'passage'", as: Int.self), [stored.count])
         let merged = try await database.rows("select count(*) > 0 from ended_passage", as: Bool.self)
-        #expect(merged == [true] || percentLate < 100, "some were merged late")
+        expect(merged == [true] || percentLate < 100, "some were merged late")
     }
 
     private func mark(_ time: Date, _ place: String, _ isIn: Bool) -> Mark {

@@ -32,7 +32,7 @@ import Testing
             let page = try await keeper.get(addresses[1]).body
             #expect(page.contains("Белова Маша, 7\u{a0}«Б»") && page.contains("выход в 12:00") && page.contains(addresses[0]))
             let bare = try await keeper.post(addresses[1], ["take-back": "yes"])
-            #expect(bare.status == .unprocessableContent && bare.body.contains("Напишите причину"))
+            expect(bare.status == .unprocessableContent && bare.body.contains("Напишите причину"))
 
             let takeBack = ["take-back": "yes", "reason": "Карту приложил <брат>"]
             try await expectEqual(keeper.post(addresses[1], takeBack).location, addresses[1] + "?done=takenBack")
@@ -53,7 +53,7 @@ import Testing
             try await expectEqual(
                 school.database.rows("select distinct made_by from passage_correction", as: UUID.self), [school.gateGuard])
             let told = try await school.database.rows("select count(*) from outbox where type = \(PassageChanged.name)", as: Int.self)
-            #expect(told == [5], "three corrections, and the last passage turned twice")
+            expectEqual(told, [5], "three corrections, and the last passage turned twice")
             for stranger in [school.mother, school.teacher] {
                 try await expectEqual(school.browser(client, stranger).post(addresses[0], takeBack).status, .notFound)
             }
@@ -107,7 +107,7 @@ import Testing
         let counts = try await school.database.read { tx in
             try [3.0, 7].map { try Presence.inside(school: school.school, on: school.today, at: midnight + $0 * 3600, in: tx).count }
         }
-        #expect(counts == [1, 0])
+        expectEqual(counts, [1, 0])
     }
 
     @Test("AX-01: the month has each day's time and the sum, knows days off, and says where a touch is missing") func month() async throws {
@@ -138,7 +138,7 @@ import Testing
             ]
             for text in texts { #expect(page.contains(text), "\(text)") }
             // Three weekends, one day off, and a week of holidays.
-            #expect(page.ranges(of: "calendar-off").count == 6 + 1 + 7)
+            expectEqual(page.ranges(of: "calendar-off").count, 6 + 1 + 7)
             try await expect(mother.get("/access/attendance?month=2025-09").body.contains("Сентябрь 2025: проходов нет"))
             try await expect(mother.get("/access/attendance?week=\(monday + 35)").body.contains("<td>23:50</td><td>0:10</td>"))
 
@@ -153,7 +153,7 @@ import Testing
                     of: Directory.children([school.masha], in: tx), among: Array(monday...(monday + 2)), in: tx
                 ).mapValues { Set($0.filter(\.value.isSchoolDay).keys) }
             }
-            #expect(lessonDays[school.masha] == [monday, monday + 1], "after a move, the day off of her school of then")
+            expectEqual(lessonDays[school.masha], [monday, monday + 1], "after a move, the day off of her school of then")
             for odd in ["1900-01", "2199-12", "0000-00", "x"] {
                 try await expectEqual(mother.get("/access/attendance?month=\(odd)").status, .ok)
             }

@@ -32,11 +32,11 @@ import Testing
             }
         }
         try await gate.receive(messages, report: report)
-        for outcome in ["passage", "repeat", "unknown_card"] { #expect(metrics.sum("access_readings_total{outcome=\(outcome)}") == 1) }
-        #expect(metrics.sum("access_device_readings_total{device=gate-1}") == 3)
-        #expect(metrics.sum("access_unreadable_messages_total{device=gate-1}") == 4)
-        #expect(
-            log.errors(with: "a device sent what cannot be read").sorted() == ["it claims to be another device", "not readable as JSON"])
+        for outcome in ["passage", "repeat", "unknown_card"] { expectEqual(metrics.sum("access_readings_total{outcome=\(outcome)}"), 1) }
+        expectEqual(metrics.sum("access_device_readings_total{device=gate-1}"), 3)
+        expectEqual(metrics.sum("access_unreadable_messages_total{device=gate-1}"), 4)
+        expectEqual(
+            log.errors(with: "a device sent what cannot be read").sorted(), ["it claims to be another device", "not readable as JSON"])
     }
 
     @Test("a device shows when it was heard, and that it is out of service") func devices() async throws {
@@ -50,8 +50,8 @@ import Testing
             try await gate.database.execute("update device set ended = true")
             _ = try await work.round()
         }
-        #expect(metrics.values("access_device_in_service\(labels)") == [1, 1, 0])
-        #expect(metrics.values("access_device_last_heard_timestamp_seconds\(labels)") == [0, 1_800_000_000])
-        #expect(metrics.last("access_device_readings_total{device=gate-1}") == 0)
+        expectEqual(metrics.values("access_device_in_service\(labels)"), [1, 1, 0])
+        expectEqual(metrics.values("access_device_last_heard_timestamp_seconds\(labels)"), [0, 1_800_000_000])
+        expectEqual(metrics.last("access_device_readings_total{device=gate-1}"), 0)
     }
 }

@@ -48,6 +48,6 @@ import Testing
                 return try Outage.recent(at: start + moment, in: tx)?.began.timeIntervalSince(start)
             }
         }
-        #expect(began.prefix(5) == [nil, nil, 30, 30, 30] && began.suffix(2) == [nil, 3020])
+        expect(began.prefix(5) == [nil, nil, 30, 30, 30] && began.suffix(2) == [nil, 3020])
     }
 }

@@ -19,10 +19,10 @@ import Testing
         defer { try? FileManager.default.removeItem(at: file) }
         try Data(("name;price\n" + String(repeating: "Булочка с маком и изюмом большая;35,00\n", count: 330_000)).utf8).write(to: file)
         let refused = await #expect(throws: FileRefused.self) { try await ImportProductsCommand.parse([file.path]).run() }
-        #expect(refused?.isTooLarge == true)
+        expectEqual(refused?.isTooLarge, true)
         try Data(("date;meal;dish;price_rub\n" + String(repeating: "1;2;3;4\n", count: TableLimits.rows + 1)).utf8).write(to: file)
         let long = await #expect(throws: FileRefused.self) { try await ImportMenuCommand.parse([file.path]).run() }
-        #expect(long?.isTooLarge == true)
+        expectEqual(long?.isTooLarge, true)
     }
 
     @Test("A cyclic menu is read with Russian headings and in UTF-16; a missing column is named")
@@ -35,11 +35,11 @@ import Testing
             let file = try #require(text.data(using: .utf16LittleEndian))
             try await expectEqual(cook.post(path, form, file: "list", named: "menu.txt", file).status, .seeOther)
             let lacking = try await cook.post(path, form, file: "list", named: "menu.csv", Data("День;Приём пищи\n1;Обед\n".utf8))
-            #expect(lacking.status == .unprocessableContent && lacking.body.contains("«блюдо»"))
+            expect(lacking.status == .unprocessableContent && lacking.body.contains("«блюдо»"))
             let school = counter.canteen.school
             let cycle = try await counter.canteen.database.read { try CyclicMenu.of(school, in: $0) }
-            #expect(cycle.days.mapValues { $0.flatMap(\.dishes).map(\.name) } == [1: ["Борщ"], 2: ["Каша"]])
-            #expect(cycle.days[1]?.first?.price == Money(kopecks: 4_150))
+            expectEqual(cycle.days.mapValues { $0.flatMap(\.dishes).map(\.name) }, [1: ["Борщ"], 2: ["Каша"]])
+            expectEqual(cycle.days[1]?.first?.price, Money(kopecks: 4_150))
         }
     }
 
@@ -53,7 +53,7 @@ import Testing
             }
             let columns = try await bring()
             let question = try await cook.get(columns).body
-            #expect(question.ranges(of: "value=\"yield_g\" selected").count == 1 && question.ranges(of: "Читается первый").count == 1)
+            expect(question.ranges(of: "value=\"yield_g\" selected").count == 1 && question.ranges(of: "Читается первый").count == 1)
             let keys = ["week", "day_no", "meal", "dish", "yield_g", "", "price_rub"].enumerated().map {
                 ("column-\($0.offset)", $0.element)
             }
@@ -89,7 +89,7 @@ import Testing
                 try await expectEqual(cook.post("/canteen/kitchen/day/\(step)", ["day": saturday.iso]).status, .seeOther)
             }
             let served = try await canteen.database.read { try MenuOfDay.meals(school: canteen.school, day: saturday, in: $0) }
-            #expect(served.map(\.kind) == [.dinner])
+            expectEqual(served.map(\.kind), [.dinner])
             try await expect(cook.get("/canteen/kitchen?day=\(saturday)").body.contains("Ужин"))
         }
     }
@@ -107,7 +107,7 @@ import Testing
             PagesTests.isWhole(page)
             #expect(page.body.contains("04.03.2027") && page.body.contains("«nan»"))
             let draft = try await canteen.database.read { try MenuDraft.of(canteen.school, on: day, in: $0) }
-            #expect(draft?.meals.flatMap(\.dishes).map(\.name) == ["Щи"])
+            expectEqual(draft?.meals.flatMap(\.dishes).map(\.name), ["Щи"])
         }
     }
 }

@@ -38,9 +38,9 @@ import Testing
         var account: CellAccount = CellAccount()
         let cells: [String: String] = ["dish": "Каша", "yield_g": "150.0", "recipe_no": "54.0", "kcal": "1.105E+02"]
         let dish: DraftDish = DraftDish(cells: { cells[$0] ?? "" }, row: 2, noting: &account)
-        #expect(dish.yieldGrams == "150" && dish.recipe == "54" && dish.kilocalories == 110.5)
-        #expect(WrittenPrice.read("1.250,25", noting: &account) == Money(kopecks: 125_025))
-        #expect(WrittenPrice.read("1.25E+03", noting: &account) == nil)
+        expect(dish.yieldGrams == "150" && dish.recipe == "54" && dish.kilocalories == 110.5)
+        expectEqual(WrittenPrice.read("1.250,25", noting: &account), Money(kopecks: 125_025))
+        expectNil(WrittenPrice.read("1.25E+03", noting: &account))
     }
 
     @Test("A meal is known however it is numbered, with its shift") func mealNames() {
@@ -50,12 +50,12 @@ import Testing
             ("Завтрак 2 (1 см.)", .secondBreakfast, "1 смена"), ("Уплотнённый полдник", .snack, ""), ("Ужин:", .dinner, ""),
             ("Ужин 2", .secondDinner, ""), ("Сонник", .secondDinner, ""),
         ]
-        for (text, kind, shift) in known { #expect(WrittenMeal(text)?.kind == kind && WrittenMeal(text)?.shift == shift, "\(text)") }
+        for (text, kind, shift) in known { expect(WrittenMeal(text)?.kind == kind && WrittenMeal(text)?.shift == shift, "\(text)") }
         for text in ["", "Банкет", "3 завтрак", "Обед и полдник", "Обед, смена", "Завтрак ОВЗ"] {
-            #expect(WrittenMeal(text) == nil, "\(text)")
+            expectNil(WrittenMeal(text), "\(text)")
         }
         for kind in MealKind.allCases {
-            #expect(WrittenMeal(DailyMenuFile.title(kind))?.kind == kind && WrittenMeal(SellGoods.russianTitle(kind))?.kind == kind)
+            expect(WrittenMeal(DailyMenuFile.title(kind))?.kind == kind && WrittenMeal(SellGoods.russianTitle(kind))?.kind == kind)
         }
     }
 
@@ -66,7 +66,7 @@ import Testing
             ";Обед;;", "82;Борщ;250;30", "День 2;;;", ";Завтрак;;", ";Завтрак туриста;100;20",
         ]
         let file = try Self.read(SampleBook(rows.joined(separator: "\n")))
-        #expect(Self.meals(file) == ["1.1 breakfast: Каша", "1.1 lunch: Борщ", "1.2 breakfast: Завтрак туриста"] && file.bad.isEmpty)
+        expect(Self.meals(file) == ["1.1 breakfast: Каша", "1.1 lunch: Борщ", "1.2 breakfast: Завтрак туриста"] && file.bad.isEmpty)
     }
 
     @Test("A day is known by its number or its name, and may name its week") func dayNames() {
@@ -77,12 +77,12 @@ import Testing
         ]
         for (text, week, number) in known {
             let day = WrittenCycleDay(day: text, week: nil)
-            #expect(day?.week == week && day?.number == number, "\(text)")
+            expect(day?.week == week && day?.number == number, "\(text)")
         }
         for text in ["", "0", "-1", "1.5", "57", "Неделя 2", "25 января", "завтра", "99999999999999999999"] {
-            #expect(WrittenCycleDay(day: text, week: nil) == nil, "\(text)")
+            expectNil(WrittenCycleDay(day: text, week: nil), "\(text)")
         }
-        #expect(["2", "II", "вторая", "Неделя 2", "День 2", "9"].map(WrittenCycleDay.week) == [2, 2, 2, 2, nil, nil])
+        expectEqual(["2", "II", "вторая", "Неделя 2", "День 2", "9"].map(WrittenCycleDay.week), [2, 2, 2, 2, nil, nil])
     }
 
     @Test("Totals are no dishes; Saturday, second breakfast, shifts and dinner are kept") func federalCycle() throws {
@@ -96,7 +96,7 @@ import Testing
             """
         let file = try Self.read(SampleBook(Self.cycle + rows))
         let saturday = ["1.6 secondBreakfast 2 смена: Груша", "1.6 lunch 2 смена: Щи", "1.6 dinner 2 смена: Сырники"]
-        #expect(Self.meals(file) == ["1.5 breakfast: Омлет"] + saturday)
+        expectEqual(Self.meals(file), ["1.5 breakfast: Омлет"] + saturday)
         #expect(file.bad.isEmpty && Self.account(file).contains("200 · 31): It is a total. It agrees with what was read."))
         #expect(Self.account(file).contains("397 · 86): It is a total. It agrees with what was read."))
         #expect(Self.account(file).contains("A meal that names no shift is served in: 2 смена."))
@@ -108,15 +108,15 @@ import Testing
         }
         try expect(last(of: 10) == "2.5 lunch: Суп 10" && last(of: 12) == "2.6 lunch: Суп 12" && last(of: 20) == "4.5 lunch: Суп 20")
         let through = try Self.read(SampleBook(Self.cycle + "1;5;Обед;;Щи;;;1\n2;6;Обед;;Уха;;;1"))
-        #expect(Self.meals(through) == ["1.5 lunch: Щи", "2.1 lunch: Уха"])
+        expectEqual(Self.meals(through), ["1.5 lunch: Щи", "2.1 lunch: Уха"])
         let named = try Self.read(text: "День;Приём пищи;Блюдо\nПятница;Обед;Щи\nПонедельник;Обед;Уха\n")
-        #expect(Self.meals(named) == ["1.5 lunch: Щи", "2.1 lunch: Уха"] && Self.account(named).contains("names no weeks"))
+        expect(Self.meals(named) == ["1.5 lunch: Щи", "2.1 lunch: Уха"] && Self.account(named).contains("names no weeks"))
     }
 
     @Test("Titles and the names of sheets say days and weeks") func titles() throws {
         let rows = "День: понедельник\nНеделя: первая\n\(Self.daily)Завтрак\n;;Каша;;20\nНеделя 2\nДень 3\n;;Обед\n;;Уха;;30"
         let titled = try Self.read(SampleBook(rows))
-        #expect(Self.meals(titled) == ["1.1 breakfast: Каша", "2.3 lunch: Уха"] && titled.account.isEmpty)
+        expect(Self.meals(titled) == ["1.1 breakfast: Каша", "2.3 lunch: Уха"] && titled.account.isEmpty)
         let days = SampleBook([.init("Вторник", Self.daily + "Обед;;Щи;;9"), .init("Среда", Self.daily + "Обед;;Уха;;9")])
         expectEqual(Self.meals(try Self.read(days)), ["1.2 lunch: Щи", "1.3 lunch: Уха"])
         let header = "День;Прием пищи;Блюдо;Цена\n"
@@ -125,9 +125,9 @@ import Testing
                 .init("1 неделя", header + "пн;Обед;Щи;9"), .init("2 неделя", header + "пн;Обед;Уха;9"),
                 .init("Старшие", header + "пн;Обед;Борщ;9"),
             ]))
-        #expect(Self.meals(weeks) == ["1.1 lunch: Щи", "2.1 lunch: Уха"] && Self.account(weeks).contains("Sheet «Старшие»"))
+        expect(Self.meals(weeks) == ["1.1 lunch: Щи", "2.1 lunch: Уха"] && Self.account(weeks).contains("Sheet «Старшие»"))
         let list = try Self.read(text: header + "Неделя 2;;;\nЧетверг;;;\n;Полдник;;\n;;Кефир;12\n;;Сушка;3\n")
-        #expect(Self.meals(list) == ["2.4 snack: Кефир, Сушка"])
+        expectEqual(Self.meals(list), ["2.4 snack: Кефир, Сушка"])
         expectEqual(Self.meals(try Self.read(SampleBook("Вторник\n" + Self.daily + "Обед;;Щи;;9"))), ["lunch: Щи"])
     }
 
@@ -139,16 +139,16 @@ import Testing
             DraftDish(name: "Щи", yieldGrams: "250", price: Money(kopecks: 2_434), kilocalories: 1090, protein: 3.5, fat: 4),
             DraftDish(name: "Чай", yieldGrams: "200/15", price: Money(kopecks: 450)), DraftDish(name: "Хлеб"),
         ]
-        #expect(file.days == .day([DraftMeal(kind: .lunch, ration: "все", shift: "", dishes: dishes)]))
+        expectEqual(file.days, .day([DraftMeal(kind: .lunch, ration: "все", shift: "", dishes: dishes)]))
         for words in ["Row 3 (много)", "Row 5 (бесплатно)", "are rounded"] { #expect(Self.account(file).contains(words), "\(words)") }
     }
 
     @Test("A row that cannot be read is refused; a form stores the others, a list none") func refusedRows() throws {
         let prices = ["nan", "inf", "1e300", "-5"].map { "1;1;Обед;;Щи;;;\($0)\n" }.joined()
         let form = try Self.read(SampleBook(Self.cycle + prices + "1;1;Банкет;;Торт;;;9\n9;1;Обед;;Уха;;;9\n1;2;Обед;;Плов;;;9"))
-        #expect(form.bad.map(\.line) == [2, 3, 4, 5, 6, 7] && form.canBeStored && Self.meals(form) == ["1.2 lunch: Плов"])
+        expect(form.bad.map(\.line) == [2, 3, 4, 5, 6, 7] && form.canBeStored && Self.meals(form) == ["1.2 lunch: Плов"])
         let list = try Self.read(text: "day_no,meal,dish\n1,Обед,Щи\n2,Банкет,Торт\n")
-        #expect(list.bad.map(\.subject) == ["Торт"] && !list.canBeStored)
+        expect(list.bad.map(\.subject) == ["Торт"] && !list.canBeStored)
         #expect(throws: FileRefused.self) { try Self.read(SampleBook("Фамилия;Имя\nЛи;Мэй")) }
     }
 
@@ -157,10 +157,10 @@ import Testing
         let other = try #require(Day("2027-03-05"))
         let menu = Self.daily + "Обед;;Щи;;9\n"
         let dated = try Self.read(SampleBook("Школа;№ 7;День;04.03.2027\n\(menu)Школа;№ 7;День;05.03.2027\n\(Self.daily)Обед;;Уха;;9"))
-        #expect(Self.meals(dated) == ["lunch: Щи"] && Self.account(dated).contains("Rows from 4 on"))
+        expect(Self.meals(dated) == ["lunch: Щи"] && Self.account(dated).contains("Rows from 4 on"))
         for file in [dated, try Self.read(SampleBook(menu), name: "2027-03-04-sm.xlsx")] {
-            #expect(file.outcome(for: own).remarks == [])
-            #expect(file.outcome(for: other).remarks?.first?.description.contains("04.03.2027") == true)
+            expectEqual(file.outcome(for: own).remarks, [])
+            expectEqual(file.outcome(for: other).remarks?.first?.description.contains("04.03.2027"), true)
         }
         let twice = try Self.read(SampleBook(menu + "Полдник;;Кефир;;9\nОбед;;Уха;;9"))
         #expect(Self.account(twice).contains("Row 4 returns to a meal"))
@@ -170,8 +170,8 @@ import Testing
         let numbers = (1...2).flatMap { week in (1...6).compactMap { CyclicMenu.number(week: week, weekday: $0) } }
         let cycle = CyclicMenu(days: Dictionary(uniqueKeysWithValues: numbers.map { ($0, []) }))
         let days = ["2026-09-04", "2026-09-05", "2026-09-07", "2026-09-12"].compactMap { Day($0) }
-        #expect(cycle.weeks == 2 && cycle.numbers == numbers)
-        #expect(days.map { cycle.number(of: $0) } == [5, 106, 6, 206] && days.map(cycle.place) == [5, 6, 7, 12])
+        expect(cycle.weeks == 2 && cycle.numbers == numbers)
+        expect(days.map { cycle.number(of: $0) } == [5, 106, 6, 206] && days.map(cycle.place) == [5, 6, 7, 12])
     }
 
     @Test(
@@ -188,6 +188,6 @@ import Testing
             let stored = (outcome.stored ?? []).flatMap(\.cells).map(\.value)
             return (stored + (outcome.account?.lines ?? []) + outcome.bad.map { "row \($0.line) \($0.why)" }).joined(separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
     }
 }

@@ -60,8 +60,8 @@ extension CanteenOfTests {
         try await expectEqual(canteen.places(today).first { $0.meal == .lunch }.map { $0.isOrdered && !$0.isExpected }, true)
         try await expect(canteen.places(today + 1).filter(\.isOrdered).isEmpty)
         let told = try await canteen.cancelled()
-        #expect(told.count == 3)
-        #expect(told.last?.late.map(\.day) == [today] && told.last?.saved.map(\.day) == [today + 1])
+        expectEqual(told.count, 3)
+        expect(told.last?.late.map(\.day) == [today] && told.last?.saved.map(\.day) == [today + 1])
         // A teacher who confirms the note says nothing new about meals.
         try await canteen.hear(canteen.note(late.noteID, version: 2, until: today + 1, at: canteen.now))
         try await expectEqual(canteen.cancelled().count, 3)
@@ -140,7 +140,7 @@ extension CanteenOfTests {
         let second = canteen.note(at: morning + 60)
         for note in [first, second, canteen.note(first.noteID, version: 2, at: canteen.now, ended: true)] { try await canteen.hear(note) }
         let told = try await canteen.cancelled()
-        #expect(told.last { $0.noteID == first.noteID }?.ended == true && told.last { $0.noteID == second.noteID }?.saved.count == 1)
+        expect(told.last { $0.noteID == first.noteID }?.ended == true && told.last { $0.noteID == second.noteID }?.saved.count == 1)
         try await expectEqual(lunch()?.absence?.isTakenBack, false)
         try await canteen.hear(canteen.note(second.noteID, version: 2, at: canteen.now, ended: true))
         try await expectEqual(lunch().map { !$0.isOrdered && $0.absence?.isTakenBack == true }, true)
@@ -161,7 +161,7 @@ extension CanteenOfTests {
         try await expectEqual(canteen.confirm([]), 1)
         try await expectEqual(canteen.confirm([], of: canteen.otherClass), 0)
         let sale = try await canteen.sale(ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today))
-        #expect(sale?.items.first?.name == "Обед, не отменён вовремя")
+        expectEqual(sale?.items.first?.name, "Обед, не отменён вовремя")
     }
 
     /// Everything that can happen to a class's lunch, in any order, with every message repeated and late.
@@ -212,14 +212,14 @@ extension CanteenOfTests {
         let sales = try await canteen.database.read { [school = canteen.school] in
             try Sale.found("\(Sale.columns) where school_id = \(school)", in: $0)
         }
-        #expect(Set(sales.map(\.id)) == confirmed, "seed \(seed): who was not confirmed has no sale")
+        expectEqual(Set(sales.map(\.id)), confirmed, "seed \(seed): who was not confirmed has no sale")
         #expect(sales.allSatisfy { $0.state != .pending }, "seed \(seed)")
         let posted = Dictionary(grouping: ledger.posted.values, by: \.saleID)
         #expect(posted.values.allSatisfy { $0.count == 1 }, "seed \(seed): nobody pays twice for a meal")
-        #expect(Set(posted.keys) == Set(sales.filter { $0.state == .completed }.map(\.id)), "seed \(seed)")
+        expectEqual(Set(posted.keys), Set(sales.filter { $0.state == .completed }.map(\.id)), "seed \(seed)")
         for child in children {
             let eaten = sales.filter { $0.personID == child && $0.state == .completed }.map(\.amount).total
-            #expect(ledger.balances[child] == start + (paidIn[child] ?? .zero) - eaten, "seed \(seed): the sums are equal")
+            expectEqual(ledger.balances[child], start + (paidIn[child] ?? .zero) - eaten, "seed \(seed): the sums are equal")
         }
     }
 }

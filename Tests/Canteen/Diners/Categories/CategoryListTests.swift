@@ -108,6 +108,6 @@ struct CategoryListTests {
     func term(written: String, days: String) {
         let term: WrittenTerm? = WrittenTerm(written, isOfFirstDays: false)
         let read: String = term.map { "\($0.from?.iso ?? "-") \($0.until?.iso ?? "-")" } ?? "refused"
-        #expect(read == days)
+        expectEqual(read, days)
     }
 }

@@ -105,10 +105,10 @@ extension CanteenOfTests {
         let edits = try await canteen.database.rows(
             "select convert_from(body, 'UTF8') from outbox where type = \(MealEntitlementChanged.name) order by seq", as: String.self
         ).compactMap { try EventCoding.decoder.decode(Message.self, from: Data($0.utf8)).data.edit }
-        #expect(edits.map(\.takesAway) == [false, true, false, true])
-        #expect(edits.map(\.by) == [nil, clerk, clerk, clerk])
+        expectEqual(edits.map(\.takesAway), [false, true, false, true])
+        expectEqual(edits.map(\.by), [nil, clerk, clerk, clerk])
         let republished = try await canteen.database.read { try MealEntitlement.told(KeysetPage(limit: 9), in: $0) }
-        #expect(republished.map(\.edit) == [nil])
+        expectEqual(republished.map(\.edit), [nil])
     }
 
     @Test("SM-2, SM-3, SM-9: a grade follows the class of the day, a document its term, a rate its date; at home nothing is paid")
@@ -127,7 +127,7 @@ extension CanteenOfTests {
         try await canteen.place(canteen.masha, in: canteen.otherClass, number: 1, version: 2)
         var found: [[Int64]] = []
         for back in [61, 4, 3, 2, 1, 0] { found.append(try await canteen.rates(of: canteen.masha, on: today - back)) }
-        #expect(found == [[], [70], [75], [75, 82], [75, 82], []])
+        expectEqual(found, [[], [70], [75], [75, 82], [75, 82], []])
         try await expect(canteen.rates(of: canteen.timur, on: today).isEmpty)
     }
 
@@ -139,8 +139,8 @@ extension CanteenOfTests {
         try await canteen.sell([.lunch], second: [.lunch])
         try await canteen.confirm(ticks: MealTicks(second: [canteen.masha]))
         let asked = try await ledger.asked()
-        #expect(asked.map { $0.benefit != nil } == [true, false, false] && asked.allSatisfy { $0.mealDay == canteen.today })
-        #expect(asked.first?.portions == [SoldPortions(meal: "lunch", ration: "1-4 классы", price: Money(roubles: 80), quantity: 2)])
+        expect(asked.map { $0.benefit != nil } == [true, false, false] && asked.allSatisfy { $0.mealDay == canteen.today })
+        expectEqual(asked.first?.portions, [SoldPortions(meal: "lunch", ration: "1-4 классы", price: Money(roubles: 80), quantity: 2)])
     }
 
     @Test("SM-5, CA-07: an uneaten meal is claimed from nobody, and a refused one is paid once the category is given") func withClass()
@@ -191,7 +191,7 @@ extension CanteenOfTests {
         try await canteen.sell(.v7(), of: [(try await canteen.item(.lunch), 1), (canteen.tea, 1)])
         try await expectEqual(settled(ledger), [isCategory ? 70 : 0, 175])
         let standing = try await canteen.database.rows("select meal from sale where state = 'completed' order by meal", as: String.self)
-        #expect(standing == ["buffet", "lunch"])
+        expectEqual(standing, ["buffet", "lunch"])
     }
 
     @Test("SM-5: a meal that was denied the rate by a sale on its way back gets it afterwards") func overtaken() async throws {
@@ -201,7 +201,7 @@ extension CanteenOfTests {
         try await canteen.giveUp(first.id)
         try await canteen.sell([.lunch])
         try await ledger.answer(ledger.asked())
-        #expect(ledger.balances[canteen.masha] == Money(roubles: 10))
+        expectEqual(ledger.balances[canteen.masha], Money(roubles: 10))
         try await expectEqual(settled(ledger), [70, 90])
     }
 
@@ -215,7 +215,7 @@ extension CanteenOfTests {
             return try classes.flatMap { try Places(of: $0, on: canteen.today, in: tx).all }
         }
         let promised = places.filter { $0.child.id == canteen.masha && $0.awaitsBudget }.map(\.meal)
-        #expect(promised == [.breakfast])
+        expectEqual(promised, [.breakfast])
     }
 
     @Test("A child eats his category's ration on the days of his document") func ration() async throws {
@@ -228,7 +228,7 @@ extension CanteenOfTests {
             let child = try #require(try Directory.child(canteen.masha, in: tx))
             return try [Eater.of(child, on: canteen.today, in: tx).rations, Eater.of(child, on: canteen.today + 1, in: tx).rations]
         }
-        #expect(rations == [[], ["5-11 классы"]])
+        expectEqual(rations, [[], ["5-11 классы"]])
     }
 
     @Test("AC-08: a family is warned once, two weeks ahead, unless the next document is there") func warning() async throws {
@@ -240,7 +240,7 @@ extension CanteenOfTests {
         let work = WarnOfEndingDocuments(context: JobContext(canteen.database, canteen.outbox, logger: logger))
         var counts: [Int] = []
         for days in [0.0, 1, 1, 2] { counts.append(try await work.round(at: canteen.now + days * 86_400)) }
-        #expect(counts == [0, 1, 0, 0])
+        expectEqual(counts, [0, 1, 0, 0])
     }
 
     @Test(
@@ -250,7 +250,7 @@ extension CanteenOfTests {
             ("Ёлкина А.П.", false), ("Ёлкин Анна", false), ("Ёлкина Анна Сергеевна Петровна", false),
         ])
     func names(_ written: String, _ fits: Bool) {
-        #expect(ImportCategories.fits(written.foldedWords, "Ёлкина Анна Сергеевна".foldedWords) == fits)
+        expectEqual(ImportCategories.fits(written.foldedWords, "Ёлкина Анна Сергеевна".foldedWords), fits)
     }
 
     @Test("SM-2, D-05: the accountant makes a category and reads no name; the pedagogue loads a list twice, and ends a document for good")
@@ -315,7 +315,7 @@ extension CanteenOfTests {
             let ofYear: String = try #require(try await pedagogue.post(door, [:], file: "file", named: "7А.csv", yearly).location)
             try await expect(pedagogue.get(ofYear).body.contains("считается по 31.08.2027"))
             let stored = try await canteen.database.rows("select id, version from meal_entitlement", as: UUID.self, Int64.self)
-            #expect(stored.map(\.1) == [1])
+            expectEqual(stored.map(\.1), [1])
             let page = try await pedagogue.get(address)
             PagesTests.isWhole(page)
             #expect(page.body.contains("Ким Тимур") && page.body.contains("бессрочно") && !page.body.contains("Удалить категорию"))
@@ -325,7 +325,7 @@ extension CanteenOfTests {
             for path in [all, address, address + ".json"] {
                 let seen = try await accountant.get(path)
                 let hidden = ["ким ", "удостоверение", canteen.timur.text, String(document.suffix(36)), "category-lists"]
-                #expect(seen.status == .ok && !hidden.contains { seen.body.lowercased().contains($0) }, "\(path)")
+                expect(seen.status == .ok && !hidden.contains { seen.body.lowercased().contains($0) }, "\(path)")
             }
             for path in [document, "/canteen/schools/\(canteen.school.text)/category-lists"] {
                 try await expectEqual(accountant.get(path).status, .notFound, "\(path)")
@@ -359,7 +359,7 @@ extension CanteenOfTests {
                 try Coverage.ofLeaver(canteen.timur, at: canteen.school, on: $0, in: tx)?.categories.map(\.id)
             }
         }
-        #expect(kept == [[poor.id], nil])
+        expectEqual(kept, [[poor.id], nil])
     }
 
     @Test("A document is kept for its term after its last day, its category's, or the child's leaving; one that holds stays")
@@ -386,10 +386,10 @@ extension CanteenOfTests {
             _ = try await sweeper.round(at: canteen.now + days * 86_400)
             kept += try await database.rows("select string_agg(document_number, ' ' order by id) from meal_entitlement", as: String.self)
         }
-        #expect(kept == ["term holds category leaver", "holds category leaver", "holds leaver", "holds"])
+        expectEqual(kept, ["term holds category leaver", "holds category leaver", "holds leaver", "holds"])
         struct Published: Decodable { let data: MealEntitlementChanged }
         let published = try await database.rows("select body from outbox", as: Data.self)
             .map { try EventCoding.decoder.decode(Published.self, from: $0).data }
-        #expect(published.count == 3 && published.allSatisfy { $0.ended && $0.version == 2 })
+        expect(published.count == 3 && published.allSatisfy { $0.ended && $0.version == 2 })
     }
 }

@@ -22,11 +22,11 @@ import Web
             return AllergyWarning(Product(id: .v7(), name: name, group: "", price: .zero, allergens: allergens), for: [diet])
         }
         for (name, allergens) in [("Йогурт", ""), ("Бутерброд с сыром", ""), ("Кекс", "глютен, молоко"), ("Кекс", "лактоза")] {
-            #expect(warning("молоко", name, allergens) == .matches(["молоко"]), "\(name), \(allergens)")
+            expectEqual(warning("молоко", name, allergens), .matches(["молоко"]), "\(name), \(allergens)")
         }
-        for allergens in ["", " ", "?"] { #expect(warning("молоко", "Кекс", allergens) == .notChecked) }
-        for allergens in ["нет", "Нет.", "—", "глютен"] { #expect(warning("молоко", "Кекс", allergens) == nil, "\(allergens)") }
-        #expect(warning("стол 5", "Кекс", "", kind: .diet) == nil)
+        for allergens in ["", " ", "?"] { expectEqual(warning("молоко", "Кекс", allergens), .notChecked) }
+        for allergens in ["нет", "Нет.", "—", "глютен"] { expectNil(warning("молоко", "Кекс", allergens), "\(allergens)") }
+        expectNil(warning("стол 5", "Кекс", "", kind: .diet))
     }
 
     @Test("BY-07: the kitchen names a product's allergens, a new price keeps them, and everybody reads what was never checked")
@@ -66,9 +66,9 @@ import Web
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)").body
             let tiles = till.matches(of: /<button class="tile"[\s\S]*?<\/button>/).map { String($0.output) }
             for (name, tag) in [("Кекс", "аллергия: молоко"), ("Булочка", "аллергены не проверены"), ("Обед", "не проверены: Борщ")] {
-                #expect(tiles.first { $0.contains(name) }?.contains(tag) == true, "\(name)")
+                expectEqual(tiles.first { $0.contains(name) }?.contains(tag), true, "\(name)")
             }
-            #expect(tiles.first { $0.contains("Чай") }?.contains("tag") == false)
+            expectEqual(tiles.first { $0.contains("Чай") }?.contains("tag"), false)
             struct Supply: Decodable {
                 struct Pupil: Decodable {
                     let person: UUID
@@ -80,8 +80,8 @@ import Web
             let json = try await cashier.get("/canteen/till/supply", accept: "application/json").body
             for pupil in try JSONDecoder().decode(Supply.self, from: Data(json.utf8)).pupils {
                 let isAllergic = pupil.person == canteen.masha
-                #expect(pupil.allergic == (isAllergic ? [UUID.derived(from: canteen.school, "product Кекс")] : []))
-                #expect(pupil.unchecked.contains(canteen.bun) == isAllergic && !pupil.unchecked.contains(canteen.tea))
+                expectEqual(pupil.allergic, isAllergic ? [UUID.derived(from: canteen.school, "product Кекс")] : [])
+                expect(pupil.unchecked.contains(canteen.bun) == isAllergic && !pupil.unchecked.contains(canteen.tea))
             }
             for page in [
                 try await mother.get("\(child)/bans"), try await mother.get("\(child)/diet"), try await nurse.get("\(child)/diet"),
@@ -119,7 +119,7 @@ import Web
             try await expectEqual(nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status, .seeOther)
             for path in fragments {
                 let body: String = try await mother.get(path).body
-                #expect(body.contains(": Каша") && body.ranges(of: "есть аллерген").count == 1, "\(path)")
+                expect(body.contains(": Каша") && body.ranges(of: "есть аллерген").count == 1, "\(path)")
                 #expect(body.contains(/: Борщ, Пюре <span[^>]*tag--alarm[^>]*>есть аллерген/), "\(path)")
             }
         }
@@ -138,8 +138,9 @@ import Web
                 let page = try await nurse.get(
                     "/canteen/diets?who=\(typed.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")")
                 PagesTests.isWhole(page)
-                #expect([canteen.masha, canteen.timur].filter { page.body.contains("/children/\($0.text)/diet") } == children, "\(typed)")
-                #expect(page.body.contains("нет такого ученика") == children.isEmpty)
+                expectEqual(
+                    [canteen.masha, canteen.timur].filter { page.body.contains("/children/\($0.text)/diet") }, children, "\(typed)")
+                expectEqual(page.body.contains("нет такого ученика"), children.isEmpty)
             }
             try await expect(nurse.get("/canteen/children/\(canteen.timur.text)/diet").body.contains("Ёлкин Тимур"))
         }

@@ -41,13 +41,13 @@ import Web
             let mother = try await counter.mother()
             PagesTests.isWhole(try await mother.get(path))
             let wrong = try await mother.post(path, ["kind": "allergy", "what": "", "until": "2020-01-01"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("Напишите, что именно"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("Напишите, что именно"))
             let form = ["id": UUID.v7().text, "kind": "allergy", "what": "орехи <и мёд>"]
             for _ in 1...2 { try await expectEqual(mother.post(path, form).status, .seeOther) }
             let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
             let waiting = try await nurse.get("/canteen/diets")
             PagesTests.isWhole(waiting)
-            #expect(waiting.body.components(separatedBy: "орехи &lt;и мёд&gt;").count == 3)
+            expectEqual(waiting.body.components(separatedBy: "орехи &lt;и мёд&gt;").count, 3)
             let confirmation = try #require(waiting.body.firstMatch(of: /action="([^"]+confirmation[^"]*)"/)?.output.1)
             let back = try #require(try await nurse.post(String(confirmation), [:]).location)
             #expect(back.hasPrefix("/canteen/diets?"))
@@ -68,7 +68,7 @@ import Web
                 try Product.put("Ореховый рулет", group: "Выпечка", price: Money(kopecks: 4_000), school: canteen.school, in: $0)
             }
             let marked = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
-            #expect(marked.body.components(separatedBy: "<span class=\"tag tag--alarm\">аллергия").count == 2)
+            expectEqual(marked.body.components(separatedBy: "<span class=\"tag tag--alarm\">аллергия").count, 2)
             try await canteen.order(canteen.today + 1, at: canteen.now)
             let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
             let home = "/canteen/classes/\(canteen.ownClass.text)"
@@ -117,7 +117,7 @@ import Web
             let family = try await counter.mother().get("/canteen/meals?day=\(tomorrow)")
             PagesTests.isWhole(family)
             #expect(family.body.contains("содержит: глютен, сельдерей"))
-            #expect(family.body.components(separatedBy: "tag--alarm").count == 3)
+            expectEqual(family.body.components(separatedBy: "tag--alarm").count, 3)
         }
     }
 
@@ -195,14 +195,14 @@ import Web
                 try await canteen.database.transaction { try HealthConsent.remember(Received(decided), in: $0) }
                 for (reader, address) in pages {
                     let page = try await reader.get(address)
-                    #expect(page.status == .ok && page.body.contains("фейхоа") == step.isRead, "\(address) after \(step)")
+                    expect(page.status == .ok && page.body.contains("фейхоа") == step.isRead, "\(address) after \(step)")
                     #expect(!page.body.contains("ест всё"))
                 }
                 let own = try await mother.get(path)
                 PagesTests.isWhole(own)
                 #expect(own.body.contains("фейхоа") && own.body.contains("отозвано") != step.isRead)
                 let added = try await nurse.post(path, ["kind": "diet", "what": "стол 5"])
-                #expect(added.status == (step.isRead ? .seeOther : .unprocessableContent))
+                expectEqual(added.status, step.isRead ? .seeOther : .unprocessableContent)
             }
         }
     }

@@ -126,7 +126,7 @@ private struct ChangingCanteen: Sendable {
                 return year.pupils.map { covered[$0]?.grade ?? 0 }
             }
         }
-        #expect(free == [[0, 1, 2, 3, 4, 0, 0, 0], [1, 2, 3, 4, 0, 0, 0, 0]])
+        expectEqual(free, [[0, 1, 2, 3, 4, 0, 0, 0], [1, 2, 3, 4, 0, 0, 0, 0]])
     }
 
     @Test(
@@ -182,7 +182,7 @@ private struct ChangingCanteen: Sendable {
         try await expectEqual(year.state().first, ";ОВЗ|2;Кадеты|;ОВЗ, 1-4 классы|;;5-11 классы|2;")
         try await year.turn(3)
         let state = try await year.state()
-        #expect(state.first == ";|2;Кадеты|;;;5-11 классы|2;" && state.last == "++++++++")
+        expect(state.first == ";|2;Кадеты|;;;5-11 классы|2;" && state.last == "++++++++")
     }
 
     @Test(
@@ -236,7 +236,7 @@ private struct ChangingCanteen: Sendable {
             let documents = String(decoding: try zip.content(of: "free-meals.csv") ?? Data(), as: UTF8.self)
             #expect(documents.contains(";Малоимущие;") && documents.contains(canteen.masha.text))
             let texts = try zip.names.map { String(decoding: try zip.content(of: $0) ?? Data(), as: UTF8.self) }.joined()
-            #expect(zip.names.count == 7 && texts.contains("Булочка;Выпечка;\"32,50\""))
+            expect(zip.names.count == 7 && texts.contains("Булочка;Выпечка;\"32,50\""))
             #expect(texts.contains("Начальная школа;по классу;1;4;обед"))
             #expect(!texts.contains("Диета") && !texts.contains("44F2EUE"))
         }

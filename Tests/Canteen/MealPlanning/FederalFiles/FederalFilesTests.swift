@@ -21,7 +21,7 @@ import Web
         let text = try String(
             contentsOf: root.appendingPathComponent("deploy/demo/data/menu-federal-tm2025/cycle10.csv"), encoding: .utf8)
         let list = CycleList(try NamedRows(text: text), ration: "1-4 классы")
-        #expect(list.bad.isEmpty && list.days.count == 10)
+        expect(list.bad.isEmpty && list.days.count == 10)
         try await canteen.database.transaction { [school = canteen.school] in
             try CyclicMenu.replace("1-4 классы", with: list.days, school: school, in: $0)
         }
@@ -88,20 +88,20 @@ import Web
             let cycle = try await nobody.bytes("\(folder)/tm2026-sm.xlsx")
             try await expectEqual(cook.post(path, form, file: "list", named: "tm2026-sm.xlsx", cycle).status, .seeOther)
             let read = try await canteen.database.read { try CyclicMenu.of(canteen.school, in: $0) }
-            #expect(read.days.count == 10)
+            expectEqual(read.days.count, 10)
             for (number, meals) in read.days {
                 let own = meals.filter { $0.ration == "1-4 классы" }
                 let other = meals.filter { $0.ration == "1 классы" }
-                #expect(own.map(\.kind) == other.map(\.kind) && own.map(\.price) == other.map(\.price), "day \(number)")
-                #expect(own.flatMap(\.dishes).map(\.name) == other.flatMap(\.dishes).map(\.name), "day \(number)")
+                expect(own.map(\.kind) == other.map(\.kind) && own.map(\.price) == other.map(\.price), "day \(number)")
+                expectEqual(own.flatMap(\.dishes).map(\.name), other.flatMap(\.dishes).map(\.name), "day \(number)")
             }
             let day = try await nobody.bytes("\(folder)/\(canteen.today)-sm.xlsx")
             try await expectEqual(cook.post(path, form, file: "list", named: "2026-11-20-sm.xlsx", day).status, .seeOther)
             let draft = try await canteen.database.read { try MenuDraft.of(canteen.school, on: canteen.today + 4, in: $0) }
-            #expect(draft?.meals.map(\.kind) == [.breakfast, .lunch])
-            #expect(draft?.meals.map(\.price) == [Money(kopecks: 5_000), Money(kopecks: 8_000)])
+            expectEqual(draft?.meals.map(\.kind), [.breakfast, .lunch])
+            expectEqual(draft?.meals.map(\.price), [Money(kopecks: 5_000), Money(kopecks: 8_000)])
             let index = try await cook.post(path, form, file: "list", named: "kp.xlsx", try await nobody.bytes("\(folder)/kp2026.xlsx"))
-            #expect(index.status == .unprocessableContent && index.body.contains("Это не цикличное меню"))
+            expect(index.status == .unprocessableContent && index.body.contains("Это не цикличное меню"))
         }
     }
 
@@ -165,7 +165,7 @@ import Web
             #expect(page.body.contains("Пятница: 520 ккал, белки 22 г, жиры 21 г, углеводы 59 г."))
             #expect(page.body.contains("aria-labelledby=\"week-0-title week-0-words\""))
         }
-        #expect(WeekOfFood([.init(canteen.today, [])]) == nil)
+        expectNil(WeekOfFood([.init(canteen.today, [])]))
     }
 
     /// Every cell with something in it, a line each.

@@ -24,10 +24,10 @@ import Web
     @Test("A ration with fewer weeks begins again, and a typed name finds its ration") func shorter() {
         let cycle = CyclicMenu(
             days: Self.cycle("10-11 классы", days: 1...20).merging(Self.cycle("5-9 классы", days: 1...10), uniquingKeysWith: +))
-        #expect(cycle.rations == ["5-9 классы", "10-11 классы"])
-        #expect(cycle.meals(of: 17).flatMap(\.dishes).map(\.name) == ["Суп 7", "Суп 17"])
+        expectEqual(cycle.rations, ["5-9 классы", "10-11 классы"])
+        expectEqual(cycle.meals(of: 17).flatMap(\.dishes).map(\.name), ["Суп 7", "Суп 17"])
         for number in [-3, 0, 21, 99, 106, 1000] { #expect(cycle.meals(of: number).isEmpty) }
-        #expect(cycle.ration(named: "5 – 9 Классы") == "5-9 классы" && cycle.ration(named: "ОВЗ") == "ОВЗ")
+        expect(cycle.ration(named: "5 – 9 Классы") == "5-9 классы" && cycle.ration(named: "ОВЗ") == "ОВЗ")
     }
 
     @Test("The kitchen writes a cycle on the page, copies it for another age group, and changes one without the other") func editing()
@@ -40,7 +40,7 @@ import Web
             try await expect(cook.get(path).body.contains("Цикличного меню пока нет"))
             let meal = ["ration": "1-4 классы", "number": "6", "key": "", "kind": "lunch", "dish-0": "Борщ <b>", "price-0": "41,50"]
             let wrong = try await cook.post("\(path)/meals", meal.merging(["price-0": "дорого"]) { $1 })
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("дорого") && wrong.body.contains("Неделя 2"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("дорого") && wrong.body.contains("Неделя 2"))
             try await expectEqual(cook.post("\(path)/meals", meal.merging(["number": "99"]) { $1 }).status, .badRequest)
             PagesTests.isWhole(try await cook.get(try #require(try await cook.post("\(path)/meals", meal).location)))
             try await expectEqual(cook.post("\(path)/meals", meal).status, .unprocessableContent)
@@ -89,7 +89,7 @@ import Web
             #expect(page.body.contains("(черновики): 2.") && page.body.contains("или черновик: 2."))
             try await expectEqual(cook.post("\(path)/drafts", ["day": monday.iso, "week": "1"]).location?.contains("filled=0"), true)
             let drafts = try await week(of: monday).map { ($0.draft?.meals ?? []).flatMap(\.dishes).map(\.name) }
-            #expect(drafts == [["Суп 6", "Суп 6"], [], [], ["Плов"], ["Суп 10", "Суп 10"], [], []])
+            expectEqual(drafts, [["Суп 6", "Суп 6"], [], [], ["Плов"], ["Суп 10", "Суп 10"], [], []])
             // Of this week only today is left.
             _ = try await cook.post("\(path)/drafts", ["day": canteen.today.iso])
             try await expectEqual(week(of: canteen.today).filter(\.isWritten).map(\.day), [canteen.today])
@@ -107,7 +107,7 @@ import Web
             }
             try await expectEqual(week(of: monday).map(\.published.count), [2, 1, 0, 0, 0, 0, 0])
             let sheets = try await PrintedText.pages(of: cook.bytes(PrintedMenu.address(of: monday)))
-            #expect(sheets.count == 2)
+            expectEqual(sheets.count, 2)
             for (sheet, ration) in zip(sheets, ["1-4 классы", "5-11 классы"]) {
                 for text in [ration, "Школа № 7", "23 ноября 2026", "Суп 6", "111", "40,50", "проверены", "Директор", "Медсестра"] {
                     #expect(sheet.contains(text), "\(text)")

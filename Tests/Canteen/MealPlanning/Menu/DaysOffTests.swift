@@ -96,10 +96,10 @@ import Testing
                 try RemindOfMenu.check($0, at: canteen.now + 4 * 3600, in: tx, canteen.outbox)
             }
         }
-        #expect(isReminded == true)
+        expectEqual(isReminded, true)
         try await publish(version: 1, daysOff: [monday], classDays: [DaysOfClasses(classIDs: [canteen.otherClass], days: [monday + 5])])
         try await expectEqual(canteen.database.rows("select ended from menu_due", as: Bool.self), [true])
         let calendar = try await canteen.database.read { try MealCalendar.of(canteen.school, from: monday, through: monday + 6, in: $0) }
-        #expect((0...6).filter { calendar.hasMeals(monday + $0) } == [1, 2, 3, 4, 5])
+        expectEqual((0...6).filter { calendar.hasMeals(monday + $0) }, [1, 2, 3, 4, 5])
     }
 }

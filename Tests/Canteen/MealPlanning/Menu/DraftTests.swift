@@ -37,7 +37,7 @@ import Web
     @Test("A day is made from the cycle, corrected and published whole; nothing of it is seen before, nor while a price is missing")
     func day() async throws {
         let list = CycleList(try NamedRows(text: Self.cycle()), ration: "1-4 классы")
-        #expect(list.bad.isEmpty && list.days.count == 10)
+        expect(list.bad.isEmpty && list.days.count == 10)
         try await canteen.database.transaction { [school = canteen.school] in
             try CyclicMenu.replace("1-4 классы", with: list.days, school: school, in: $0)
         }
@@ -55,7 +55,7 @@ import Web
             try await expect(!isSeen())
             let meal = ["day": day.iso, "key": "lunch|1-4 классы|", "kind": "lunch", "ration": "1-4 классы", "dish-0": "Борщ 1"]
             let wrong = try await cook.post("\(path)/meals", meal.merging(["price-0": "дорого", "dish-1": "Хлеб"]) { $1 })
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("дорого") && wrong.body.contains("Хлеб"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("дорого") && wrong.body.contains("Хлеб"))
             try await expectEqual(cook.post("\(path)/meals", meal.merging(["price-0": "41,50"]) { $1 }).status, .seeOther)
             for _ in 1...2 { try await expectEqual(cook.post("\(path)/publication", ["day": day.iso]).status, .seeOther) }
             try await expect(isSeen())
@@ -93,13 +93,13 @@ import Web
             let shown = ["key": "lunch|1-4 классы|", "price-0": "96", "grams-0": "200", "kcal-0": "310", "recipe-0": "265"]
             let again = meal.merging(shown) { $1 }
             let wrong = try await cook.post("\(path)/meals", again.merging(["nutrients-0": "14,2/12"]) { $1 })
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("Три числа через черту"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("Три числа через черту"))
             try await expectEqual(cook.post("\(path)/meals", again.merging(["nutrients-0": "14,2/12/36,4"]) { $1 }).status, .seeOther)
             try await expectEqual(cook.post("\(path)/publication", ["day": (day + 1).iso]).status, .seeOther)
             let dish = try await canteen.database.read {
                 try MenuOfDay.meals(school: canteen.school, day: day + 1, in: $0).first?.dishes.first
             }
-            #expect(dish?.protein == 14.2 && dish?.carbohydrates == 36.4 && dish?.price == Money(kopecks: 9_600))
+            expect(dish?.protein == 14.2 && dish?.carbohydrates == 36.4 && dish?.price == Money(kopecks: 9_600))
         }
     }
 
@@ -116,7 +116,7 @@ import Web
             try expect(!Product.put("Чай", group: "Напитки", price: Money(kopecks: 1_400), school: school, in: tx))
             return try Product.all(of: school, in: tx).filter { $0.name.lowercased().contains("чай") }.map(\.price)
         }
-        #expect(prices == [Money(kopecks: 1_400)])
+        expectEqual(prices, [Money(kopecks: 1_400)])
     }
 
     @Test("BY-19: the federal file of a day is read without signing in, each number where its form has it")

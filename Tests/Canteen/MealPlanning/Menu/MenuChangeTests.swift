@@ -49,7 +49,7 @@ import Web
                 try await expectEqual(cook.post("\(Self.path)/cycle", ["day": day.iso, "number": "1"]).status, .seeOther)
                 try await expectEqual(Self.save(changes, on: day, cook).location?.contains("replaced=1"), isReplaced)
                 let dishes = try await canteen.database.read { try MenuDraft.of(canteen.school, on: day, in: $0)?.meals.first?.dishes }
-                #expect(dishes?.last?.kilocalories == 20.6 && dishes?.last?.section == "соус")
+                expect(dishes?.last?.kilocalories == 20.6 && dishes?.last?.section == "соус")
                 return try #require(dishes?.first)
             }
             let price = Money(kopecks: 5_000)
@@ -61,7 +61,7 @@ import Web
             let unknown = DraftDish(name: "Гуляш", yieldGrams: "90", price: price, recipe: "260", allergens: "", section: "2 блюдо")
             try await expectEqual(first(after: ["dish-0": "Гуляш", "recipe-0": "260"], isReplaced: true), unknown)
             let respelt = try await first(after: ["dish-0": "Котлеты"], isReplaced: false)
-            #expect(respelt.kilocalories == 220.4 && respelt.recipe == "268" && respelt.allergens == "глютен")
+            expect(respelt.kilocalories == 220.4 && respelt.recipe == "268" && respelt.allergens == "глютен")
         }
     }
 
@@ -124,7 +124,7 @@ import Web
             let events = try await canteen.database.rows(
                 "select convert_from(body, 'UTF8')::jsonb->'data'->>'ended' from outbox where type = \(MenuPublished.name) order by seq",
                 as: String.self)
-            #expect(events == ["false", "true", "false", "true"])
+            expectEqual(events, ["false", "true", "false", "true"])
         }
     }
 

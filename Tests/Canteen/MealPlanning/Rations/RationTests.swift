@@ -27,8 +27,8 @@ import Web
         ] as [(String, ClosedRange<Int>?, Bool)])
     func names(_ name: String, _ grades: ClosedRange<Int>?, _ isForFew: Bool) {
         let read = RationName(name)
-        #expect(read.grades == grades)
-        #expect(read.isForFew == isForFew)
+        expectEqual(read.grades, grades)
+        expectEqual(read.isForFew, isForFew)
     }
 
     private func served(_ meals: [(MealKind, String, String)]) -> [MenuOfDay.Served] {
@@ -46,14 +46,14 @@ import Web
         func own(_ rations: [String] = [], shift: String? = nil, grade: Int?) -> [String] {
             Eater(rations: rations, shift: shift, grade: grade).meals(of: menu).map { "\($0.meal.ration)/\($0.meal.shift)/\($0.meal.kind)" }
         }
-        #expect(own(grade: 7) == ["5-11 классы/1/breakfast", "5-11 классы/1/lunch"])
-        #expect(own(grade: 3) == ["1-4 классы/1/lunch"])
-        #expect(own(["1-4 классы"], shift: "2", grade: 3) == ["1-4 классы/2/lunch"])
-        #expect(own(["ОВЗ", "1-4 классы"], shift: "2", grade: 3) == ["ОВЗ//lunch"])
+        expectEqual(own(grade: 7), ["5-11 классы/1/breakfast", "5-11 классы/1/lunch"])
+        expectEqual(own(grade: 3), ["1-4 классы/1/lunch"])
+        expectEqual(own(["1-4 классы"], shift: "2", grade: 3), ["1-4 классы/2/lunch"])
+        expectEqual(own(["ОВЗ", "1-4 классы"], shift: "2", grade: 3), ["ОВЗ//lunch"])
         // Chosen once, and not cooked today: the next best.
-        #expect(own(["диета 5", "1-4 классы"], grade: 7) == ["1-4 классы/1/lunch"])
+        expectEqual(own(["диета 5", "1-4 классы"], grade: 7), ["1-4 классы/1/lunch"])
         #expect(own(grade: nil).isEmpty)
-        #expect(Eater(grade: 7).meals(of: served([(.lunch, "ОВЗ", ""), (.lunch, "", "")])).map(\.meal.ration) == [""])
+        expectEqual(Eater(grade: 7).meals(of: served([(.lunch, "ОВЗ", ""), (.lunch, "", "")])).map(\.meal.ration), [""])
     }
 
     private func serve() async throws {
@@ -131,7 +131,7 @@ import Web
                     expected[index] = try await parent.get("/canteen/children/\(child.text)/meals-in-short?day=\(day.iso)").body
                 }
                 try expectEqual(JSONDecoder().decode([String?].self, from: Data(body.utf8)), expected)
-                #expect(body.contains("Борщ") && body.contains("Суп молочный") == isServed)
+                expect(body.contains("Борщ") && body.contains("Суп молочный") == isServed)
             }
             try await expectEqual(counter.mother().get(path + "day=" + today.iso).status, .badRequest)
         }
@@ -155,7 +155,7 @@ import Web
             #expect(till.body.contains("Обед, 1-4 классы"))
             try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Суп протёртый"))
             let gone = try await teacher.post(path, ["class": "небывалый|", field: "ОВЗ"])
-            #expect(gone.status == .unprocessableContent && gone.body.contains("Такого рациона в меню больше нет."))
+            expect(gone.status == .unprocessableContent && gone.body.contains("Такого рациона в меню больше нет."))
             try await expectEqual(teacher.post(path, ["class": "5-11 классы|", field: ""]).status, .seeOther)
             try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
             let short = "/canteen/children/\(canteen.masha.text)/meals-in-short?day="

@@ -100,7 +100,7 @@ import Testing
                 "/canteen/classes/\(canteen.ownClass.text)/meals?day=\(today)"
             )
             .body
-            #expect(page.contains("арахис") && page.contains("мало денег") == isShort)
+            expect(page.contains("арахис") && page.contains("мало денег") == isShort)
         }
     }
 
@@ -125,10 +125,10 @@ import Testing
             let family: Browser = try await counter.mother()
             let week: String = try await family.get("/canteen/meals?day=\(today)").body
             #expect(week.contains("Заказано вместе с классом"))
-            #expect(week.contains("не числится в школе") == (move == .leaving && daysBack > 0))
+            expectEqual(week.contains("не числится в школе"), move == .leaving && daysBack > 0)
             try await expect(family.get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
             let page: String = try await family.get("/canteen/children/\(canteen.masha.text)/menu?day=\(tomorrow)").body
-            #expect(page.contains("/canteen/children/\(canteen.masha.text)/purchases") && page.contains("Уха") == (move == .otherSchool))
+            expect(page.contains("/canteen/children/\(canteen.masha.text)/purchases") && page.contains("Уха") == (move == .otherSchool))
 
             let buyer: String = try await till.get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)").body
             let lunch: UUID = try await canteen.item(.lunch)
@@ -139,7 +139,7 @@ import Testing
             let isKnownTomorrow: Bool = try await canteen.database.read { tx in
                 try FindBuyer.pupils(of: canteen.school, at: canteen.now + 86_400, in: tx).contains { $0.id == canteen.masha }
             }
-            #expect(isKnownTomorrow == (move == .otherClass))
+            expectEqual(isKnownTomorrow, move == .otherClass)
 
             try await expectEqual(canteen.confirm(of: canteen.otherClass), 0)
             try await expectEqual(canteen.confirm(of: newClass), 0)
@@ -152,7 +152,7 @@ import Testing
                 _ = try MonthChecks(of: month, days: [], roster, today: today, in: tx)
                 return [today, tomorrow].map { roster.seat(of: canteen.masha, on: $0)?.classID }
             }
-            #expect(seats == [canteen.ownClass, move == .otherClass ? canteen.otherClass : canteen.ownClass])
+            expectEqual(seats, [canteen.ownClass, move == .otherClass ? canteen.otherClass : canteen.ownClass])
         }
     }
 
@@ -227,8 +227,8 @@ import Testing
             try await hear(4, coming: [ComingMove(day: tomorrow, schoolID: canteen.school)])
             for version: Int64 in [5, 6] { try await hear(version) }
             let told: [MealsCancelled] = try await canteen.cancelled()
-            #expect(told.map(\.saved.count) == [1, 0, 1])
-            #expect(told.map(\.version) == told.map(\.version).sorted() && Set(told.map(\.version)).count == 3)
+            expectEqual(told.map(\.saved.count), [1, 0, 1])
+            expect(told.map(\.version) == told.map(\.version).sorted() && Set(told.map(\.version)).count == 3)
         }
     }
 }

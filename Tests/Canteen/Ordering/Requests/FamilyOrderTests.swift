@@ -40,7 +40,7 @@ import Web
             let today = try await mother.get("/canteen/meals?day=\(canteen.today)")
             #expect(!today.body.contains("action=\"\(orders)\""))
             let late = try await mother.post(orders, ["day": canteen.today.iso, "meal": "lunch", "wanted": "yes", "until": "day"])
-            #expect(late.status == .conflict)
+            expectEqual(late.status, .conflict)
             let other = try await counter.reader(canteen.otherMother)
             try await expectEqual(other.post(orders, form.merging(["wanted": "yes"]) { $1 }).status, .notFound)
         }
@@ -59,7 +59,7 @@ import Web
                 let address = try #require(try await mother.post(path, meal.merging(form) { $1 }).location).split(separator: "#")
                 let seen = try await mother.get(String(address[0]))
                 PagesTests.isWhole(seen)
-                #expect(address[1] == "lunch-\(canteen.masha.text)" && seen.body.contains("id=\"\(address[1])\""))
+                expect(address[1] == "lunch-\(canteen.masha.text)" && seen.body.contains("id=\"\(address[1])\""))
                 return seen.body
             }
             func undoing(on page: String) -> [String: String] {
@@ -80,7 +80,7 @@ import Web
                 let before = try await wishes()
                 let press = ["wanted": wanted, "until": until]
                 let done = try await page(after: orders, press)
-                #expect(done.contains("role=\"status\">\(words)") && undoing(on: done).count == 2)
+                expect(done.contains("role=\"status\">\(words)") && undoing(on: done).count == 2)
                 for _ in 1...2 {
                     try await expect(page(after: "\(orders)/undoing", undoing(on: done)).contains("Вернули как было."))
                     try await expectEqual(wishes(), before)
@@ -131,9 +131,9 @@ import Web
             }
             let seen = try await mother.get("/canteen/meals?day=\(tomorrow)", accept: "application/json")
             let tables = try JSONDecoder().decode(Page.self, from: Data(seen.body.utf8)).tables
-            #expect(tables.map { $0.meals.map { $0.price.prefix(2) } } == [["50", "80"], ["90"]])
+            expectEqual(tables.map { $0.meals.map { $0.price.prefix(2) } }, [["50", "80"], ["90"]])
             // What was ordered for him at the school that he has left does not count.
-            #expect(tables.map { $0.meals.map(\.state) } == [["Не заказано.", "Заказано другим взрослым из семьи."], ["Не заказано."]])
+            expectEqual(tables.map { $0.meals.map(\.state) }, [["Не заказано.", "Заказано другим взрослым из семьи."], ["Не заказано."]])
             // Each school has a day on which the other serves nothing; the arrows lead to both.
             let both = try await mother.get("/canteen/meals?day=\(tomorrow)").body
             for day in [canteen.today, tomorrow + 1] {
@@ -186,7 +186,7 @@ import Web
             let adults: [UUID] = try await canteen.database.rows(
                 "select (convert_from(body, 'UTF8')::jsonb #>> '{data,changedBy}')::uuid from outbox where type = \(AdultChangedMeal.name)",
                 as: UUID.self)
-            #expect(adults == [canteen.mother])
+            expectEqual(adults, [canteen.mother])
             // An undoing that takes her mother's order away is a change as well.
             _ = try await pupil.post(orders + "/undoing", form)
             try await expectEqual(told().dropFirst(2), ["true false"])
@@ -214,7 +214,7 @@ import Web
             let paid = try await cashier.post(
                 "/canteen/till/sales", ["sale": sale.text, "card": "", "person": canteen.masha.text, "item-\(canteen.tea.text)": "1"])
             try await answered
-            #expect(paid.status == .ok && paid.body.contains("Оплачено"))
+            expect(paid.status == .ok && paid.body.contains("Оплачено"))
         }
     }
 

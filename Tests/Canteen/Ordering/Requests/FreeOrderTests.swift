@@ -55,10 +55,10 @@ import Testing
         for (day, orders) in zip(days, single) {
             let lunch: MealOrder = orders[canteen.timur, .lunch, at: canteen.school]
             let hasLapsed: Bool = day > free.upperBound && day < anew
-            #expect(lunch.isWanted == (day >= ordered && !hasLapsed), "seed \(seed), \(day)")
-            #expect(lunch.awaitsNewOrder == hasLapsed, "seed \(seed), \(day)")
+            expectEqual(lunch.isWanted, day >= ordered && !hasLapsed, "seed \(seed), \(day)")
+            expectEqual(lunch.awaitsNewOrder, hasLapsed, "seed \(seed), \(day)")
             #expect(orders[canteen.timur, .breakfast, at: canteen.school].isWanted, "seed \(seed), \(day)")
-            #expect(week[day] == orders, "seed \(seed), \(day)")
+            expectEqual(week[day], orders, "seed \(seed), \(day)")
         }
     }
 
@@ -82,7 +82,7 @@ import Testing
             )
         }
         let wanted: [Bool] = single.map { $0[canteen.masha, .lunch, at: canteen.school].isWanted }
-        #expect(wanted == [freeGrade == 7, true])
-        for (day, orders) in zip(days, single) { #expect(week[day] == orders) }
+        expectEqual(wanted, [freeGrade == 7, true])
+        for (day, orders) in zip(days, single) { expectEqual(week[day], orders) }
     }
 }

@@ -44,7 +44,7 @@ import Web
             let week: [Day: MealOrders] = try MealOrders.ofDays(days, of: [canteen.masha], at: [canteen.school], in: tx).orders
             return try days.map { day in
                 let orders: MealOrders = try MealOrders(of: [canteen.masha], at: [canteen.school], on: day, in: tx)
-                #expect(week[day] == orders)
+                expectEqual(week[day], orders)
                 return orders[canteen.masha, .lunch, at: canteen.school].isWanted
             }
         }
@@ -82,7 +82,7 @@ import Web
             for wanted in ["yes", "no"] {
                 let last: Browser.Seen = try await browser.post(path, ["day": (today + 1).iso, "meal": "lunch", "wanted": wanted])
                 let later: Browser.Seen = try await browser.post(path, ["day": (today + 2).iso, "meal": "lunch", "wanted": wanted])
-                #expect(last.status == .seeOther && later.status == .conflict)
+                expect(last.status == .seeOther && later.status == .conflict)
             }
             let earlier = Guardianship(childID: canteen.masha, topics: Topic.allCases, isPrimary: true, until: today)
             let page: String = "/canteen/meals?day=\(today + 1)"
@@ -129,7 +129,7 @@ import Web
                 canteen.note(id, version: version, until: today + 1, at: canteen.morning, ended: version == 2), at: heard)
         }
         let told: MealsCancelled? = try await canteen.cancelled().last
-        #expect(told?.late.map(\.day) == [today] && told?.saved.map(\.day) == [today + 1])
+        expect(told?.late.map(\.day) == [today] && told?.saved.map(\.day) == [today + 1])
         try await expect(canteen.places(today).contains(where: \.isOrdered))
     }
 }

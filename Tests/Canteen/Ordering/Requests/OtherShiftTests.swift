@@ -54,7 +54,7 @@ import Testing
             let week: [Day: MealOrders] = try MealOrders.ofDays(days, of: [canteen.masha], at: [canteen.school], in: tx).orders
             return try days.map { day in
                 let orders: MealOrders = try MealOrders(of: [canteen.masha], at: [canteen.school], on: day, in: tx)
-                #expect(week[day] == orders)
+                expectEqual(week[day], orders)
                 return all.filter { orders[canteen.masha, $0, at: canteen.school].isWanted }
             }
         }
@@ -108,8 +108,8 @@ import Testing
                 try await hear(version, comes: comes)
                 let family: String = try await mother.get("/canteen/children/\(canteen.masha.text)/menu?day=\(tomorrow)").body
                 let request: String = try await tutor.get("/canteen/classes/\(canteen.otherClass.text)/meals?day=\(tomorrow)").body
-                #expect(family.contains("Завтрак: заказ прежнего класса") == (comes != nil))
-                #expect(request.contains("Завтрак: заказ снят") == (comes != nil))
+                expectEqual(family.contains("Завтрак: заказ прежнего класса"), comes != nil)
+                expectEqual(request.contains("Завтрак: заказ снят"), comes != nil)
             }
         }
     }
@@ -126,7 +126,7 @@ import Testing
                     .mealsEndedByMove(of: canteen.masha, at: canteen.school)
             }
         }
-        #expect(ended == [[], [.breakfast], [], [.breakfast], []])
+        expectEqual(ended, [[], [.breakfast], [], [.breakfast], []])
     }
 
     @Test("A free breakfast that ends with the move is news too, unless it had lapsed before", arguments: [true, false])
@@ -141,7 +141,7 @@ import Testing
         let orders: MealOrders = try await canteen.database.read {
             try MealOrders(of: [canteen.masha], at: [canteen.school], on: tomorrow, in: $0)
         }
-        #expect(orders.mealsEndedByMove(of: canteen.masha, at: canteen.school) == (wasFreeUntilMove ? [.breakfast] : []))
+        expectEqual(orders.mealsEndedByMove(of: canteen.masha, at: canteen.school), wasFreeUntilMove ? [.breakfast] : [])
     }
 
     enum Ground: CaseIterable, Sendable {

@@ -66,7 +66,7 @@ import Testing
             let family: Places = try await canteen.database.read { tx in
                 try Places(of: Directory.children([canteen.timur], in: tx), school: canteen.school, on: day, in: tx)
             }
-            #expect(family.pupils.count == 1 && family.all.isEmpty && family.unserved.isEmpty)
+            expect(family.pupils.count == 1 && family.all.isEmpty && family.unserved.isEmpty)
             let own = "/canteen/classes/\(canteen.ownClass.text)/meals"
             try await expect(present.get(own + "?day=\(day)").body.contains("в этом классе другие ученики"))
             try await expectEqual(present.post(own, form).status, .unprocessableContent)
@@ -104,7 +104,7 @@ import Testing
         let told: [NewYearMealsChanged] = try await canteen.database.read {
             try PublishNewYearMeals.told(KeysetPage(limit: 9), in: $0)
         }
-        #expect(told.first?.children == [ChildMealsChange(personID: canteen.masha, noLongerFree: ["lunch"])])
+        expectEqual(told.first?.children, [ChildMealsChange(personID: canteen.masha, noLongerFree: ["lunch"])])
     }
 
     @Test("MV-13: the day on which a change of year was undone does not count as a free day of the old year", arguments: [true, false])
@@ -121,6 +121,6 @@ import Testing
         try await schedule(1, masha: isPromoted ? canteen.otherClass : canteen.ownClass)
         try await expectEqual(PublishNewYearMeals(context: JobContext(canteen.database, canteen.outbox)).round(at: canteen.now), 1)
         let told: [NewYearMealsChanged] = try await canteen.database.read { try PublishNewYearMeals.told(KeysetPage(limit: 9), in: $0) }
-        #expect(told.first?.children == (isPromoted ? [ChildMealsChange(personID: canteen.masha, newlyFree: ["lunch"])] : []))
+        expectEqual(told.first?.children, isPromoted ? [ChildMealsChange(personID: canteen.masha, newlyFree: ["lunch"])] : [])
     }
 }

@@ -66,9 +66,9 @@ extension CanteenOfTests {
         let monday = try #require(Day("2026-11-23"))
         let nine = try #require(TimeOfDay("9:00"))
         let zone = SchoolZone.moscow
-        #expect(OrderRules.usual.deadline(for: monday, in: zone) == zone.date(monday, nine))
-        #expect(OrderRules(closesAt: nine, isDayBefore: true).deadline(for: monday, in: zone) == zone.date(monday - 3, nine))
-        #expect(OrderRules(closesAt: nine, isDayBefore: true).deadline(for: monday + 1, in: zone) == zone.date(monday, nine))
+        expectEqual(OrderRules.usual.deadline(for: monday, in: zone), zone.date(monday, nine))
+        expectEqual(OrderRules(closesAt: nine, isDayBefore: true).deadline(for: monday, in: zone), zone.date(monday - 3, nine))
+        expectEqual(OrderRules(closesAt: nine, isDayBefore: true).deadline(for: monday + 1, in: zone), zone.date(monday, nine))
         #expect(!OrderRules.usual.isOpen(monday, at: zone.date(monday, nine), in: zone))
     }
 
@@ -107,7 +107,7 @@ extension CanteenOfTests {
             for _ in 1...5 { group.addTask { try await canteen.confirm() } }
             return try await group.reduce(0, +)
         }
-        #expect(charges == 1)
+        expectEqual(charges, 1)
         let sale = ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today)
         try await expectEqual(canteen.sale(sale)?.kind, .collective)
         try await expectEqual(canteen.sale(sale)?.items.first?.parts.map(\.name), ["Борщ"])
@@ -128,9 +128,9 @@ extension CanteenOfTests {
         }
         let said = try await canteen.database.rows(
             "select convert_from(body, 'UTF8')::jsonb->'data'->>'what' from outbox where type = 'ledger.charge.v1'", as: String.self)
-        #expect(said == ["Обед за \(Format(.russian).date(canteen.today))"])
+        expectEqual(said, ["Обед за \(Format(.russian).date(canteen.today))"])
         let sale = try #require(try await canteen.sale(ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today)))
-        #expect(sale.day == canteen.today && sale.items.map(\.name) == ["Обед"] && sale.isConfirmedMeal)
+        expect(sale.day == canteen.today && sale.items.map(\.name) == ["Обед"] && sale.isConfirmedMeal)
     }
 
     @Test("D-02: who cannot pay is refused by himself, and pays once when there is money")
@@ -149,7 +149,7 @@ extension CanteenOfTests {
         try await expectEqual(canteen.confirm(again: [canteen.masha]), 0)
         for _ in 1...2 { try await ledger.answer(try await ledger.asked()) }
         try await expectEqual(canteen.sale(sale)?.state, .completed)
-        #expect(ledger.balances[canteen.masha] == Money(kopecks: 12_000))
+        expectEqual(ledger.balances[canteen.masha], Money(kopecks: 12_000))
         try await expectEqual(canteen.confirm(again: [canteen.masha]), 0)
         try await expectEqual(
             canteen.said(sale),
@@ -203,7 +203,7 @@ extension CanteenOfTests {
             }
             // Today the kitchen cooks already.
             let late = try await teacher.post("\(home)/meals", ["day": canteen.today.iso, "seen": place, "eats": place, "until": "day"])
-            #expect(late.status == .unprocessableContent && late.body.contains("Этот день уже не изменить"))
+            expect(late.status == .unprocessableContent && late.body.contains("Этот день уже не изменить"))
             let tutor = try await counter.reader(canteen.tutor, sections: ["class-meals"])
             PagesTests.isWhole(try await tutor.get("/canteen/class-meals"))
             PagesTests.isWhole(try await tutor.get("\(home)/eaten?day=\(canteen.today)&meal=lunch"))
@@ -228,7 +228,7 @@ extension CanteenOfTests {
         try await Counter.story(canteen) { counter in
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let wrong = try await cook.post("/canteen/kitchen/orders", ["time": "рано", "day": "before"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("рано") && wrong.body.contains("Укажите время"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("рано") && wrong.body.contains("Укажите время"))
             try await expectEqual(cook.post("/canteen/kitchen/orders", ["time": "15:30", "day": "same"]).status, .seeOther)
             let page = try await cook.get("/canteen/kitchen/portions").body
             // Which of them, depends on the hour.

@@ -84,8 +84,8 @@ import Testing
         }
         try await book(canteen.today, movements, &dice)
         let found = try await report(canteen.today)
-        #expect(found.map(\.sale) == (expected.map { [$0.sale] } ?? []), "\(planted)")
-        #expect(found.map(\.kind) == (expected.map { [$0.kind] } ?? []), "\(planted)")
+        expectEqual(found.map(\.sale), expected.map { [$0.sale] } ?? [], "\(planted)")
+        expectEqual(found.map(\.kind), expected.map { [$0.kind] } ?? [], "\(planted)")
         if planted == .otherDay { try await expectEqual(report(tomorrow).map(\.kind), [.soldOn(canteen.today)]) }
     }
 

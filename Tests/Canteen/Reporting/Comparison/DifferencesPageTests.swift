@@ -62,7 +62,7 @@ import Testing
         try await expectEqual([work.advance(at: later), work.advance(at: later + 60)], [true, false])
         let reaches = try await canteen.database.rows(
             "select since < now() - interval '119 hours' from sales_comparison where finished_at is null", as: Bool.self)
-        #expect(reaches == [true])
+        expectEqual(reaches, [true])
         try await canteen.database.execute("update sales_comparison set queried_at = queried_at - interval '6 minutes'")
         try await expect(work.advance(at: later + 360), "a query without a report is sent again")
     }

@@ -80,7 +80,7 @@ import Testing
             try await canteen.database.execute(
                 "update month_account set opening_kopecks = null, transferred_kopecks = null")
             let signed: Sheet = try await sheet()
-            #expect(signed.marks == ["+"] && signed.accounts == nil)
+            expect(signed.marks == ["+"] && signed.accounts == nil)
             try await expect(accountant.get(path + query).body.contains("395,00"))
         }
     }
@@ -99,7 +99,7 @@ import Testing
             for isSignedBefore in [false, true] {
                 if isSignedBefore { try await canteen.database.execute("update booked_month set titles = titles - 'omitsZeros'") }
                 let sheet: Sheet = try JSONDecoder().decode(Sheet.self, from: await accountant.bytes(path))
-                #expect((sheet.accounts != nil) == isSignedBefore)
+                expectEqual(sheet.accounts != nil, isSignedBefore)
             }
         }
     }
@@ -125,7 +125,7 @@ import Testing
             let found: [String] = try JSONDecoder().decode(Checks.self, from: page).checks.flatMap { check in
                 check.items.map { "\(check.kind) \($0.days)".replacing("\u{A0}", with: " ") }
             }
-            #expect(found == ["notAtHome 19 ноября", "notCompensated 16 ноября"])
+            expectEqual(found, ["notAtHome 19 ноября", "notCompensated 16 ноября"])
             let text: String = String(decoding: page, as: UTF8.self)
             #expect(text.contains("\"Ученик\"") && !text.contains(canteen.timur.text))
         }
@@ -146,7 +146,7 @@ import Testing
             let told: [CompensationChanged] = try await canteen.database.rows(
                 "select body from outbox where type = \(CompensationChanged.name) order by seq", as: Data.self
             ).map { try EventCoding.decoder.decode(Message.self, from: $0).data }
-            #expect(told.map(\.amount.kopecks) == [16_800, 0, 16_800] && Set(told.map(\.compensationID)).count == 1)
+            expect(told.map(\.amount.kopecks) == [16_800, 0, 16_800] && Set(told.map(\.compensationID)).count == 1)
             let page: String = try await Self.accountant(at: counter)
                 .get("/canteen/schools/\(canteen.school.text)/compensation?month=2026-11").body
             expect(page.contains("/payouts/\(try #require(told.first).compensationID.text)"))

@@ -23,7 +23,7 @@ import Web
         let paid = try await cashier.post(
             "/canteen/till/sales", ["sale": sale.text, "card": CanteenOfTests.mashasCard, "item-\(canteen.tea.text)": "1"])
         try await answered
-        #expect(paid.status == .ok)
+        expectEqual(paid.status, .ok)
         return sale
     }
 
@@ -64,7 +64,7 @@ import Web
                         return nil
                     } catch let refused as UndoSale.Refused { return refused }
                 }
-                #expect(refusal == .tooLate)
+                expectEqual(refusal, .tooLate)
             }
             let done = try await undo(last)
             PagesTests.isWhole(done)
@@ -103,7 +103,7 @@ import Web
             #expect(
                 page.body.contains("/ledger/children/\(canteen.masha.text)/charges/\(Attempt.chargeID(of: sale, number: 1).text)/refund"))
             let empty = try await mother.post(path, ["about": "other", "words": " "])
-            #expect(empty.status == .unprocessableContent && empty.body.contains("Напишите в двух словах"))
+            expect(empty.status == .unprocessableContent && empty.body.contains("Напишите в двух словах"))
             for words in ["Чай <холодный>", "Ещё раз"] {
                 try await expectEqual(mother.post(path, ["about": "quality", "words": words]).status, .seeOther)
             }
@@ -126,7 +126,7 @@ import Web
             let said = try await canteen.database.rows(
                 "select convert_from(body, 'UTF8')::jsonb->'data'->>'answer' from outbox where type = 'canteen.complaint.answered.v1'",
                 as: String.self)
-            #expect(said == ["Починили титан"])
+            expectEqual(said, ["Починили титан"])
             let answered = try await mother.get(path)
             PagesTests.isWhole(answered)
             // It may go on.
@@ -211,12 +211,12 @@ import Web
         for _ in 1...2 { try await canteen.database.transaction { try KnownCharges.remember([refund], in: $0) } }
         let found = try await report()
         let kinds = found.differences.map(\.kind)
-        #expect(kinds.count == 5)
+        expectEqual(kinds.count, 5)
         for kind in [
             .chargedOn(canteen.today + 1), .charged(Money(kopecks: 1_600)), .notAnswered, .unknown("Чай"), .returned(Money(kopecks: 500)),
         ] as [DayReport.Difference.Kind] { #expect(kinds.contains(kind), "\(kind)") }
-        #expect(found.places == [.init(place: "", count: 3, sold: Money(kopecks: 4_500), charged: Money(kopecks: 3_100))])
-        #expect(DayReport.missing(among: [3, 1, 4, 8, 200, 201]) == [2, 5, 6, 7])
+        expectEqual(found.places, [.init(place: "", count: 3, sold: Money(kopecks: 4_500), charged: Money(kopecks: 3_100))])
+        expectEqual(DayReport.missing(among: [3, 1, 4, 8, 200, 201]), [2, 5, 6, 7])
     }
 
     @Test("What Ledger has booked of a day is held against what it told of each charge")
@@ -284,8 +284,8 @@ import Web
                 try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
                 let path: String = "/canteen/children/\(canteen.masha.text)/account-owner"
                 let seen: Browser.Seen = try await counter.reader(rights.personID).get(path)
-                #expect(seen.status == (isOwn ? .ok : .notFound) && seen.body.contains("Маша") == isOwn)
-                #expect(looks.count == (isOwn ? 1 : 0))
+                expect(seen.status == (isOwn ? .ok : .notFound) && seen.body.contains("Маша") == isOwn)
+                expectEqual(looks.count, isOwn ? 1 : 0)
             }
         }
     }

@@ -95,10 +95,10 @@ import Testing
         let sums = sold.map { one in one.lines.reduce(Money.zero) { $0 + (price[$1.item] ?? .zero) * $1.quantity } }
         for (one, sum) in zip(sold, sums) {
             let sale = try #require(try await canteen.sale(one.id))
-            #expect(sale.state == .completed && sale.amount == sum && sale.day == canteen.today && sale.soldAt == one.at, "seed \(seed)")
+            expect(sale.state == .completed && sale.amount == sum && sale.day == canteen.today && sale.soldAt == one.at, "seed \(seed)")
             try await expectEqual(canteen.said(one.id), ["ledger.charge.v1", "canteen.sale.completed.v1"], "seed \(seed)")
         }
-        #expect(ledger.posted.count == sold.count && ledger.posted.values.map(\.amount).total == sums.total, "seed \(seed)")
+        expect(ledger.posted.count == sold.count && ledger.posted.values.map(\.amount).total == sums.total, "seed \(seed)")
         #expect(ledger.posted.values.allSatisfy { $0.offlineDay == canteen.today && $0.expiresAt == nil }, "seed \(seed)")
     }
 
@@ -119,7 +119,7 @@ import Testing
         for _ in 1...3 { try await expect(settle(sold, at: canteen.now).isKept) }
         let ledger = LedgerOfTests(canteen, [:])
         let asked = try await ledger.asked()
-        #expect(asked.map(\.attempt) == [1, 2])
+        expectEqual(asked.map(\.attempt), [1, 2])
         try await ledger.answer(asked.filter { $0.attempt == 2 })
         try await expectEqual(canteen.sale(id)?.state, .completed)
         // With other goods it is another sale.
@@ -190,7 +190,7 @@ import Testing
                 return #"{"sales":[\#(sales.joined(separator: ","))]}"#
             }
             let said = try await cashier.postJSON("/canteen/till/offline-sales", sales([prices, .v7()]))
-            #expect(said.status == .ok && said.body.contains(#""isKept":true"#) && said.body.contains(#""wrong":""#))
+            expect(said.status == .ok && said.body.contains(#""isKept":true"#) && said.body.contains(#""wrong":""#))
             try await expect(till.postJSON("/canteen/tills/self/offline-sales", sales([prices])).body.contains(#""isKept":true"#))
             try await expectEqual(canteen.said(ids[0]), ["ledger.charge.v1"])
             try await expect(canteen.sale(ids[1]) == nil)

@@ -130,7 +130,7 @@ import Testing
             try await expectEqual(
                 canteen.said(sale), [CashShareChanged.name, Charge.name, SaleCompleted.name, WithdrawCharge.name, CashShareChanged.name])
             let told: [CashShareChanged] = try await canteen.database.read { try CashShare.told(KeysetPage(limit: 9), in: $0) }
-            #expect(told.map(\.ended) == [true] && told.first?.parts.map(\.amount) == [share])
+            expect(told.map(\.ended) == [true] && told.first?.parts.map(\.amount) == [share])
         }
     }
 
@@ -159,7 +159,7 @@ import Testing
                 try await expectEqual(cashier.post("/canteen/till/shift", count).status, .seeOther)
             }
             let shifts: [Drawer] = try await canteen.database.read { try Drawer.all(at: canteen.school, on: canteen.today, in: $0) }
-            #expect(shifts.map(\.difference) == [Money(roubles: -5), .zero] && shifts.map(\.counts.count) == [1, 2])
+            expect(shifts.map(\.difference) == [Money(roubles: -5), .zero] && shifts.map(\.counts.count) == [1, 2])
             for report in ["shift", "day"] {
                 let page: String = try await cashier.get("/canteen/till/\(report)").body
                 for text in ["Недостача: 5", "Сдано: 59", "в ящике 850", "другим кассиром: 1"] { #expect(page.contains(text), "\(text)") }

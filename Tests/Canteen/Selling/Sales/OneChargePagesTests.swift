@@ -79,7 +79,7 @@ import Testing
                     buildings: [.init(buildingID: canteen.school, completeUntil: canteen.morning + step.until * 60)])
                 try await canteen.database.transaction { try GateEvidence.store([event], in: $0) }
                 let page: Browser.Seen = try await tutor.get(lunchList)
-                #expect(page.body.contains("не входил в школу до") == step.isAbsent && isTicked(unseen, on: page) != step.isAbsent)
+                expect(page.body.contains("не входил в школу до") == step.isAbsent && isTicked(unseen, on: page) != step.isAbsent)
                 #expect(["нет данных о входе", "Нет данных турникетов с"].allSatisfy { page.body.contains($0) != step.isAbsent })
             }
         }
@@ -116,7 +116,7 @@ import Testing
                 try await tutor.post(path, fields.merging(["day": canteen.today.iso, "meal": "lunch"]) { $1 })
             }
             let outdated = try await post(list, ["eaten": masha.text, "kopecks": "16000"])
-            #expect(outdated.status == .unprocessableContent && isTicked(masha, on: outdated))
+            expect(outdated.status == .unprocessableContent && isTicked(masha, on: outdated))
             for text in ["сумма теперь 80\u{a0}₽", "куплено на кассе в 12:47", #"name="second" value="\#(buyer.text)""#] {
                 #expect(outdated.body.contains(text), "\(text)")
             }
@@ -134,7 +134,7 @@ import Testing
             try await ledger.answerAll()
             seen = try await page()
             #expect(seen.body.contains("списание отменено") && seen.body.contains(#"name="again" value="\#(masha.text)""#))
-            #expect(ledger.balances[masha] == Money(roubles: 100))
+            expectEqual(ledger.balances[masha], Money(roubles: 100))
             let purchases = try await counter.mother().get("/canteen/children/\(masha.text)/purchases")
             #expect(purchases.body.contains("Списание отменено: отмечено по ошибке"))
             let menu = try await counter.mother().get("/canteen/meals?day=\(canteen.today)").body
@@ -157,7 +157,7 @@ import Testing
                         values (\(UUID.v7()), \(Attempt.chargeID(of: sale, number: 1)), \(canteen.masha), 4000, \(canteen.now))
                         """)
                     let menu = try await mother.get("/canteen/meals?day=\(canteen.today)").body
-                    #expect(menu.contains("Оформлен возврат.") == isWhole)
+                    expectEqual(menu.contains("Оформлен возврат."), isWhole)
                     #expect(menu.contains(paid) != isWhole)
                     #expect(!menu.contains("Заказано вместе"))
                 }
@@ -215,15 +215,15 @@ import Testing
             }
             let bill = ["sale": sale.text, "card": card, "item-\(lunch)": "1", "second": ""]
             let asked = try await cashier.post("/canteen/till/sales", bill)
-            #expect(asked.status == .conflict && asked.body.contains(#"name="second" value="lunch""#))
+            expect(asked.status == .conflict && asked.body.contains(#"name="second" value="lunch""#))
             let json = #"{"saleID":"\#(sale.text)","card":"\#(card)","items":[{"item":"\#(lunch)","quantity":1}],"secondPortions":[]}"#
             let refused = try await till.postJSON("/canteen/tills/self/sales", json)
-            #expect(refused.status == .conflict && refused.body.contains(#""detail":"lunch""#))
+            expect(refused.status == .conflict && refused.body.contains(#""detail":"lunch""#))
             try await expect(canteen.sale(sale) == nil)
             async let answered: Void = counter.accepting(sale)
             let sold = try await cashier.post("/canteen/till/sales", bill.merging(["second": "lunch"]) { $1 })
             try await answered
-            #expect(sold.status == .ok)
+            expectEqual(sold.status, .ok)
         }
     }
 
@@ -240,7 +240,7 @@ import Testing
                     offered = Set(pupils.map(\.id))
                 }
                 let held = try CardHolder.of("654321", in: tx)
-                #expect(offered == [canteen.timur, canteen.masha] && held?.person == canteen.timur)
+                expect(offered == [canteen.timur, canteen.masha] && held?.person == canteen.timur)
             }
         }
     }
@@ -258,7 +258,7 @@ import Testing
             try await give("05AA112244", .blocked)
             for text in ["64Ф429396Ф", "17760.54388", "17760ю54388", "64А429397В"] {
                 let holder = try await canteen.database.read { try CardHolder.of(text, in: $0) }
-                #expect(holder == CardHolder(person: canteen.timur, isBlocked: false), "\(text)")
+                expectEqual(holder, CardHolder(person: canteen.timur, isBlocked: false), "\(text)")
             }
             let (cashier, till) = (try await counter.reader(canteen.cashier, sections: ["till"]), try await counter.till())
             try await expect(!cashier.get("/canteen/till?card=0500112233").body.contains("I44F2EUE2"))
@@ -269,7 +269,7 @@ import Testing
                 try await till.get("/canteen/tills/self/buyers?card=05AA112244"),
                 try await till.postJSON("/canteen/tills/self/sales", json),
             ]
-            for answer in answers { #expect(answer.status == .notFound && answer.body.contains("I44F2EUE2")) }
+            for answer in answers { expect(answer.status == .notFound && answer.body.contains("I44F2EUE2")) }
             try await expect(!till.get("/canteen/tills/self/buyers?card=0500112233").body.contains("I44F2EUE2"))
             try await expect(till.get("/canteen/tills/self/supply").body.contains(#""blockedCards":["05AA112244"]"#))
         }

@@ -127,7 +127,7 @@ extension CanteenOfTests {
         try await expectEqual(paid(ledger), Money(roubles: 80))
         try await expectEqual(canteen.sale(sale)?.state, .completed)
         let withClass = try await canteen.sale(ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today))
-        #expect(withClass?.state == .undone && withClass?.undoneBecause == "уже оплачено на кассе")
+        expect(withClass?.state == .undone && withClass?.undoneBecause == "уже оплачено на кассе")
         try await expectEqual(canteen.confirm(again: [canteen.masha]), 0)
     }
 
@@ -154,7 +154,7 @@ extension CanteenOfTests {
         try await canteen.confirm(nil, .breakfast)
         try await ledger.answerAll()
         try await expectEqual(canteen.returnDoubleCharges(), 0)
-        #expect(ledger.balances[canteen.masha] == Money(roubles: 20))
+        expectEqual(ledger.balances[canteen.masha], Money(roubles: 20))
         ledger.balances[canteen.masha] = Self.start
         try await canteen.sell([.breakfast])
         try await expectEqual(canteen.confirm(again: [canteen.masha], .breakfast), 0)
@@ -216,7 +216,7 @@ extension CanteenOfTests {
                             case .offline: try await canteen.settle(meal, to: child, id: sale)
                             }
                         } catch SellGoods.Refused.alreadyServed(let servings) {
-                            #expect(seller == .cashier && servings.map(\.meal) == [meal], "seed \(seed)")
+                            expect(seller == .cashier && servings.map(\.meal) == [meal], "seed \(seed)")
                         }
                     }
                 }
@@ -230,10 +230,10 @@ extension CanteenOfTests {
         try await ledger.answerAll()
         async let byAnotherCopy = canteen.returnDoubleCharges()
         let returned = try await canteen.returnDoubleCharges() + byAnotherCopy
-        #expect(ledger.posted.count - returned == 2 * children.count, "seed \(seed)")
+        expectEqual(ledger.posted.count - returned, 2 * children.count, "seed \(seed)")
         try await ledger.answerAll()
         for child in children {
-            #expect(ledger.balances[child] == Self.start - Array(Self.prices.values).total, "seed \(seed)")
+            expectEqual(ledger.balances[child], Self.start - Array(Self.prices.values).total, "seed \(seed)")
         }
     }
 

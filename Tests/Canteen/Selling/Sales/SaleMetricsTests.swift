@@ -29,7 +29,7 @@ import Testing
         try await withMetricsFactory(metrics) {
             for id in [paid, poor, late, unanswered] { _ = try await till.run(canteen.selling(id), now: canteen.now) }
         }
-        #expect(["completed", "refused", "unanswered"].map { metrics.sum("canteen_till_sales_total{outcome=\($0)}") } == [1, 1, 2])
+        expectEqual(["completed", "refused", "unanswered"].map { metrics.sum("canteen_till_sales_total{outcome=\($0)}") }, [1, 1, 2])
     }
 
     @Test("sales that wait for Ledger show with the age of the oldest") func pending() async throws {
@@ -44,7 +44,7 @@ import Testing
             for id in [old, fresh] { try await canteen.accept(id) }
             _ = try await work.round()
         }
-        #expect(metrics.values("canteen_sales_pending") == [2, 0])
-        #expect(metrics.values("canteen_pending_sale_age_seconds").map { Int($0 / 3600) } == [1, 0])
+        expectEqual(metrics.values("canteen_sales_pending"), [2, 0])
+        expectEqual(metrics.values("canteen_pending_sale_age_seconds").map { Int($0 / 3600) }, [1, 0])
     }
 }

@@ -31,6 +31,6 @@ import Testing
                 return child.listedName
             }
         }
-        #expect(names == ["Белов Олег Ильич (1)", "Белов Олег Ильич (2)"])
+        expectEqual(names, ["Белов Олег Ильич (1)", "Белов Олег Ильич (2)"])
     }
 }

@@ -54,7 +54,7 @@ import Testing
             try Directory.apply([Told(moved)], in: tx)
             return try StaffAccount.buyers(at: second, in: tx)
         }
-        #expect(offline.map(\.id) == [canteen.classTeacher])
+        expectEqual(offline.map(\.id), [canteen.classTeacher])
         try await expectEqual(found(Self.card, at: second), canteen.classTeacher)
         try await expect(found(Self.card, at: canteen.school) == nil)
     }
@@ -72,13 +72,13 @@ import Testing
         }
         try await ledger.answerAll()
         let charges: [Charge] = try await ledger.asked()
-        #expect(charges.count == 1 && charges.first?.benefit == nil)
+        expect(charges.count == 1 && charges.first?.benefit == nil)
         let (days, agreement) = try await canteen.database.read { [canteen] tx -> ([FedDay], MonthAgreement) in
             var booked: BookedMonth = try BookedMonth.of(canteen.school, SheetMonth(of: canteen.today), in: tx)
             booked.sums = [MealMonthSum(day: canteen.today, amount: sale.amount)]
             return try (FedDay.all(of: booked, in: tx), MonthAgreement(of: booked, in: tx))
         }
-        #expect(days.isEmpty && agreement.state == .agrees && agreement.staff == sale.amount)
+        expect(days.isEmpty && agreement.state == .agrees && agreement.staff == sale.amount)
     }
 
     @Test("D-05: the accountant's list names staff beside their accounts, and no pupil") func list() async throws {

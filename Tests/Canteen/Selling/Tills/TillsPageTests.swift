@@ -41,7 +41,7 @@ import Testing
             try await expectEqual(cashier.post(address, ["name": "Своя"]).status, .notFound)
             try await expectEqual(curator.post("\(address)/\(till.id.text)/end", [:]).status, .seeOther)
             let ended: Till? = try await Till.presenting(key, canteen.database)
-            #expect(ended == nil)
+            expectNil(ended)
         }
     }
 }

@@ -63,7 +63,7 @@ import Testing
                     try tx.execute("update role_held set role = \(role.rawValue) where person_id = \(id)")
                     let demands = try StaffDemands(of: id, in: tx)
                     if demands.needsSecondStep { roles.insert(role) }
-                    #expect(demands.signsInDaily == !isNarrow && demands.isAskedAgain == (demands.needsSecondStep && !isNarrow))
+                    expect(demands.signsInDaily == !isNarrow && demands.isAskedAgain == (demands.needsSecondStep && !isNarrow))
                 }
                 return roles
             }
@@ -142,7 +142,7 @@ import Testing
             let code = try await director(at: browser, story).code(step: TimeCode.step(at: Date()) + 1)
             let zip = "/identity/schools/\(try await schoolID().text)/export.zip"
             let (question, told) = try await (browser.get(zip), browser.get(zip, accept: "application/json"))
-            #expect(question.status == .forbidden && told.status == .forbidden && told.body.contains("/identity/session/proof"))
+            expect(question.status == .forbidden && told.status == .forbidden && told.body.contains("/identity/session/proof"))
             try await expect(
                 browser.post("/identity/session/proof", hidden(question, adding: ["proof": code])).body.contains(
                     "href=\"\(zip)\""))
@@ -155,7 +155,7 @@ import Testing
             try await expectEqual(browser.get(zip).status, .forbidden)
             let elsewhere = try await browser.post(
                 "/identity/session/proof", ["proof": "gz7mtk4q", "to": "//other.test", "back": "//other.test"])
-            #expect(elsewhere.status == .ok && !elsewhere.body.contains("other.test"))
+            expect(elsewhere.status == .ok && !elsewhere.body.contains("other.test"))
         }
     }
 
@@ -167,11 +167,11 @@ import Testing
             try await expectEqual(browser.post(rules, ["second_factor": "yes"]).status, .seeOther)
             let question = try await browser.post(rules, form)
             let refused = try await browser.post("/identity/session/proof", hidden(question, adding: ["proof": "wrongpass"]))
-            #expect(refused.status == .unprocessableContent && refused.body.contains("proof-wrong"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("proof-wrong"))
             try await expectEqual(browser.post(rules, form).status, .forbidden)
             let proved = try await browser.post("/identity/session/proof", hidden(refused, adding: ["proof": "gz7mtk4q"]))
             #expect(proved.body.contains("Не требовать второй шаг</button>"))
-            #expect(hidden(proved) == form && proved.body.contains("action=\"\(rules)\""))
+            expect(hidden(proved) == form && proved.body.contains("action=\"\(rules)\""))
             try await expectEqual(school.database.rows("select second_factor from school", as: Bool.self), [true])
             try await expectEqual(browser.post(rules, hidden(proved)).status, .seeOther)
             try await expectEqual(school.database.rows("select second_factor from school", as: Bool.self), [false])

@@ -38,7 +38,7 @@ import Testing
                 """)
             let page: String = try await curator.get("/identity/versions").body
             for words in ["отдаёт страницы", "свободно 6\u{a0}%", "истёк 13", "полной копии нет"] { #expect(page.contains(words)) }
-            #expect(page.ranges(of: ">требует внимания<").count == 3)
+            expectEqual(page.ranges(of: ">требует внимания<").count, 3)
             #expect(!page.contains("Архив изменений") && !page.contains("давно не проверялся"))
             try await school.database.execute("update machine_check set checked_at = checked_at - interval '3000 days'")
             try await expect(curator.get("/identity/versions").body.contains("давно не проверялся"))

@@ -25,12 +25,12 @@ import Testing
             let curator = Browser(client)
             _ = try await curator.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             let page = try await curator.get("/identity/versions").body
-            #expect([">0.6.0<", "не обновлена", "ждёт данные"].map { page.ranges(of: $0).count } == [5, 1, 1])
+            expectEqual([">0.6.0<", "не обновлена", "ждёт данные"].map { page.ranges(of: $0).count }, [5, 1, 1])
 
             _ = try await curator.post(change)
             try await expect(curator.get(change + "/preview").body.contains("обновит службы: Ledger."))
             let refused = try await curator.post(change + "/preview")
-            #expect(refused.status == .serviceUnavailable && refused.body.contains("обновит службы: Ledger."))
+            expect(refused.status == .serviceUnavailable && refused.body.contains("обновит службы: Ledger."))
             #expect(!refused.body.contains("state-page"), "the form's own page comes back")
 
             try await school.database.execute("update peer set version = '0.10.0' where service = 'ledger'")

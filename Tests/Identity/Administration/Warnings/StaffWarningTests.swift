@@ -39,7 +39,7 @@ import Testing
             _ = try await story.signIn(other, "nina", "wrongpass")
             _ = try await story.signIn(other, "vera")
             let later = try await warnings(.newBrowser).dropFirst(2)
-            #expect(later.map(\.email) == ["vera@example.org"] && later.first?.about.contains("Firefox, Linux") == true)
+            expect(later.map(\.email) == ["vera@example.org"] && later.first?.about.contains("Firefox, Linux") == true)
         }
     }
 
@@ -61,15 +61,15 @@ import Testing
                 }
             }
             let letters = try await warnings(.bankDetails)
-            #expect(Set(letters.map(\.letterID)).count == 2 && Set(letters.map(\.email)) == ["vera@example.org"])
+            expect(Set(letters.map(\.letterID)).count == 2 && Set(letters.map(\.email)) == ["vera@example.org"])
             _ = try await story.signIn(browser, "vera")
             let lines = try await browser.get("/identity/schools/\(id.text)/warnings").body
             #expect(lines.contains("счёт поставщика …2345") && lines.contains("счёт для платежей родителей …7777"))
             let address = "/identity/audit?kind=bank-details"
             #expect(lines.contains(address) && letters.allSatisfy { $0.link.hasSuffix(address) })
             let log = try await browser.get(address).body
-            #expect(log.ranges(of: "<li><b>").count == 2)
-            #expect(log.ranges(of: "счёт поставщика: …2345").count == 1 && log.contains("Зуева"))
+            expectEqual(log.ranges(of: "<li><b>").count, 2)
+            expect(log.ranges(of: "счёт поставщика: …2345").count == 1 && log.contains("Зуева"))
         }
     }
 }

@@ -26,8 +26,8 @@ import Testing
             try await expect(told(office).isEmpty)
             try await expectEqual(office.browser.post(path, ["name": "<Началка>", "class": third.text]).status, .seeOther)
             let both: [SchoolBuilding] = try await told(office)
-            #expect(both.map(\.name) == ["На Речной", "<Началка>"] && both.map(\.classIDs) == [[], [third]])
-            #expect(both.first?.id == office.id)
+            expect(both.map(\.name) == ["На Речной", "<Началка>"] && both.map(\.classIDs) == [[], [third]])
+            expectEqual(both.first?.id, office.id)
             let page: String = try await office.browser.get(path).body
             #expect(page.contains("&lt;Началка&gt;") && page.contains("<p class=\"s\"><a href=\"\(office.path)/orders\">"))
 

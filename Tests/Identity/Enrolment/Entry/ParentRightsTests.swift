@@ -123,7 +123,7 @@ import Web
         let before: [String] = try await rows()
         for line in ["P1,G2,отец,Ветров,Михаил,,m\n", "P1,G7,отец,Ветров,Михаил,Ильич,m\n", "P1,,отец,Ветров,Михаил,,m\n"] {
             let report: ImportRoster.Report = try await school.open([("guardians.csv", Self.head + Self.olga + line)])
-            #expect(report.badLines.map { $0.reason.contains("has ended this parent's rights") } == [true], "\(line)")
+            expectEqual(report.badLines.map { $0.reason.contains("has ended this parent's rights") }, [true], "\(line)")
         }
         try await expectEqual(
             school.register(printed, login: "misha", at: Date()),
@@ -157,7 +157,7 @@ import Web
         try await end("G2")
         let anna: UUID = try await school.id("P1")
         let states: [ConsentState] = try await school.database.read { try ConsentsOf.read(anna, in: $0).map(\.state) }
-        #expect(states == [.open, .withdrawn, .open])
+        expectEqual(states, [.open, .withdrawn, .open])
         try await expectEqual([heard(.personalData), heard(.health)], [false, true])
         try await restore("G2")
         try await expectEqual(heard(.personalData), true)
@@ -232,7 +232,7 @@ import Web
             }
             try await expectEqual(browser.get(own).status, .notFound)
             let again: Browser.Seen = try await browser.post(parents, ["surname": "Ветров", "given": "Михаил", "gender": "male"])
-            #expect(again.status == .unprocessableContent && again.body.contains("отмените запись"))
+            expect(again.status == .unprocessableContent && again.body.contains("отмените запись"))
             try await expectEqual(browser.post("\(rights)/restoration").status, .seeOther)
             try await expectEqual(school.rights("G2")?.children.count, 1)
             for page in [card, search] { try await expect(!browser.get(page).body.contains("бывший представитель")) }

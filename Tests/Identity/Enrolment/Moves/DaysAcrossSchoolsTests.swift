@@ -61,7 +61,7 @@ import Testing
                 let day = -dice.below(8)
                 if dice.chance(50) {
                     let seen = try await former.post(leaving, ["effective": (today + day).iso])
-                    #expect((seen.status == .seeOther) == (day <= came), "seed \(seed)")
+                    expectEqual(seen.status == .seeOther, day <= came, "seed \(seed)")
                     if day <= came { left = day }
                 } else {
                     try await expectEqual(begin(on: day, next).status == .seeOther, day >= left, "seed \(seed)")

@@ -58,7 +58,7 @@ import Testing
             }
             for day in [1, 2, 2] {
                 let seen = try await next.post(path + "/confirmation", ["from": (today + day).iso])
-                #expect(seen.location == path + "?done=accepted")
+                expectEqual(seen.location, path + "?done=accepted")
             }
             try await expect(next.get(path).body.contains("Изменить день"))
             try await expect(next.get("/identity/transfers").body.contains("Ждут первого дня"))

@@ -40,7 +40,7 @@ import Testing
             let listed: [ChildRecord]? = try await school.database.read {
                 try Directory.pupils(ofClasses: [seventh], on: office.today + 2, in: $0)[seventh]
             }
-            #expect(listed?.map(\.name?.surname) == ["Ёлкин", "Лосева"])
+            expectEqual(listed?.map(\.name?.surname), ["Ёлкин", "Лосева"])
 
             let job: DueOrders = DueOrders(context: JobContext(school.database, school.outbox))
             try await expectEqual(job.round(at: Date() + 3 * 86_400), 2)
@@ -60,7 +60,7 @@ import Testing
                 try ErasePerson(personID: anna, now: Date()).run(in: tx, school.outbox)
                 return try PeopleFacts.pupils(.ids([anna]), in: tx).first
             }
-            #expect(erased?.comingMoves == [])
+            expectEqual(erased?.comingMoves, [])
         }
     }
 

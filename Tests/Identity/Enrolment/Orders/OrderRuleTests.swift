@@ -31,17 +31,17 @@ import Testing
             places.append(history.place)
             history.lines.append(line)
             history.carryOut(line.id, open: Set(classes))
-            #expect(history.lines.last?.state == .done && history.place.hasLeft == kind.endsStudies)
+            expect(history.lines.last?.state == .done && history.place.hasLeft == kind.endsStudies)
             let past = history.place.past
             #expect(zip(past, past.dropFirst()).allSatisfy { earlier, later in later.from.map { earlier.until < $0 } ?? false })
             #expect(past.allSatisfy { stay in stay.from.map { $0 <= stay.until } ?? true })
         }
         var atOnce = history
         #expect(atOnce.cancel(Set(history.lines.map(\.id)), keepingPlace: false, open: Set(classes)).isEmpty)
-        #expect(atOnce.place == first)
+        expectEqual(atOnce.place, first)
         for (line, before) in zip(history.lines, places).reversed() {
             #expect(history.cancel([line.id], keepingPlace: false, open: Set(classes)).isEmpty)
-            #expect(history.place.past == before.past && history.place.since == before.since && history.place.hasLeft == before.hasLeft)
+            expect(history.place.past == before.past && history.place.since == before.since && history.place.hasLeft == before.hasLeft)
         }
     }
 
@@ -56,9 +56,9 @@ import Testing
         }
         let place = history.place
         let earlier = history.lines[0]
-        #expect(history.cancel([earlier.id], keepingPlace: false, open: Set(classes)) == [earlier])
-        #expect(history.place == place)
-        #expect(history.lines.map(\.state) == [.cancelled, .done, .done] && history.lines[1].orderID == nil)
+        expectEqual(history.cancel([earlier.id], keepingPlace: false, open: Set(classes)), [earlier])
+        expectEqual(history.place, place)
+        expect(history.lines.map(\.state) == [.cancelled, .done, .done] && history.lines[1].orderID == nil)
     }
 
     @Test("MV-3: a move that was ordered from another class lapses, and a leaving does not") func lapsing() {
@@ -70,16 +70,16 @@ import Testing
             history.lines.append(line)
             history.carryOut(line.id, open: Set(classes))
         }
-        #expect(history.lines.map(\.state) == [.lapsed, .done] && history.place.past.map(\.classID) == [classes[1]])
+        expect(history.lines.map(\.state) == [.lapsed, .done] && history.place.past.map(\.classID) == [classes[1]])
     }
 
     @Test("MV-2: a personal file's number is read in every spelling, and nothing else is") func numbers() {
         for written in ["К-41", "к41", "К 41", "№ К/041", "К – 41", "41-К", "41", "K-41"] {
-            #expect(FileNumber(written, surname: "Козлова")?.description == "К-41", "\(written)")
+            expectEqual(FileNumber(written, surname: "Козлова")?.description, "К-41", "\(written)")
         }
-        #expect(FileNumber("K-2", surname: "Kim")?.letter == "K" && FileNumber("7", surname: "Ёлкин")?.description == "Е-7")
+        expect(FileNumber("K-2", surname: "Kim")?.letter == "K" && FileNumber("7", surname: "Ёлкин")?.description == "Е-7")
         for written in ["", "К", "К-0", "КК-4", "К-4/2", "К-100000", "К-99999999999999999999999", "К-٤"] {
-            #expect(FileNumber(written, surname: "Козлова") == nil, "\(written)")
+            expectNil(FileNumber(written, surname: "Козлова"), "\(written)")
         }
     }
 }

@@ -153,8 +153,8 @@ import Testing
             try await two.confirm(try await two.ask("P1", to: try await two.classOfOther(7), by: "G1"), by: "X1")
             let told = try await office.told()
             let (ours, theirs) = try (#require(told.first { $0.schoolID == office.id }), #require(told.first { $0.schoolID != office.id }))
-            #expect(told.count == 2 && ours.kind == .leaving && ours.elsewhere == "Гимназия на горе" && ours.toClassID == nil)
-            #expect(theirs.kind == .enrolment && theirs.fromClassID == nil && theirs.fileNumber == "В-1" && ours.fileNumber == "В-2")
+            expect(told.count == 2 && ours.kind == .leaving && ours.elsewhere == "Гимназия на горе" && ours.toClassID == nil)
+            expect(theirs.kind == .enrolment && theirs.fromClassID == nil && theirs.fileNumber == "В-1" && ours.fileNumber == "В-2")
             let browser = office.browser
             let foreign = "\(office.path)/order-lines/\(theirs.lineID.text)"
             try await expectEqual(browser.get(foreign).status, .notFound)

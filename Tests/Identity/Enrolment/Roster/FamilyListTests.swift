@@ -26,7 +26,7 @@ import Testing
         ])
         let list = try Roster(TableFile(book.xlsx, name: "list.xlsx"), as: RosterKind.allCases)
         #expect(said(list).contains("stands in rows 2 («7Б») and 3 («7Б»)"))
-        #expect(list.guardians.map(\.row) == ["2 («7А»)", "2 («7Б»)", "3 («7Б»)"])
+        expectEqual(list.guardians.map(\.row), ["2 («7А»)", "2 («7Б»)", "3 («7Б»)"])
     }
 
     @Test("The child's name and phone stay the child's, with or without a birth date", arguments: [true, false])
@@ -35,8 +35,8 @@ import Testing
         let list = try roster(
             "Класс;Номер ученика;Фамилия;Имя;Пол\(title);Телефон;ФИО родителя;Телефон родителя\n"
                 + "7Б;Q1;Лосев;Фёдор;м\(day);89160000001;Кедрова Инна Марковна;89160000002\n")
-        #expect(adults(list) == ["Кедрова Инна Марковна, +7 916 000-00-02"] && list.bad == [] && !list.hasDoubts)
-        #expect(list.pupils.map(\.content.person.name.full) == (hasBirthDate ? ["Лосев Фёдор"] : []))
+        expect(adults(list) == ["Кедрова Инна Марковна, +7 916 000-00-02"] && list.bad == [] && !list.hasDoubts)
+        expectEqual(list.pupils.map(\.content.person.name.full), hasBirthDate ? ["Лосев Фёдор"] : [])
         #expect(said(list).contains("«Телефон» (89160000001)"))
     }
 
@@ -50,9 +50,9 @@ import Testing
     func both(header: String) throws {
         let list = try roster(
             header + "\n7Б;Лосев Фёдор Ильич;02.03.2013;Цой Анна;89160000001;a@example.org;Лосев Илья Янович;89160000002\n")
-        #expect(adults(list) == ["мать, Цой Анна, +7 916 000-00-01, a@example.org", "отец, Лосев Илья Янович, +7 916 000-00-02"])
-        #expect(list.pupils.count == 1 && list.bad == [] && !list.hasDoubts)
-        #expect(list.guardians.map(\.content.person.gender) == [.female, .male])
+        expectEqual(adults(list), ["мать, Цой Анна, +7 916 000-00-01, a@example.org", "отец, Лосев Илья Янович, +7 916 000-00-02"])
+        expect(list.pupils.count == 1 && list.bad == [] && !list.hasDoubts)
+        expectEqual(list.guardians.map(\.content.person.gender), [.female, .male])
     }
 
     @Test(
@@ -62,15 +62,15 @@ import Testing
         let cells = titles.replacing("ФИО матери", with: "Лосева Инна").replacing("ФИО отца", with: "Лосев Илья").replacing(
             "Телефон", with: "89160000001")
         let list = try roster("Класс;ФИО;Дата рождения;\(titles)\n7Б;Лосев Фёдор Ильич;02.03.2013;\(cells)\n")
-        #expect(adults(list) == ["мать, Лосева Инна", "отец, Лосев Илья"] && list.hasDoubts && said(list).contains("89160000001"))
+        expect(adults(list) == ["мать, Лосева Инна", "отец, Лосев Илья"] && list.hasDoubts && said(list).contains("89160000001"))
     }
 
     @Test("The only column of sex is the child's, and is asked about behind an adult whose sex no title tells", arguments: [true, false])
     func whoseSex(isMother: Bool) throws {
         let adult = isMother ? "матери" : "родителя"
         let list = try roster("Класс;ФИО;Дата рождения;ФИО \(adult);Пол\n7Б;Цой Саша;02.03.2013;Цой Инна Марковна;м\n")
-        #expect(list.pupils.map(\.content.person.gender) == [.male] && list.guardians.map(\.content.person.gender) == [.female])
-        #expect(list.hasDoubts == !isMother)
+        expect(list.pupils.map(\.content.person.gender) == [.male] && list.guardians.map(\.content.person.gender) == [.female])
+        expectEqual(list.hasDoubts, !isMother)
     }
 
     @Test("A dash is no father, a bad phone refuses only its owner, and a child may stand once for each adult")
@@ -82,8 +82,8 @@ import Testing
             7Б;Лосев Фёдор Ильич;02.03.2013;—;;Лосев Илья;
             7Б;Котов Ян Ильич;02.03.2013;Котова Ада;звонить вечером;Котов Илья;
             """)
-        #expect(adults(list) == ["мать, Лосева Инна", "отец, Лосев Илья", "отец, Котов Илья"] && list.pupils.count == 2)
-        #expect(list.described(list.bad).map(\.subject) == ["Котова Ада"])
+        expect(adults(list) == ["мать, Лосева Инна", "отец, Лосев Илья", "отец, Котов Илья"] && list.pupils.count == 2)
+        expectEqual(list.described(list.bad).map(\.subject), ["Котова Ада"])
         #expect(said(list).contains("89160000009") && said(list).contains("rows 2 and 3"))
     }
 
@@ -92,9 +92,9 @@ import Testing
         let list = try roster(
             "Класс;ФИО;Дата рождения;ФИО отца;Телефон отца\n"
                 + "7Б;Лосев Ян Ильич;02.03.2013;Лосев Илья;8 916 000-00-01\(separator)89160000002\n")
-        #expect(adults(list) == ["отец, Лосев Илья, +7 916 000-00-01"])
+        expectEqual(adults(list), ["отец, Лосев Илья, +7 916 000-00-01"])
         #expect(said(list).contains("(89160000002): Only the first"))
-        #expect(PhoneCell.read("8 916 000-00-01 23")?.others == nil)
+        expectNil(PhoneCell.read("8 916 000-00-01 23")?.others)
     }
 
     @Test("A signature is named as not used, and a row that could be a person's stays refused") func signatures() throws {
@@ -107,10 +107,10 @@ import Testing
             ;Классный руководитель Громова А.И.;
             Директор ______ Зуева
             """)
-        #expect(list.bad.map(\.line) == [3, 4])
+        expectEqual(list.bad.map(\.line), [3, 4])
         #expect(said(list).contains("Громова А.И.): It is a signature.") && said(list).contains("Зуева): It is a signature."))
         let staff = try roster("Должность;ФИО\nУчитель;Кедрова Юлия Олеговна\nКлассный руководитель;Громова А.И.\n")
-        #expect(staff.bad.map(\.line) == [3])
+        expectEqual(staff.bad.map(\.line), [3])
     }
 
     @Test("A surname alone tells no sex, and nobody at school was born in the future, this year or a century ago")
@@ -121,8 +121,8 @@ import Testing
             ("Лосев Никита", 12),
         ]
         let list = try roster("Класс;ФИО;Дата рождения\n" + people.map { "7Б;\($0);14.05.\(year - $1)\n" }.joined())
-        #expect(list.described(list.bad).map(\.subject) == people.dropLast().map(\.0))
-        #expect(list.pupils.map(\.content.person.gender) == [.male] && said(list).contains("Лосев Никита is taken for male"))
+        expectEqual(list.described(list.bad).map(\.subject), people.dropLast().map(\.0))
+        expect(list.pupils.map(\.content.person.gender) == [.male] && said(list).contains("Лосев Никита is taken for male"))
     }
 
     @Test(
@@ -141,7 +141,7 @@ import Testing
             return (stored + list.contacts.map { "\($0.content)" } + [said(list)] + list.bad.map { "row \($0.line)" }).joined(
                 separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
     }
 
     @Test("Nothing that is added to a list of СНИЛС or of certificates vanishes")
@@ -156,7 +156,7 @@ import Testing
                 return (table.account.lines + (table.rows.map(\.line) + table.damage.map(\.line)).map { "row \($0)" }).joined(
                     separator: "\n")
             }
-            #expect(vanished == [], "\(kind.name)")
+            expectEqual(vanished, [], "\(kind.name)")
         }
     }
 
@@ -204,11 +204,11 @@ import Testing
             #expect(said.contains(words), "\(words)")
         }
         let mails = try await school.database.read { try $0.rows("select email from contact where email like 'inna%'", as: String.self) }
-        #expect(mails == ["inna@example.org"])
+        expectEqual(mails, ["inna@example.org"])
         // With a second school, a command finds the same parents again.
         try await school.open([("school.csv", "school,name\nother,Другая школа\n")])
         let again = try await school.open([("list.csv", "Школа;" + list.replacing("\n", with: "\ndemo;"))])
-        #expect(again.guardians == .init(unchanged: 3))
+        expectEqual(again.guardians, .init(unchanged: 3))
         let wrong = try await school.open([("list.csv", "Номер ученика;ФИО ребёнка;ФИО родителя\nP1;Ёлкин Семён;Ёлкина Ада Львовна\n")])
         try await expect(links() == expected && wrong.badLines.map(\.why.values) == [["P1", "Ёлкин Семён"]])
     }

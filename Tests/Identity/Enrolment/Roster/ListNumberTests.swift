@@ -71,8 +71,8 @@ import Testing
         try await school.database.execute("update role_held set ended = true where role = 'cashier'")
         let before = try await rows()
         let report = try await bring(Self.alike, page: page)
-        #expect(report.badLines == [])
-        #expect([report.pupils, report.guardians, report.staff] == [.init(added: 2), .init(added: 2), .init(added: 1)])
+        expectEqual(report.badLines, [])
+        expectEqual([report.pupils, report.guardians, report.staff], [.init(added: 2), .init(added: 2), .init(added: 1)])
         let after = try await rows()
         #expect(after.isSuperset(of: before))
         try await expectEqual(children(of: owner("G3", at: "other")), ["Ян"])
@@ -87,18 +87,18 @@ import Testing
             try await school.give("S3", login: "vera")
         }
         let unsaid = try await bring([Self.parents + "P1,G8,Лосева,Нина,,f\nP2,G9,Котова,Зоя,,f\n"])
-        #expect(unsaid.guardians.added == 1 && unsaid.badLines.map { $0.reason.contains("several schools") } == [true])
+        expect(unsaid.guardians.added == 1 && unsaid.badLines.map { $0.reason.contains("several schools") } == [true])
         try await bring(["school," + Self.parents + "other,P1,G8,Лосева,Нина,,f\ndemo,P1,G8,Белова,Ада,,f\n"])
         try await expectEqual(children(of: owner("G8", at: "other")), ["Мария"])
         try await expectEqual(children(of: owner("G8", at: "demo")), ["Анна"])
         let refused = try await bring([Self.pupils + "other,7А,P2,Котов,Лев,,m,never\n", Self.parents + "P2,G7,Котова,Ия,,f\n"])
-        #expect(refused.badLines.count == 2 && refused.guardians == .init())
+        expect(refused.badLines.count == 2 && refused.guardians == .init())
     }
 
     @Test("A complete file of two schools misses a number at the school that lacks it") func complete() async throws {
         try await bring(Self.alike)
         let report = try await bring([School.files[2].text + "other,7А,P1,Новикова,Мария,Олеговна,f,2013-09-09\n"], complete: true)
-        #expect(report.badLines == [] && report.pupils == .init(unchanged: 4, ended: 1))
+        expect(report.badLines == [] && report.pupils == .init(unchanged: 4, ended: 1))
         try await expect(owner("P3", at: "other") == nil)
     }
 
@@ -109,8 +109,8 @@ import Testing
             Self.pupils + "other,7А,P1,Ветрова,Анна,Михайловна,f,2013-03-07\nother,7А,P3,Ёлкин,Семён,,m,2013-06-16\n",
             Self.parents + "P1,G1,Ветрова,Ольга,Игоревна,f\n", Self.staff + "other,S2,Орлов,Глеб,Ильич,m,subjectTeacher\n",
         ])
-        #expect(report.pupils == .init(added: 1, changed: 1) && report.staff == .init(changed: 1))
-        #expect(report.moves == ["Ветрова Анна Михайловна (P1) moves from demo to other: number, name and birthday agree"])
+        expect(report.pupils == .init(added: 1, changed: 1) && report.staff == .init(changed: 1))
+        expectEqual(report.moves, ["Ветрова Анна Михайловна (P1) moves from demo to other: number, name and birthday agree"])
         try await expectEqual([owner("P1", at: "other"), owner("G1", at: "other")], [anna, olga])
         try await expectEqual(bring([School.files[2].text], page: "demo").badLines.map(\.line), [2])
     }
@@ -127,13 +127,13 @@ import Testing
         let report = try await bring(
             [Self.pupils + "other,7А,50,Ветрова,Анна,Михайловна,f,2013-03-07\n", Self.parents + "50,51,Ветрова,Ольга,Игоревна,f\n"],
             page: "other")
-        #expect(report.badLines == [])
+        expectEqual(report.badLines, [])
         try await expectEqual([owner("50", at: "other"), owner("51", at: "other"), owner("G1", at: "demo")], [anna, olga, olga])
         let heard = try await school.database.read { try Directory.people(rosterNumbers: ["50", "51", "G1"], school: other, in: $0) }
         try await expectEqual([heard["50"], heard["51"], heard["G1"]], [anna, olga, owner("G1", at: "other")])
         // The former school's old file neither brings her back nor makes her anew.
         let old = try await bring([School.files[2].text])
-        #expect(old.pupils == .init(unchanged: 2) && old.badLines.count == 1)
+        expect(old.pupils == .init(unchanged: 2) && old.badLines.count == 1)
         try await bring([Self.parents + "50,51,Чужая,Зоя,,f\n"], page: "other")
         try await expectEqual(school.database.rows("select surname from person where id = \(olga)", as: String.self), ["Ветрова"])
     }
@@ -143,7 +143,7 @@ import Testing
         try await dismiss("P3")
         let report = try await bring(
             [Self.pupils + "demo,7Б,P3,Носов,Ян,,m,2013-10-10\n", Self.parents + "P3,G3,Носова,Ада,,f\n"], page: "demo")
-        #expect(report.pupils == .init(added: 1) && report.guardians == .init(added: 1))
+        expect(report.pupils == .init(added: 1) && report.guardians == .init(added: 1))
         try await expectEqual(children(of: mother), ["Семён"])
     }
 
@@ -165,7 +165,7 @@ import Testing
         let report = try await bring(
             [Self.pupils + "demo,3А,P3,Ёлкин,Семён,,m,2017-02-02\n", Self.staff + "demo,S9,Зуева,Елена,Сергеевна,f,deputyHead\n"],
             page: "demo")
-        #expect(report.pupils == .init(added: 1) && report.staff == .init(added: 1))
+        expect(report.pupils == .init(added: 1) && report.staff == .init(added: 1))
     }
 
     @Test("BY-10: a list that deals the numbers anew renames nobody and gives nobody another's child", arguments: Seeds.of(0..<16))
@@ -188,7 +188,7 @@ import Testing
             select p.surname from guardianship g join person p on p.id = g.guardian_id join person c on c.id = g.child_id
             where left(p.surname, 5) <> left(c.surname, 5)
             """, as: String.self)
-        #expect(strangers == [])
+        expectEqual(strangers, [])
     }
 
     @Test("A present mother's number brings her no new child under another surname, unless her own child stands beside it")
@@ -196,7 +196,7 @@ import Testing
         let mother = try await school.id("G3")
         let line = "P2,G3,Носова,Ирина,,f\n"
         let refused = try await bring([Self.parents + line], page: "demo")
-        #expect(refused.badLines.map(\.why.values) == [["G3", "Ёлкина Ирина"]])
+        expectEqual(refused.badLines.map(\.why.values), [["G3", "Ёлкина Ирина"]])
         try await expectEqual(children(of: mother), ["Семён"])
         try await expectEqual(bring([Self.parents + line + "P3,G3,Носова,Ирина,,f\n"], page: "demo").badLines, [])
         try await expectEqual(children(of: mother), ["Пётр", "Семён"])
@@ -205,7 +205,7 @@ import Testing
     @Test("A slip, an adoption and a marriage are corrections") func corrections() async throws {
         let pupils = "demo,7Б,P1,Носова,Анна,Ильинична,f,2013-03-07\ndemo,7Б,P3,Ёлкин,Семён,,m,2013-06-16\n"
         let report = try await bring([Self.pupils + pupils, Self.staff + "demo,S3,Лугова,Вера,Львовна,f,cashier\n"], page: "demo")
-        #expect(report.badLines == [] && report.pupils == .init(changed: 2) && report.staff == .init(changed: 1))
+        expect(report.badLines == [] && report.pupils == .init(changed: 2) && report.staff == .init(changed: 1))
     }
 
     @Test("A twin whose sister is in the list, and staff with other contacts, another subject or a login are no corrections") func twins()
@@ -228,7 +228,7 @@ import Testing
             bring(["email," + Self.staff + "work@example.org,demo,G3,Ёлкина,Ирина,,f,nurse\n"], page: "demo").badLines, [])
         let contact = try await school.database.rows(
             "select concat(phone, ' ', email) from contact where person_id = \(try await school.id("G3"))", as: String.self)
-        #expect(contact == ["+79160000003 work@example.org"])
+        expectEqual(contact, ["+79160000003 work@example.org"])
     }
 
     @Test("A forgotten parent's number is barred at her own school only") func forgotten() async throws {

@@ -52,20 +52,22 @@ import Testing
         let content = try await Self.zip()
         let zip = try #require(try OneRoster(content, name: "school.zip"))
         let roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
-        #expect(
-            roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" } == [
+        expectEqual(
+            roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" },
+            [
                 "Z1 8В", "Z2 6А", "Z3 5", "Z4 5",
             ])
-        #expect(roster.guardians.map(\.content.person.number) == ["a1", "a2"])
+        expectEqual(roster.guardians.map(\.content.person.number), ["a1", "a2"])
         let children: [GuardianLine.Child] = [.line(2), .line(3)]
-        #expect(roster.guardians.map(\.content.child) == children)
-        #expect(
-            roster.guardians.map(\.content.contact) == [RosterContact(email: "inna@example.org"), RosterContact(phone: "+79160000077")])
-        #expect(
-            roster.staff.map { "\($0.content.role.rawValue) \($0.content.className?.compact ?? "")" } == [
+        expectEqual(roster.guardians.map(\.content.child), children)
+        expectEqual(
+            roster.guardians.map(\.content.contact), [RosterContact(email: "inna@example.org"), RosterContact(phone: "+79160000077")])
+        expectEqual(
+            roster.staff.map { "\($0.content.role.rawValue) \($0.content.className?.compact ?? "")" },
+            [
                 "subjectTeacher ", "classTeacher 8В",
             ])
-        #expect(roster.described(roster.bad).map(\.subject) == ["Зуев Лев", "Зуева Ада"])
+        expectEqual(roster.described(roster.bad).map(\.subject), ["Зуев Лев", "Зуева Ада"])
         for (line, cause) in Swift.zip(roster.bad, ["«KG»", "date of birth"]) { #expect(line.reason.contains(cause)) }
         let said = roster.tables.flatMap(\.account.lines).joined(separator: "\n")
         for words in [
@@ -103,11 +105,11 @@ import Testing
         let content: Data = try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) })
         let zip: OneRoster = try #require(try OneRoster(content, name: "school.zip"))
         let roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
-        #expect(roster.staff.map(\.content.person.number) == ["t3"])
+        expectEqual(roster.staff.map(\.content.person.number), ["t3"])
         #expect(roster.guardians.isEmpty && roster.bad.isEmpty)
-        #expect(roster.pupils.map(\.content.className.compact) == ["7"])
+        expectEqual(roster.pupils.map(\.content.className.compact), ["7"])
         let said: String = roster.tables.flatMap(\.account.lines).joined(separator: "\n")
-        #expect(said.ranges(of: "enabledUser=false").count == 3)
+        expectEqual(said.ranges(of: "enabledUser=false").count, 3)
     }
 
     @Test("EX-3: the lists' page shows a ZIP first, loads it once, and leads on to the groups", .database(School.migrations))
@@ -136,7 +138,7 @@ import Testing
             let again = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
             let counts = try await curator.get(again + ".json", accept: "application/json").body
             let values = counts.matches(of: /"value":(\d+)/).prefix(3).map { String($0.output.1) }
-            #expect(values == ["0", "0", "7"], "new, changed, as before")
+            expectEqual(values, ["0", "0", "7"], "new, changed, as before")
 
             // The mother's row is refused once for each of her children, who have no class.
             let users = """
@@ -168,10 +170,10 @@ import Testing
                 ("users.csv", Data(Self.usersOfDistrict.utf8)),
             ])
             let asked = try await curator.post(lists, [:], file: "file", named: "all.zip", district)
-            #expect(asked.status == .unprocessableContent && asked.body.contains("Вторая (B)"))
+            expect(asked.status == .unprocessableContent && asked.body.contains("Вторая (B)"))
             for content: Data in [zip, district] {
                 let early = try await curator.post(lists + "?newcomers=yes", [:], file: "file", named: "a.zip", content)
-                #expect(early.status == .unprocessableContent && early.body.contains("вносит людей сразу"))
+                expect(early.status == .unprocessableContent && early.body.contains("вносит людей сразу"))
             }
             let sent = try await curator.post(lists, ["zip-school": "B"], file: "file", named: "all.zip", district)
             let chosen: String = try #require(sent.location)

@@ -48,11 +48,12 @@ private let before = School.migrations.map { series in
             select s.code || n.number || case when n.is_borrowed then ' borrowed' else '' end
             from list_number n join school s on s.id = n.school_id order by 1
             """, as: String.self)
-        #expect(numbers == ["a1", "a2", "a3", "a4", "a5", "b1", "b2 borrowed", "b3 borrowed", "b4", "b5"])
+        expectEqual(numbers, ["a1", "a2", "a3", "a4", "a5", "b1", "b2 borrowed", "b3 borrowed", "b4", "b5"])
         try await expectEqual(database.rows("select code from forgotten_number join school on id = school_id", as: String.self), ["a"])
         let named = try await database.read { try OverwrittenPeople.all(in: $0) }
-        #expect(
-            named == [
+        expectEqual(
+            named,
+            [
                 "pupil 1 of b, Новикова Мария: was at a under another surname (personal file В-1)",
                 "staff 4 of b, Новикова Мария: was at a",
             ])

@@ -28,7 +28,7 @@ import Testing
         let group = GroupChanged(groupID: third, schoolID: place, version: 1, kind: .wholeClass, title: "3А", classIDs: [third])
         try await school.database.transaction { try Directory.apply([Told(group)], in: $0) }
         let rights = try #require(try await school.rights("S2"))
-        #expect(Set(rights.roles.map(\.role)) == [.classTeacher, .subjectTeacher])
+        expectEqual(Set(rights.roles.map(\.role)), [.classTeacher, .subjectTeacher])
         try await expectEqual(rights.children.map(\.childID), [school.id("P2")])
         try await expectEqual(school.decide(teacher, .setLimit, about: "P2"), .allowed)
         try await expect(school.decide(teacher, .enterLessons, about: "P2") != .allowed)
@@ -50,19 +50,19 @@ import Testing
         // A parent's sheet goes home in a schoolbag.
         let code = try await school.code(for: "S2", child: "P2", in: "3А")
         let outcome = try await school.register(school.registration(code: code))
-        #expect(outcome == .refused(["code": FieldMessage(InvitationRefused.belowRole.text)]))
+        expectEqual(outcome, .refused(["code": FieldMessage(InvitationRefused.belowRole.text)]))
     }
 
     @Test("ID-26: either side ends without the other") func ends() async throws {
         try await school.open(lists())
         try await school.open(complete: true)
         let teacher = try #require(try await school.rights("S2"))
-        #expect(teacher.children.isEmpty && teacher.roles.count == 2)
+        expect(teacher.children.isEmpty && teacher.roles.count == 2)
         var files = lists()
         files[4].text = files[4].text.split(separator: "\n").filter { !$0.contains("S2") }.joined(separator: "\n")
         try await school.open(files, complete: true)
         let father = try #require(try await school.rights("S2"))
-        #expect(father.children.count == 1 && father.roles.isEmpty)
+        expect(father.children.count == 1 && father.roles.isEmpty)
     }
 
     @Test("ID-26: a number alone joins nobody, and a list gives no first role to an account that was opened as a parent's")
@@ -147,6 +147,6 @@ import Testing
         ]
         let zip = try #require(try OneRoster(SampleBook.zip(files), name: "roster.zip"))
         let people = OneRosterPeople(zip, known: KnownPeople(), today: SchoolZone.moscow.day(of: school.now))
-        #expect(people.guardians.map(\.content.person.number) == ["t"] && people.staff.map(\.content.person.number) == ["t"])
+        expect(people.guardians.map(\.content.person.number) == ["t"] && people.staff.map(\.content.person.number) == ["t"])
     }
 }

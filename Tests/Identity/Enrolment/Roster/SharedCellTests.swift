@@ -37,7 +37,7 @@ import Testing
             let phones: String = (isNamed ? parents : listed).map { "\(start)\($2)" + (isNamed ? " (\($1))" : "") }
                 .joined(separator: separators[random.below(7)])
             let list: Roster = try roster(names, phones, title: random.chance(50) ? "Родители" : "ФИО родителя")
-            #expect(adults(list) == listed.map { "\($1) \($0.listed) \($2)" }, "\(names) | \(phones)")
+            expectEqual(adults(list), listed.map { "\($1) \($0.listed) \($2)" }, "\(names) | \(phones)")
             #expect(list.bad.isEmpty && list.tables.flatMap(\.account.unused).isEmpty, "\(names) | \(phones)")
         }
     }
@@ -47,8 +47,8 @@ import Testing
         arguments: ["89000000101", "89000000101, 89000000102, 89000000103", "89000000101, раб. 12-34"])
     func unmatched(phones: String) throws {
         let list: Roster = try roster("Пробина Ада, Пробин Глеб", phones)
-        #expect(adults(list) == ["мать Пробина Ада -", "отец Пробин Глеб -"])
-        #expect(list.tables.flatMap(\.account.unused).map(\.excerpt) == [phones])
+        expectEqual(adults(list), ["мать Пробина Ада -", "отец Пробин Глеб -"])
+        expectEqual(list.tables.flatMap(\.account.unused).map(\.excerpt), [phones])
     }
 
     @Test(
@@ -59,6 +59,6 @@ import Testing
         ])
     func refused(names: String) throws {
         let list: Roster = try roster(names, "")
-        #expect(list.guardians.isEmpty && list.bad.count == 1)
+        expect(list.guardians.isEmpty && list.bad.count == 1)
     }
 }

@@ -45,7 +45,7 @@ import Testing
         let outcome = try await register(there, with: atOnce ? here : "")
         guard case .registered(let account, _) = outcome else { throw NobodyHas(number: "\(outcome)") }
         let (listed, sister, brother) = try await (school.id("G1"), school.id("P1"), school.id("P2"))
-        #expect((account == listed) == atOnce)
+        expectEqual(account == listed, atOnce)
         if !atOnce {
             try await expectEqual(openedChildren(), [brother])
             _ = try await AddChild(guardianID: account, code: here, address: "10.0.0.1", now: Date()).run(
@@ -65,7 +65,7 @@ import Testing
         }
         for other in ["", try await staffCode("S2", at: "demo", by: "S1")] {
             guard case .refused(let fields) = try await register(there, with: other) else { throw NobodyHas(number: "refusal") }
-            #expect(Array(fields.keys) == ["children"])
+            expectEqual(Array(fields.keys), ["children"])
         }
         let id = try await school.id("S3")
         try await expectEqual(register(there, with: here), .registered(personID: id, login: "o.vetrova"))

@@ -16,7 +16,7 @@ import Testing
             let page = try await browser.get("/identity/family").body
             for text in ["Ваш доступ: все разделы", "Кого вы приглашаете"] { #expect(page.contains(text), "\(text)") }
             let rows = page.matches(of: /<li>\s*<div class="check">\s*<input [^>]*>\s*<label .*<\/label>\s*<\/div>\s*<div class="hint"/)
-            #expect(rows.count == Topic.allCases.count)
+            expectEqual(rows.count, Topic.allCases.count)
         }
     }
 }

@@ -52,7 +52,7 @@ import Testing
             try await expect(office.told().contains { $0.fileNumber == "К-50" })
             try await expectEqual([round.round(), round.round()], [1, 0])
             let files = try await school.database.read { try PublishPersonalFiles.page(KeysetPage(limit: 100), in: $0) }
-            #expect(Set(files.map(\.number)).intersection(["В-1", "К-43", "К-50"]) == ["В-1", "К-50"])
+            expectEqual(Set(files.map(\.number)).intersection(["В-1", "К-43", "К-50"]), ["В-1", "К-50"])
 
             let found = try await browser.get("\(office.path)/alphabetical-book?q=50").body
             #expect(found.contains("пер. Тихий, 1") && !found.contains("Козлова"))
@@ -83,7 +83,7 @@ import Testing
             #expect(files.contains { $0.text.contains("8 916 000-00-07") } && !files.contains { $0.text.contains("999") })
             let report = try await school.open(files)
             #expect(report.badLines.isEmpty && [report.pupils, report.guardians, report.staff].allSatisfy { $0.added == 0 })
-            #expect(report.pupils.unchanged == 4 && report.guardians.unchanged + report.guardians.changed == 4)
+            expect(report.pupils.unchanged == 4 && report.guardians.unchanged + report.guardians.changed == 4)
 
             func text(_ name: String, in zip: Archive) throws -> String {
                 String(decoding: try #require(try zip.content(of: name)), as: UTF8.self)
@@ -91,7 +91,7 @@ import Testing
             let workbook: Data = try #require(try zip.content(of: "guardians.xlsx"))
             let again = try Roster(try TableFile(workbook, name: "guardians.xlsx"), as: [.guardians])
             #expect(again.bad.isEmpty && again.guardians.map(\.content.contact.phone).contains("+79160000007"))
-            #expect(PhoneNumber("'+375291234567")?.text == "+375291234567", "as our CSV writes a foreign number")
+            expectEqual(PhoneNumber("'+375291234567")?.text, "+375291234567", "as our CSV writes a foreign number")
             let accounts: [String] = try await school.database.rows(
                 """
                 select u.account_number || ';' || u.pupil_code from pupil u join person p on p.id = u.person_id
@@ -108,7 +108,7 @@ import Testing
             let log = try await school.database.read { try AuditLog(schools: [office.id]).run(in: $0) }.filter {
                 $0.action == .schoolExported
             }
-            #expect(log.map { $0.detail["file"] } == ["oneroster.zip", "identity-\(office.today.iso).zip"])
+            expectEqual(log.map { $0.detail["file"] }, ["oneroster.zip", "identity-\(office.today.iso).zip"])
 
             try await school.database.execute(
                 """

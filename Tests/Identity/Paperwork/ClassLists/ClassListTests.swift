@@ -54,6 +54,6 @@ import Web
             try tx.execute("update person set birth_on = '1980-01-01' where kind <> 'pupil'")
             return try PeopleFacts.people(.page(KeysetPage(limit: 100)), in: tx)
         }
-        #expect(people.compactMap(\.birthDate?.iso).sorted() == ["2013-03-07", "2013-06-15", "2017-09-01"])
+        expectEqual(people.compactMap(\.birthDate?.iso).sorted(), ["2013-03-07", "2013-06-15", "2017-09-01"])
     }
 }

@@ -31,7 +31,7 @@ extension Office {
             async let other: String = office.issue(to: "P1")
             let first: String = try await office.issue(to: "P1")
             let second: String = try await other
-            #expect(first == second)
+            expectEqual(first, second)
             let text: String = try await office.printed(first)
             let year: Int = office.today.year
             for part in ["СПРАВКА", "№ 1/\(year)", "Ветрова Анна Михайловна, 7 марта 2013", "7 «Б» классе", "М. П."] {
@@ -47,7 +47,7 @@ extension Office {
             let id: UUID = try await school.database.transaction { try next.run(in: $0) }
             let numbers = try await school.database.rows(
                 "select number from study_certificate where id = \(id)", as: Int.self)
-            #expect(numbers == [1], "a new year counts anew")
+            expectEqual(numbers, [1], "a new year counts anew")
         }
     }
 

@@ -27,7 +27,7 @@ import Testing
             let given = ["child-document": "IV-МЮ 654321", "passport": "4510 123456"]
             _ = try await mother.post(form, given)
             let unseen = try await keeper.get(page)
-            #expect(unseen.status == .ok && !unseen.body.contains("654321"), "it was saved where nothing said that he sees it")
+            expect(unseen.status == .ok && !unseen.body.contains("654321"), "it was saved where nothing said that he sees it")
             _ = try await mother.post(form, given.merging(["back": "yes"]) { $1 })
             try await school.hearCertificate(of: "P1", request: "0123456789")
             try await expectEqual(keeper.get("/identity/certificates").location, registers.desk)
@@ -41,7 +41,7 @@ import Testing
             for text in ["4510 123456", "Ольга", "«Б»", "olga@"] { #expect(!seen.contains(text), "\(text)") }
 
             let unchecked = try await keeper.post(page + "/activation", ["number": "0123456789"])
-            #expect(unchecked.status == .unprocessableContent && unchecked.body.contains("после проверки документов"))
+            expect(unchecked.status == .unprocessableContent && unchecked.body.contains("после проверки документов"))
             try await expect(keeper.post(page + "/activation", ["number": "123", "checked": "yes"]).body.contains("number-wrong"))
             try await expect(school.take(RegisterCertificate.self).isEmpty)
 
@@ -53,7 +53,7 @@ import Testing
             let expected = RegisterCertificate(
                 commandID: first.commandID, personID: anna, registerID: registers.town, action: .activate, number: "0123456789",
                 lastDay: Day("2031-03-06"), by: try await school.id("S5"))
-            #expect(sent == [expected])
+            expectEqual(sent, [expected])
             let waiting = try await keeper.get(page).body
             #expect(
                 waiting.contains("выполняется. Пока ничего не изменилось") && waiting.contains(page + "/answer")
@@ -68,7 +68,7 @@ import Testing
 
             _ = try await keeper.post(page + "/activation", ["checked": "yes"])
             let second = try #require(try await school.take(RegisterCertificate.self).first)
-            #expect(second.number == nil && second.commandID != first.commandID)
+            expect(second.number == nil && second.commandID != first.commandID)
             // The state that brings the answer is overtaken by a later one.
             try await school.hearCertificate(of: "P1", version: 4, number: "4702118635", state: .active)
             try await school.hearCertificate(of: "P1", version: 3, answer: CertificateAnswer(commandID: second.commandID))
@@ -120,8 +120,8 @@ import Testing
             _ = try await keeper.post(anna + "/settlement", ["stored": "АБ-17", "other-number": "5555555555"])
             _ = try await keeper.post(pyotr + "/settlement", ["stored": ""])
             let sent = try await school.take(RegisterCertificate.self)
-            #expect(sent.map(\.action) == [.decline, .settle, .settle, .settle])
-            #expect(sent.map(\.number) == [nil, "1111111111", "5555555555", nil] && sent.first?.reason == "Принесите свидетельство")
+            expectEqual(sent.map(\.action), [.decline, .settle, .settle, .settle])
+            expect(sent.map(\.number) == [nil, "1111111111", "5555555555", nil] && sent.first?.reason == "Принесите свидетельство")
         }
     }
 
@@ -155,7 +155,7 @@ import Testing
             try await expectEqual(keeper.post(issues + registers.member.text).location, registers.desk + "?sent=0")
             let sent = try await school.take(RegisterCertificate.self)
             let lacking = [try await school.id("P3"), try await school.id("P4"), try await school.id("P5")]
-            #expect(sent.map(\.personID) == lacking && sent.allSatisfy { $0.action == .issue && $0.number == nil && $0.lastDay != nil })
+            expect(sent.map(\.personID) == lacking && sent.allSatisfy { $0.action == .issue && $0.number == nil && $0.lastDay != nil })
             try await expect(keeper.get(registers.desk).body.contains("Решений ещё выполняется: 3"))
 
             // A school in a municipality is no register; one in none is its own.
@@ -196,7 +196,7 @@ import Testing
                 try WhenChildrenAreLookedAt.record([RecordLooks(batchID: .v7(), service: "identity", looks: [look])], in: $0)
             }
             try await expectEqual(school.database.rows("select roles from look", as: [String].self), [["registerKeeper"]])
-            #expect(LookSection.english(look.permission, service: "identity") == "Certificate")
+            expectEqual(LookSection.english(look.permission, service: "identity"), "Certificate")
         }
     }
 
@@ -224,7 +224,7 @@ import Testing
                 """
             let address = try await bring(Data(list.utf8))
             let preview = try await keeper.get(address).body
-            #expect(preview.ranges(of: "В этом реестре нет ребёнка с таким именем").count == 2 && !preview.contains("Дальняя"))
+            expect(preview.ranges(of: "В этом реестре нет ребёнка с таким именем").count == 2 && !preview.contains("Дальняя"))
             for text in ["найдите нужного через поиск", "принадлежит другому ребёнку", "исполнилось 18", "31.02.2013", "теряют): 1."] {
                 #expect(preview.contains(text), "\(text)")
             }
@@ -233,8 +233,8 @@ import Testing
             _ = try await keeper.post(address)
             let sent = try await school.take(RegisterCertificate.self)
             let children = [try await school.id("P1"), try await school.id("P2"), try await school.id("P5")]
-            #expect(sent.map(\.personID) == children && sent.map(\.action) == [.activate, .activate, .issue])
-            #expect(sent.map(\.number) == ["0123456789", "2222222222", "5555555555"])
+            expect(sent.map(\.personID) == children && sent.map(\.action) == [.activate, .activate, .issue])
+            expectEqual(sent.map(\.number), ["0123456789", "2222222222", "5555555555"])
             _ = try await keeper.post(try await bring(Data(list.utf8)))
             try await expect(school.take(RegisterCertificate.self).isEmpty)
 
@@ -247,15 +247,16 @@ import Testing
 
                 """
             let refused = try await keeper.get(try await bring(Data(twice.utf8))).body
-            #expect(refused.ranges(of: "Этот номер указан в списке несколько раз").count == 2)
+            expectEqual(refused.ranges(of: "Этот номер указан в списке несколько раз").count, 2)
             #expect(refused.contains("У ребёнка другой номер") && refused.contains("напишите «да» или «нет»"))
 
             // The register's own file is a list that changes nothing.
             try await school.hearCertificate(of: "P1", number: "0123456789", state: .active)
             let file = try await keeper.bytes(registers.desk + ".xlsx")
             let table = try Table(try await TableFile.read(file, name: "register.xlsx"), as: [RegisterList.kind])
-            #expect(
-                table.rows.map { [$0["surname"], $0["birth_date"], $0["certificate"], $0["activated"]] } == [
+            expectEqual(
+                table.rows.map { [$0["surname"], $0["birth_date"], $0["certificate"], $0["activated"]] },
+                [
                     ["Ветров", "2017-09-01", "2222222222", "нет"], ["Ветрова", "2013-03-07", "0123456789", "да"],
                 ])
             _ = try await keeper.post(try await bring(file, named: "register.xlsx"))
@@ -269,5 +270,5 @@ import Testing
             ("№ 0123 456-789", "0123456789"), ("123456789", "0123456789"), ("12345678", "0012345678"), ("1234567", nil), ("012345678", nil),
             ("123 456 789", nil), ("01234567890", nil), ("АБ-17", nil), ("", nil),
         ] as [(String, String?)])
-    func numbers(_ written: String, _ number: String?) { #expect(RegisterList.number(written) == number) }
+    func numbers(_ written: String, _ number: String?) { expectEqual(RegisterList.number(written), number) }
 }

@@ -33,11 +33,12 @@ import Testing
             let long = try await mother.post(path + "/particulars", ["back": "yes", "passport": String(repeating: "1", count: 301)])
             #expect(long.body.contains("passport-wrong") && long.body.contains("name=\"back\""))
             let saved = try await mother.post(path + "/particulars", ["back": "yes", "passport": "4510 <b>"])
-            #expect(saved.location == "/journal/children/\(anna.text)/certificate?saved=1")
+            expectEqual(saved.location, "/journal/children/\(anna.text)/certificate?saved=1")
             let told = try await school.take(ParticularsChanged.self)
             let id = try #require(told.first).particularsID
-            #expect(
-                told == [
+            expectEqual(
+                told,
+                [
                     ParticularsChanged(particularsID: id, guardianID: olga, childID: anna, version: 1, address: "Набережная, 7"),
                     ParticularsChanged(
                         particularsID: id, guardianID: olga, childID: anna, version: 2, address: "Набережная, 7", passport: "4510 <b>"),
@@ -49,15 +50,16 @@ import Testing
             }
             #expect(!part.contains("<h1") && !part.contains("name=\"address\""))
             let json = try JSONSerialization.jsonObject(with: try await mother.bytes(path + ".json")) as? [String: Any]
-            #expect(
-                json?.keys.sorted() == [
+            expectEqual(
+                json?.keys.sorted(),
+                [
                     "accent", "applicationFields", "applicationLines", "child", "consent", "consents", "email", "fields", "hasEmail",
                     "isOpen", "isRepresentative", "name", "particulars", "password", "representative", "section", "title",
                 ])
 
             // ID-37: without a certificate the statement renews the password and makes no number up.
             let sheet = try await mother.post(path, ["password": "gz7mtk4q"])
-            #expect(sheet.status == .ok && sheet.body.contains("Сертификат ещё не выдан") && !sheet.body.contains("№"))
+            expect(sheet.status == .ok && sheet.body.contains("Сертификат ещё не выдан") && !sheet.body.contains("№"))
             try await expectEqual(school.database.rows("select count(*) from certificate", as: Int.self), [0])
         }
     }
@@ -81,7 +83,7 @@ import Testing
             let expected = ParticularsChanged(
                 particularsID: try #require(told.first).particularsID, guardianID: guardian, childID: child, version: version,
                 passport: ended ? nil : "4510 123456", ended: ended)
-            #expect(told == [expected])
+            expectEqual(told, [expected])
         }
         for (topics, version) in [(["meals"], Int64(2)), (["meals", "certificate"], 3)] {
             try await school.database.transaction { tx in
@@ -95,7 +97,7 @@ import Testing
         }
         try await expectOne(misha, anna, version: 2, ended: true)
         let again = try await school.database.read { try ParticularsFacts.page(KeysetPage(limit: 10), in: $0) }
-        #expect(again.count == 4 && again.filter(\.ended).map(\.guardianID) == [misha] && again.count { $0.passport != nil } == 3)
+        expect(again.count == 4 && again.filter(\.ended).map(\.guardianID) == [misha] && again.count { $0.passport != nil } == 3)
         try await school.database.transaction { try UndoMerging(id: merging, by: curator, now: now).run(in: $0, outbox) }
         try await expectOne(misha, anna, version: 3, ended: false)
 
@@ -127,11 +129,11 @@ import Testing
         try await expectEqual(work.round(), 0)
         let printed = try await school.take(CertificatePrinted.self)
         let again = try await school.database.read { try PublishStoredCertificates.printed(KeysetPage(limit: 10), in: $0) }
-        #expect(printed.count == 3 && again.allSatisfy(printed.contains))
+        expect(printed.count == 3 && again.allSatisfy(printed.contains))
         let number = try await school.database.rows("select number from certificate where child_id = \(anna)", as: String.self)
-        #expect(printed.filter { $0.personID == anna }.map(\.number) == number)
+        expectEqual(printed.filter { $0.personID == anna }.map(\.number), number)
         let particulars = try await school.take(ParticularsChanged.self)
-        #expect(particulars.count == 3 && particulars.allSatisfy { $0.guardianID != misha && $0.passport == "45" })
+        expect(particulars.count == 3 && particulars.allSatisfy { $0.guardianID != misha && $0.passport == "45" })
     }
 
     @Test("CE-2: Ledger is told the last day once where it has none, and again when the birth date is corrected")
@@ -144,7 +146,7 @@ import Testing
             try await school.hearCertificate(of: "P1", version: version, number: "0123456789", state: .active, knowsLastDay: false)
         }
         let sent = try await school.take(RegisterCertificate.self)
-        #expect(
+        expect(
             sent.map(\.lastDay) == [Day("2031-03-06")] && sent.allSatisfy { $0.personID == anna && $0.action == .issue && $0.number == nil }
         )
         try await school.hearCertificate(of: "P1", version: 3, number: "0123456789", state: .active)

@@ -32,7 +32,7 @@ import Testing
             let lines = try await school.database.read {
                 try AuditLog(schools: [office.id], directed: [office.id], kind: .categories).run(in: $0)
             }
-            #expect(lines.map(\.action) == [.categoryTaken, .categoryCorrected, .categoryGiven])
+            expectEqual(lines.map(\.action), [.categoryTaken, .categoryCorrected, .categoryGiven])
             #expect(lines.allSatisfy { $0.byID == clerk && $0.aboutID == child })
 
             let files = try await head.get("/identity/audit?kind=files").body
@@ -67,7 +67,7 @@ import Testing
             }
             for (place, file) in [(office.id, "register of certificates"), (former, "new.pdf")] {
                 let lines = try await school.database.read { try AuditLog(schools: [place], kind: .files).run(in: $0) }
-                #expect(lines.map(\.detail) == [["file": file]])
+                expectEqual(lines.map(\.detail), [["file": file]])
             }
         }
     }

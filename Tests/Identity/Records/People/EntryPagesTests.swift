@@ -28,14 +28,14 @@ import Testing
             let classID = try await school.classID("7Б").text
             let form = ["class": classID, "surname": "Лосев Фёдор Ильич", "birth": "03.02.2013"]
             let done = try await browser.post("\(place)/pupils/new", form)
-            #expect(done.status == .seeOther)
+            expectEqual(done.status, .seeOther)
             let next = try await browser.visit(done.location ?? "")
             for text in ["Лосев Фёдор теперь в 7", "value=\"\(classID)\" selected", "Приглашения для семьи"] {
                 #expect(next.body.contains(text), "\(text)")
             }
             #expect(next.body.contains("/placement/part?pupil"), "Journal asks for his subgroups")
             let again = try await browser.post("\(place)/pupils/new", form)
-            #expect(again.status == .unprocessableContent)
+            expectEqual(again.status, .unprocessableContent)
             for text in ["Это он?", "7\u{a0}«Б»", "3\u{a0}февраля 2013", "value=\"other\"", "value=\"Лосев Фёдор Ильич\""] {
                 #expect(again.body.contains(text), "\(text)")
             }
@@ -47,7 +47,7 @@ import Testing
     func mistakes() async throws {
         try await story { browser, school, place in
             let wrong = try await browser.post("\(place)/pupils/new", ["surname": "Лосев|", "birth": "31.02.2013", "number": "  P77 "])
-            #expect(wrong.status == .unprocessableContent)
+            expectEqual(wrong.status, .unprocessableContent)
             for field in ["class", "surname", "given", "birth", "gender"] {
                 #expect(wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
             }
@@ -65,7 +65,7 @@ import Testing
                 "\(place)/staff/new", ["surname": "Кедрова", "given": "Юлия", "phone": "12", "email": "нет"])
             for field in ["phone", "email", "role"] { #expect(staff.body.contains("id=\"\(field)-wrong\""), "\(field)") }
             let nameless = try await browser.post("\(place)/classes", ["class": "седьмой"])
-            #expect(nameless.status == .unprocessableContent && nameless.body.contains("value=\"седьмой\""))
+            expect(nameless.status == .unprocessableContent && nameless.body.contains("value=\"седьмой\""))
         }
     }
 
@@ -75,12 +75,12 @@ import Testing
             let long = String(repeating: "я", count: 301)
             let staff = try await browser.post(
                 "\(place)/staff/new", ["surname": "Кедрова Юлия Олеговна", "role": "wizard", "subject": long, "number": long])
-            #expect(staff.status == .unprocessableContent && staff.body.contains(long))
+            expect(staff.status == .unprocessableContent && staff.body.contains(long))
             for field in ["role", "subject", "number"] { #expect(staff.body.contains("id=\"\(field)-wrong\""), "\(field)") }
             let curator = try await school.id("S1")
             let data = "/identity/people/\(curator.text)/data"
             let wrong = try await browser.post(data, ["surname": "Савина Инна Петровна", "birth": "вчера"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"birth-wrong\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"birth-wrong\""))
             try await expectEqual(browser.post(data, ["surname": "Савина Инна Петровна", "birth": "14.05.49"]).status, .seeOther)
             try await expectEqual(
                 school.database.rows("select birth_on::text from person where id = \(curator)", as: String.self), ["1949-05-14"]

@@ -67,9 +67,9 @@ import Testing
         try await school.forget()
         let id = try await enter()
         let (person, place) = try await pupil(id)
-        #expect(person.name == Self.semyon && person.rosterNumber?.hasPrefix("0-") == true)
+        expect(person.name == Self.semyon && person.rosterNumber?.hasPrefix("0-") == true)
         let seventh = try await school.classID("7Б")
-        #expect(place.classID == seventh && AccountNumber(place.accountNumber) != nil)
+        expect(place.classID == seventh && AccountNumber(place.accountNumber) != nil)
         for event in [PersonChanged.name, PupilChanged.name, RightsChanged.name] {
             try await expectEqual(school.said(event), 1, "\(event)")
         }
@@ -80,14 +80,14 @@ import Testing
         var files = School.files
         files[2].text += "demo,7Б,P8,Лосев,Федор,Ильич,m,2013-02-03\n"
         let report = try await school.open(files, complete: true)
-        #expect(report.pupils == .init(changed: 1, unchanged: 3))
+        expectEqual(report.pupils, .init(changed: 1, unchanged: 3))
         try await expectEqual(school.id("P8"), id)
         let listed = try await pupil(id)
-        #expect(listed.place.rosterNumber == "P8" && listed.place.accountNumber == place.accountNumber)
+        expect(listed.place.rosterNumber == "P8" && listed.place.accountNumber == place.accountNumber)
         try await expectEqual(pupils(of: "Лосев"), 1)
         // From now on he is one of the list's.
         let without = try await school.open(complete: true)
-        #expect(without.pupils.ended == 1)
+        expectEqual(without.pupils.ended, 1)
     }
 
     @Test("Two children of one name and birth date are nobody's guess: the list makes a pupil of its own")
@@ -115,7 +115,7 @@ import Testing
         try await dismiss("P1")
         let back = try await enter(anna, into: "3А", born: "2013-03-07", namesake: .returns(first.person.personID))
         let now = try await pupil(back)
-        #expect(back == first.person.personID && now.place.accountNumber == first.place.accountNumber && !now.place.ended)
+        expect(back == first.person.personID && now.place.accountNumber == first.place.accountNumber && !now.place.ended)
         expectEqual(now.place.classID, try await school.classID("3А"))
         await #expect(throws: EntryRefused.numberTaken) { _ = try await enter(number: "P2") }
     }
@@ -131,7 +131,7 @@ import Testing
         try await school.open(complete: true)
         let kept = try await pupil(id)
         let third = try await school.classID("3А")
-        #expect(kept.person.name.given == "Анна-Мария" && kept.place.classID == third)
+        expect(kept.person.name.given == "Анна-Мария" && kept.place.classID == third)
         var files = School.files
         files[2].text = files[2].text.replacing("P1,Ветрова,Анна,", with: "P1,Ветрова,Анна-Мария,")
         try await school.open(files)
@@ -169,7 +169,7 @@ import Testing
         files[2].text = files[2].text.replacing("demo,7Б,P3", with: "demo,3А,P3")
         try await school.open(files)
         let again = try await pupil(id).place
-        #expect(!again.ended && again.accountNumber == account)
+        expect(!again.ended && again.accountNumber == account)
     }
 
     @Test("A class is opened once and closed when nobody is in it")
@@ -222,7 +222,7 @@ import Testing
         var files = School.files
         files[4].text += "demo,S8,Кедрова,Юлия,Олеговна,f,librarian,,,,\n"
         let report = try await school.open(files)
-        #expect(report.badLines.count == 1 && report.badLines.first?.reason.contains(number) == true)
+        expect(report.badLines.count == 1 && report.badLines.first?.reason.contains(number) == true)
         try await correct(number, newNumber: "S8")
         try await expectEqual(school.open(files).badLines, [])
         try await expectEqual(school.rights("S8")?.roles.count, 3)

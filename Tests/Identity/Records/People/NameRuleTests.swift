@@ -11,12 +11,12 @@ import Testing
 @Suite("One rule for names") struct NameRuleTests {
     @Test("names of any people pass; formulas, markup and line ends do not") func rule() {
         for name in ["Петрова-Водкина", "д’Артаньян", "O'Neil", "Расул оглы", "Иванова (Петрова)", "М.", "李", "-", ""] {
-            #expect(NameRule.fault(of: name) == nil, "\(name)")
+            expectNil(NameRule.fault(of: name), "\(name)")
         }
         for name in ["=SUM(A1)", "=\u{301}A1", "+A1", "-A1", "@A1", "Ли;A1", "<b>", "Ли\nЯн"] {
-            #expect(NameRule.fault(of: name) == .signs, "\(name)")
+            expectEqual(NameRule.fault(of: name), .signs, "\(name)")
         }
-        #expect(NameRule.fault(of: String(repeating: "я", count: 81)) == .tooLong)
+        expectEqual(NameRule.fault(of: String(repeating: "я", count: 81)), .tooLong)
     }
 
     @Test("no form and no list takes a formula for a name", .database(School.migrations)) func doors() async throws {
@@ -29,13 +29,13 @@ import Testing
                 let own = Browser(await browser.sameClient)
                 _ = try await story.signIn(own, login)
                 let refused = try await own.post(path, ["surname": "=NOW()", "given": "Ирина", "gender": "female"])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("Имя не может"), "\(path)")
+                expect(refused.status == .unprocessableContent && refused.body.contains("Имя не может"), "\(path)")
                 let taken = try await own.post(path, ["surname": "Ц1аева", "given": "Ирина", "patronymic": "-", "gender": "female"])
-                #expect(taken.status == .seeOther, "\(path)")
+                expectEqual(taken.status, .seeOther, "\(path)")
             }
         }
         let patronymics = try await school.database.rows("select concat(patronymic) from person where surname = 'Ц1аева'", as: String.self)
-        #expect(patronymics == ["", ""])
+        expectEqual(patronymics, ["", ""])
         var registration = school.registration(code: try await school.code(for: "G1", child: "P1", in: "7Б"))
         registration.patronymic = "=NOW()"
         try await expectEqual(school.register(registration), .refused(["patronymic": FieldMessage(NameRule.Fault.signs.text)]))
@@ -53,7 +53,7 @@ import Testing
         ]
         let zip = try #require(try OneRoster(SampleBook.zip(files), name: "roster.zip"))
         let people = OneRosterPeople(zip, known: KnownPeople(), today: SchoolZone.moscow.day(of: Date()))
-        #expect(people.staff.isEmpty && people.bad.map(\.why.text) == [NameRule.Fault.signs.text])
+        expect(people.staff.isEmpty && people.bad.map(\.why.text) == [NameRule.Fault.signs.text])
         let error = #expect(throws: (any Error).self) {
             try FoundSchool(typedCode: "s5", name: "Школа", zone: "Europe/Moscow", person: ("--curator", "=NOW() Глеб"), gender: "m")
         }

@@ -95,7 +95,7 @@ import Testing
             let page = try await browser.visit(try await browser.post(parents, father).location ?? "")
             #expect(page.body.contains("Ёлкин Павел Ильич") && !page.body.contains("[["))
             let rights = try #require(try await school.rights("G9")?.children.first)
-            #expect(rights.childID == semyon && !rights.isPrimary)
+            expect(rights.childID == semyon && !rights.isPrimary)
             _ = try await school.open(complete: true)
             try await expectEqual(school.rights("G9")?.children.count, 1)
 
@@ -114,7 +114,7 @@ import Testing
             try await expectEqual(school.rights("G9")?.children.isEmpty, true)
             let codes = try await school.database.rows(
                 "select revoked_at is null from invitation where person_id = \(added)", as: Bool.self)
-            #expect(codes == [false])
+            expectEqual(codes, [false])
         }
     }
 
@@ -123,7 +123,7 @@ import Testing
             let parents = "/identity/people/\(try await school.id("P2").text)/parents"
             let father = ["surname": "Ветров", "given": "Михаил", "gender": "male"]
             let question = try await browser.post(parents, father)
-            #expect(question.status == .unprocessableContent && question.body.contains("Ветрова Анна"))
+            expect(question.status == .unprocessableContent && question.body.contains("Ветрова Анна"))
             let known = try await school.id("G2").text
             let other = try await school.id("G3").text
             try await expectEqual(browser.post(parents, father.merging(["namesake": other]) { $1 }).status, .unprocessableContent)
@@ -139,7 +139,7 @@ import Testing
                 try await school.database.rows("select id from role_held where person_id = \(cashier)", as: UUID.self).first)
             let roles = try #require(try await browser.post("/identity/roles/\(role.text)/end").location)
             let page = try await browser.get(roles)
-            #expect(page.status == .ok && page.body.contains("Зуева Вера Львовна") && page.body.contains("name=\"subject-asked\""))
+            expect(page.status == .ok && page.body.contains("Зуева Вера Львовна") && page.body.contains("name=\"subject-asked\""))
             try await expectEqual(browser.get("/identity/people/\(cashier.text)/data").status, .notFound)
             var form = ["school": String(place.suffix(36)), "role": "subjectTeacher", "subject": "матиматика", "subject-asked": "-"]
             try await expect(browser.post(roles, form).body.contains("«Математика»?"))

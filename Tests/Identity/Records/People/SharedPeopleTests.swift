@@ -42,7 +42,7 @@ import Testing
             }
             try await expect(!there.get(person).body.contains(person + "/password"))
             let refused = try await there.post(person + "/password")
-            #expect(refused.status == .forbidden)
+            expectEqual(refused.status, .forbidden)
             for page in [refused.body, try await there.get(person).body, try await here.get(person).body] {
                 #expect(page.contains("связан и с другой школой") && page.contains("Забыли пароль?") && page.contains("у оператора"))
             }
@@ -60,7 +60,7 @@ import Testing
             let addresses = try await school.database.rows(
                 "select c.email from contact c join person p on p.id = c.person_id where p.roster_number in ('G1', 'X2') order by 1",
                 as: String.self)
-            #expect(addresses == ["lugov@example.org", "olga@example.org"])
+            expectEqual(addresses, ["lugov@example.org", "olga@example.org"])
         }
     }
 
@@ -97,7 +97,7 @@ import Testing
             let addresses = try await school.database.rows(
                 "select c.email from contact c join person p on p.id = c.person_id where p.roster_number in ('G1', 'G77') order by 1",
                 as: String.self)
-            #expect(addresses == ["nina@example.org", "olga@example.org"])
+            expectEqual(addresses, ["nina@example.org", "olga@example.org"])
         }
     }
 }

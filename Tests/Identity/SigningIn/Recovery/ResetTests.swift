@@ -50,7 +50,7 @@ import Testing
             """
         let scope = try await ImportScope(school: school.place(coded: "other"), by: school.id("X1"))
         let report = try await ImportRoster(roster: Roster(files: [("staff.csv", list)]), scope: scope).run(school.database, school.outbox)
-        #expect(report.skippedContacts == ["Холмов Иван"])
+        expectEqual(report.skippedContacts, ["Холмов Иван"])
         try await expect(school.database.rows("select person_id from contact where email like 'curator@%'", as: UUID.self).isEmpty)
     }
 
@@ -80,10 +80,10 @@ import Testing
             _ = try await command.run(school.database, school.outbox, school.bench, nil)
             try await expect(curator.get("/identity/audit").body.contains("Пароль сброшен оператором"))
             let letters = try await school.askedLetters().filter { $0.email == "olga@example.org" }
-            #expect(letters.map(\.about) == ["password", "secondStep", "secondStep", "password"])
+            expectEqual(letters.map(\.about), ["password", "secondStep", "secondStep", "password"])
             _ = try await Story(school: school).signIn(mother, "user-G1")
             let profile = try await mother.get("/identity/profile").body
-            #expect(profile.ranges(of: "Ваш пароль был сброшен").count == 2 && profile.ranges(of: "шаг входа был сброшен").count == 2)
+            expect(profile.ranges(of: "Ваш пароль был сброшен").count == 2 && profile.ranges(of: "шаг входа был сброшен").count == 2)
             #expect(profile.contains("Савина Инна Петровна") && profile.contains("оператор системы"))
             let once = try await GiveLogin(number: "G1", login: nil, password: nil, now: Date())
                 .run(school.database, school.outbox, school.bench, nil)

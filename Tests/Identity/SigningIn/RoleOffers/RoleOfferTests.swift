@@ -30,12 +30,12 @@ import Testing
             let id = try await school.id("S3").text
             for _ in 1...2 {
                 let sent = try await curator.post(path + "/appointment", ["number": "s3", "role": "classTeacher", "class": "8А"])
-                #expect(sent.location == "/identity/staff")
+                expectEqual(sent.location, "/identity/staff")
             }
             try await expectEqual(curator.get("/identity/staff").body.ranges(of: "предложение действует").count, 1)
             for page in ["/identity/staff", "/identity/staff.json", "/identity/audit", "/identity/people?q=S3", path + "/invitations"] {
                 let seen = try await curator.get(page)
-                #expect(
+                expect(
                     seen.status == .ok && !["Зуева", "Набережная", id].contains { seen.body.lowercased().contains($0.lowercased()) },
                     "\(page)")
             }
@@ -54,7 +54,7 @@ import Testing
             let staff = try await curator.get("/identity/staff").body
             #expect(staff.contains("Зуева") && !staff.contains("предложение действует"))
             let renamed = try await curator.post(data, name)
-            #expect(renamed.status == .unprocessableContent && renamed.body.contains("другая школа"))
+            expect(renamed.status == .unprocessableContent && renamed.body.contains("другая школа"))
         }
     }
 
@@ -106,7 +106,7 @@ import Testing
                 ("S3", "школа", "Подходит несколько школ"),
             ] {
                 let refused = try await curator.post(path + "/appointment", ["number": number, "from": from, "role": "nurse"])
-                #expect(refused.status == .unprocessableContent && refused.body.contains(words))
+                expect(refused.status == .unprocessableContent && refused.body.contains(words))
             }
             let pupil = FindAppointee(number: "P1", from: nil, school: try await school.place(coded: "other"))
             await #expect(throws: AppointmentRefused.nobody) { try await school.database.read { try pupil.run(in: $0) } }
@@ -117,7 +117,7 @@ import Testing
                     curator.post(path + "/appointment", ["number": "S3", "from": from, "role": "nurse"]).status, .seeOther)
             }
             let shown = try await school.database.rows("select known_as from role_offer where person_id <> \(vera)", as: String.self)
-            #expect(shown == ["№\u{a0}S3, Школа № 71"])
+            expectEqual(shown, ["№\u{a0}S3, Школа № 71"])
         }
     }
 }

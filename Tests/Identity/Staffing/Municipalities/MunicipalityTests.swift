@@ -60,7 +60,7 @@ import Testing
             ("school.csv", "school,name,time_zone,modules\nriver,Школа,Europe/Moscow,canteen\ndemo,Гимназия,Europe/Moscow,canteen\n"),
             ("classes.csv", "school,class\nriver,1А\n,2А\n"),
         ])
-        #expect(report.badLines.count == 2 && report.classes.added == 1, "a line without a school is still the only school's")
+        expect(report.badLines.count == 2 && report.classes.added == 1, "a line without a school is still the only school's")
         try await expectEqual(registers(), [town])
         try await expectEqual(school.database.read { try SchoolCurator.theOnlyOne(in: $0)?.surname }, "Савина")
 
@@ -103,7 +103,7 @@ import Testing
             try await expect(browser.get("/identity/municipal-staff").body.contains("\(base)/staff/new"))
             let form = ["surname": "Кедрова Юлия Олеговна", "role": "registerKeeper"]
             let wrong = try await browser.post("\(base)/staff/new", ["surname": "Кедрова Юлия Олеговна", "role": "director"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"role-wrong\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"role-wrong\""))
             try await expectEqual(browser.post("\(base)/staff/new", form).status, .seeOther)
             try await expect(browser.post("\(base)/staff/new", form).body.contains("работает или работал"))
             let keeper = try await value { try $0.first("select id from person where surname = 'Кедрова'", as: UUID.self) }
@@ -158,8 +158,8 @@ import Testing
             try await expectEqual(school.database.read { try SchoolsOf.person(head, in: $0) }, [town])
             try await school.give(official, login: "gromova")
             try await expectEqual(school.acceptOffers(of: head), 1)
-            #expect(Appointment(own: [.authorisedBody], isOneself: false).roles == Role.ofMunicipalities)
-            #expect(Appointment(own: [.registerKeeper], isOneself: false).roles == [])
+            expectEqual(Appointment(own: [.authorisedBody], isOneself: false).roles, Role.ofMunicipalities)
+            expectEqual(Appointment(own: [.registerKeeper], isOneself: false).roles, [])
 
             _ = try await story.signIn(browser, "gromova")
             let base = "/identity/municipalities/\(town.text)"

@@ -40,7 +40,7 @@ import Testing
                 "own-consent": School.words?.text ?? "",
             ]
             let done: Browser.Seen = try await browser.post("/identity/registration", form)
-            #expect(done.location == "/identity/profile/confirmation?to=/identity/people")
+            expectEqual(done.location, "/identity/profile/confirmation?to=/identity/people")
             try await tell(browser, "/identity/schools/\(id.text)", curator)
         }
     }
@@ -123,7 +123,7 @@ import Testing
                 select role from role_held r join school s on s.id = r.school_id
                 where s.code = 's5' and r.source <> 'appointment' order by role
                 """, as: String.self)
-            #expect(roles == ["cashier", "employee", "subjectTeacher"])
+            expectEqual(roles, ["cashier", "employee", "subjectTeacher"])
         }
     }
 }

@@ -108,7 +108,7 @@ import Web
 
     @Test("AR-7: by default 2026/27 is kept through 2032, its summary through 2052") func terms() throws {
         let terms = KeepingTerms.usual
-        #expect(terms.lastYear(of: .book, year: 2026) == 2032 && terms.lastYear(of: .summary, year: 2026) == 2052)
+        expect(terms.lastYear(of: .book, year: 2026) == 2032 && terms.lastYear(of: .summary, year: 2026) == 2052)
         expect(!terms.isOver(for: .book, year: 2026, on: try SeededYear.day("2032-12-31")))
         expect(terms.isOver(for: .book, year: 2026, on: try SeededYear.day("2033-01-01")))
     }
@@ -190,9 +190,10 @@ import Web
         try await school.serve(at: Self.autumn) { client in
             let lines = try await Self.unpack(try await school.reader(school.director, client).bytes(page + "/year.zip?year=2026"))
             let books = ["books", "summaries"].flatMap { ["\($0)/7B-edition-1.pdf", "\($0)/7B-edition-2.pdf"] }
-            #expect(lines.filter { $0.hasSuffix(".pdf") }.sorted() == books)
-            #expect(
-                lines.filter { $0.contains("|") } == [
+            expectEqual(lines.filter { $0.hasSuffix(".pdf") }.sorted(), books)
+            expectEqual(
+                lines.filter { $0.contains("|") },
+                [
                     "marks.csv|7Б|Биология||2026-11-20|3|Белова Маша Петровна|'=1+1; \"тест\"|1|1|5|1|да|А. П. Ветрова",
                     "absences.csv|7Б|Биология||2026-11-20|3|Агапов Егор Петровна|пропуск|уважительная|",
                     "results.csv|7Б|Биология|год|Белова Маша Петровна|5|А. П. Ветрова|2027-11-05 12:47",
@@ -210,7 +211,7 @@ import Web
         let stays: [YearTables.Stay] = [(name: before, from: nil), (name: after, from: moved)]
         let days: [Day?] = [moved - 40, moved + 20, nil]
         let names: [String] = days.map { YearTables.className(among: stays, grade: 3, on: $0) }
-        #expect(names == ["3Б", "3А", "3А"])
+        expectEqual(names, ["3Б", "3А", "3А"])
     }
 
     @Test("AR-7: books are destroyed only after the school's term, by a decision that is recorded, and do not come back")

@@ -47,9 +47,9 @@ import Web
             // Others are told once of each, for whom it is and for which day: the Wednesday's lesson.
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.homework.changed.v1' order by seq", as: String.self)
-            #expect(told.count == 2 && told.allSatisfy { $0.contains(school.masha.text) && $0.contains("2026-11-25") })
-            #expect(told.first?.contains("\"name\":\"лист.txt\"") == true)
-            #expect(told.map { $0.contains("\"ended\":true") } == [false, true])
+            expect(told.count == 2 && told.allSatisfy { $0.contains(school.masha.text) && $0.contains("2026-11-25") })
+            expectEqual(told.first?.contains("\"name\":\"лист.txt\""), true)
+            expectEqual(told.map { $0.contains("\"ended\":true") }, [false, true])
         }
     }
 
@@ -58,7 +58,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             for (form, field) in [(["text": " "], "text"), (["text": "Доклад", "due": "2026-11-20"], "due")] {
                 let wrong = try await teacher.post(tasks, form)
-                #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
+                expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
             }
             try await expectEqual(teacher.post(tasks, ["text": "Доклад", "due": "2026-11-27"]).status, .seeOther)
             for pupil in [school.masha, school.egor] {

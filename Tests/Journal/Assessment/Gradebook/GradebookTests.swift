@@ -34,7 +34,7 @@ import Web
             }
             try await expectEqual(director.post(school.lesson, form("4", topic: "Листья", homework: "§ 13")).status, .seeOther)
             let asked = try await teacher.post(school.lesson, form("5", topic: "Корни"))
-            #expect(asked.status == .conflict)
+            expectEqual(asked.status, .conflict)
             for text in [
                 "«4»", "«5»", "«Листья»", "«Корни»", "Белова", "name=\"take-topic\"", "name=\"take-cell-\(school.masha.text)\"",
                 "value=\"§ 13\"",
@@ -55,7 +55,7 @@ import Web
             try await expectEqual(teacher.post(school.lesson, decided).status, .seeOther)
             try await expectEqual(marks(), ["5"])
             let lesson = try await school.database.rows("select topic || '/' || homework from lesson", as: String.self)
-            #expect(lesson == ["Листья/§ 13"])
+            expectEqual(lesson, ["Листья/§ 13"])
         }
     }
 
@@ -74,7 +74,7 @@ import Web
                     }
                     return try await group.reduce(into: []) { $0.append($1) }
                 }
-                #expect(Set(statuses) == [.seeOther, .conflict], "\(statuses)")
+                expectEqual(Set(statuses), [.seeOther, .conflict], "\(statuses)")
             }
         }
     }
@@ -85,9 +85,9 @@ import Web
             let classTeacher = try await school.reader(school.classTeacher, client)
             let lesson = "2026-11-20/3"
             let page = try await teacher.get(school.remarks + "?lesson=" + lesson)
-            #expect(page.status == .ok && page.body.contains("/gradebook?subject=") && page.body.contains("day=2026-11-20"))
+            expect(page.status == .ok && page.body.contains("/gradebook?subject=") && page.body.contains("day=2026-11-20"))
             let written = try await teacher.post(school.remarks, ["text": "Забыла форму", "for": "parents", "lesson": lesson])
-            #expect(written.location?.contains("lesson=2026-11-20%2F3") == true)
+            expectEqual(written.location?.contains("lesson=2026-11-20%2F3"), true)
             try await expect(teacher.get(written.location ?? "").body.contains("Записано."))
             let id = try await school.database.rows("select id from remark where subject = 'Биология'", as: UUID.self)[0]
             let own = school.remarks + "/" + id.text
@@ -103,7 +103,7 @@ import Web
             try await expectEqual(teacher.post(own, ["text": "снова"]).status, .notFound)
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.remark.changed.v1' order by seq", as: String.self)
-            #expect(told.count == 3 && told.last?.contains("\"ended\":true") == true)
+            expect(told.count == 3 && told.last?.contains("\"ended\":true") == true)
         }
     }
 
@@ -124,7 +124,7 @@ import Web
             }
             try await expectEqual(texts(), ["Шумела"])
             let asked = try await teacher.post(school.remarks, ["id": first, "text": "Шумела и пела", "for": "parents"])
-            #expect(asked.status == .conflict && asked.body.contains("«Шумела»") && asked.body.contains("Шумела и пела</textarea>"))
+            expect(asked.status == .conflict && asked.body.contains("«Шумела»") && asked.body.contains("Шумела и пела</textarea>"))
             let written = try #require(try await school.database.rows("select id from remark", as: UUID.self).first).text
             #expect(asked.body.contains("name=\"corrects\" value=\"\(written)\"") && !asked.body.contains("name=\"id\" value=\"\(first)\""))
             let corrected = ["id": second, "text": "Шумела и пела", "for": "parents", "corrects": written]
@@ -132,7 +132,7 @@ import Web
             try await expectEqual(texts(), ["Шумела и пела"])
             // For other readers nothing is corrected: it would show the pupil what was for his parents, or hide what he had read.
             let forBoth = try await teacher.post(school.remarks, ["id": first, "text": "Хорошо пела", "for": "both"])
-            #expect(forBoth.status == .conflict && !forBoth.body.contains("name=\"corrects\""))
+            expect(forBoth.status == .conflict && !forBoth.body.contains("name=\"corrects\""))
             try await expectEqual(
                 teacher.post(school.remarks, ["id": second, "text": "Хорошо пела", "for": "both", "corrects": written]).status,
                 .seeOther)
@@ -183,7 +183,7 @@ import Web
             let words = "/journal/children/\(school.masha.text)/results/words"
             let his = try await pupil.get(words)
             let hers = try await mother.get(words)
-            #expect(his.status == .ok && !his.body.contains("тайна") && !his.body.contains("амечания"))
+            expect(his.status == .ok && !his.body.contains("тайна") && !his.body.contains("амечания"))
             let comments = try await school.database.rows("select body from comment where not ended", as: String.self)
             #expect(comments.allSatisfy { his.body.contains($0) && hers.body.contains($0) })
             let secrets = try await school.database.rows("select body from remark where not ended", as: String.self)
@@ -193,7 +193,7 @@ import Web
             let told = try await school.database.rows(
                 "select count(*) from outbox where type <> 'journal.remark.changed.v1' and convert_from(body, 'UTF8') like '%тайна%'",
                 as: Int.self)
-            #expect(told == [0])
+            expectEqual(told, [0])
         }
     }
 }

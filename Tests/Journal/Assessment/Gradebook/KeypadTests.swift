@@ -46,8 +46,8 @@ import Web
     func keys(cell: String, key: String, result: String?) throws {
         let pressed = try #require(CellKey.all.first { $0.text == key }?.key)
         let once = pressed.applied(to: try CellEntry(cell))
-        #expect(once?.text == result)
-        #expect(once.flatMap(pressed.applied) == once)
+        expectEqual(once?.text, result)
+        expectEqual(once.flatMap(pressed.applied), once)
     }
 
     @Test("JR-21: a press is recorded at once, counts once however late it comes again, and can be undone") func once() async throws {
@@ -99,7 +99,7 @@ import Web
             let was = "was-\(school.masha.text)"
             try await press("4", by: head)
             let asked = try await teacher.post(keypad, ["key": "5", "pupil": school.masha.text, "press": own])
-            #expect(asked.status == .conflict && asked.body.contains("Этот урок уже изменили") && asked.body.contains("Записать «5»"))
+            expect(asked.status == .conflict && asked.body.contains("Этот урок уже изменили") && asked.body.contains("Записать «5»"))
             try await expectEqual(cells(), ["4"])
             try await expectEqual(press("5", by: teacher, ["press": own, was: "4"]), 303)
             try await expectEqual(press("3", by: head, [was: "5"]), 303)
@@ -200,7 +200,7 @@ import Web
                 values (\(UUID.v7()), \(school.school), \(school.masha), '2026-11-20', true, \(School.noon - 4 * 3600))
                 """)
             let hinted = try await teacher.get(keypad).body
-            #expect(hinted.contains("<b>Агапов</b>") && hinted.components(separatedBy: "н?").count == 2)
+            expect(hinted.contains("<b>Агапов</b>") && hinted.components(separatedBy: "н?").count == 2)
             try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])
             let token = UUID.v7().text
             try await press("absent", by: teacher, ["away": school.egor.text, "press": token])
@@ -215,7 +215,7 @@ import Web
         try await school.story { client in
             for (sections, isTold) in [(["gradebook"], true), (["gradebook", "school"], false)] {
                 let page = try await school.reader(school.director, client, sections: sections).get("/journal/gradebook").body
-                #expect(page.contains("Все журналы") && page.contains("Сегодня у вас нет уроков") == isTold)
+                expect(page.contains("Все журналы") && page.contains("Сегодня у вас нет уроков") == isTold)
             }
         }
     }
@@ -235,7 +235,7 @@ import Web
             try await expect(mother.get(card).body.contains(">×2</small>"))
             try await expect(mother.get(card).body.contains("есть пояснение"))
             let holidays = try await mother.get(school.diary + "?week=2027-01-04").body
-            #expect(holidays.components(separatedBy: "Каникулы").count == 2 && !holidays.contains("<section class=\"day"))
+            expect(holidays.components(separatedBy: "Каникулы").count == 2 && !holidays.contains("<section class=\"day"))
         }
     }
 }

@@ -20,7 +20,7 @@ import Web
             for (field, maximum) in [("topic", 500), ("homework", 500), ("work", 200), ("work-2", 200)] {
                 let text = String(repeating: "я", count: maximum + 1)
                 let refused = try await teacher.post(school.lesson, [field: text, "cell-\(school.masha.text)": "5"])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"\(field)-wrong\""), "\(field)")
+                expect(refused.status == .unprocessableContent && refused.body.contains("id=\"\(field)-wrong\""), "\(field)")
                 #expect(refused.body.contains("value=\"\(text)\"") && refused.body.contains("value=\"5\""), "\(field)")
             }
             try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
@@ -71,7 +71,7 @@ import Web
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
             let refused = try await teacher.post(school.lesson + "/homework", ["text": "Доклад", "pupil": "Маша"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("class=\"wrong\"") && refused.body.contains("Доклад"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("class=\"wrong\"") && refused.body.contains("Доклад"))
             try await expectEqual(school.database.rows("select count(*) from homework_task", as: Int.self), [0])
         }
     }
@@ -81,7 +81,7 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let address = "/journal/children/\(school.masha.text)/absence"
             let refused = try await mother.post(address, ["from": "25.11.2026", "first": "15"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"first-wrong\""))
+            expect(refused.status == .unprocessableContent && refused.body.contains("id=\"first-wrong\""))
             try await expectEqual(mother.post(address, ["from": "25.11.2026"]).status, .seeOther)
             try await expectEqual(school.database.rows("select from_on from absence_note", as: Day.self).map(\.iso), ["2026-11-25"])
         }
@@ -92,11 +92,11 @@ import Web
             let director = try await school.reader(school.director, client)
             let section = ["title": "Турниры", "round-1": "Школа", "forms": "очно, " + String(repeating: "я", count: 61)]
             let long = try await director.post("/journal/schools/\(school.school.text)/portfolio-points", section)
-            #expect(long.status == .unprocessableContent && long.body.contains("id=\"forms-new-wrong\""))
+            expect(long.status == .unprocessableContent && long.body.contains("id=\"forms-new-wrong\""))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let achievement = ["title": "Олимпиада", "day": "2026-11-12", "round": "9"]
             let far = try await mother.post("/journal/children/\(school.masha.text)/new-achievement", achievement)
-            #expect(far.status == .unprocessableContent && far.body.contains("id=\"round-wrong\""))
+            expect(far.status == .unprocessableContent && far.body.contains("id=\"round-wrong\""))
         }
     }
 }

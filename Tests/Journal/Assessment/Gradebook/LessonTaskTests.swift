@@ -57,7 +57,7 @@ import Web
     @Test("the lesson's form takes a file, which the class's families open and nobody else") func file() async throws {
         try await story { teacher, client in
             let refused = try await teacher.post(school.lesson, ["weight": "40"], file: "files", named: "лист.txt", sheet)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("выберите их ещё раз"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("выберите их ещё раз"))
             for _ in 1...2 { _ = try await teacher.post(school.lesson, ["topic": "Клетка"], file: "files", named: "лист.txt", sheet) }
             try await expectEqual(school.database.rows("select count(*) from attached_file", as: Int.self), [1])
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
@@ -69,7 +69,7 @@ import Web
             _ = try await teacher.post(school.lesson, ["homework": "§ 5"])
             let told: [String] = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = \(LessonRecorded.name) order by seq", as: String.self)
-            #expect(told.map { $0.contains("лист.txt") } == [false, true, true])
+            expectEqual(told.map { $0.contains("лист.txt") }, [false, true, true])
             _ = try await teacher.post(school.lesson, press(teacher))
             let copies: [String] = try await school.database.rows(
                 "select thing_id || '/files/' || id from attached_file join lesson_copy on lesson_id = thing_id", as: String.self)
@@ -83,7 +83,7 @@ import Web
     @Test("one press gives the same to a parallel class; it can be repeated, corrected and undone") func share() async throws {
         try await story { teacher, _ in
             let form: [String: String] = try await press(teacher)
-            #expect(form["share-\(older.text)"] == "" && form["share-\(colleagues.text)"] == nil)
+            expect(form["share-\(older.text)"] == "" && form["share-\(colleagues.text)"] == nil)
             try await expectEqual(teacher.post(school.lesson, form).status, .unprocessableContent)
             let typed: [String: String] = form.merging(["topic": "Клетка", "homework": "§ 5", "due": "2026-11-27"]) { $1 }
             var events: [Int] = []
@@ -91,7 +91,7 @@ import Web
                 try await expectEqual(teacher.post(school.lesson, typed, file: "files", named: "лист.txt", sheet).status, .seeOther)
                 events += try await school.database.rows("select count(*) from outbox", as: Int.self)
             }
-            #expect(events[0] == events[1])
+            expectEqual(events[0], events[1])
             try await expectEqual(others(), ["23 Клетка § 5 лист.txt"])
             try await expect(teacher.plainPage(school.lesson + "/keypad").contains("Записано: тема, задание на 26 ноября."))
             _ = try await teacher.post(school.lesson, ["homework": "§ 6"])
@@ -107,10 +107,10 @@ import Web
             let states: [LessonRecorded] = try await school.database.read { [parallel] in
                 try LessonRecorded.all(where: "class_id = \(parallel) order by day", in: $0)
             }
-            #expect(states.map(\.homework) == [nil, nil])
+            expectEqual(states.map(\.homework), [nil, nil])
             _ = try await teacher.post(monday, ["work": "Контрольная"])
             let versions: [Int64] = try await school.database.rows("select version from lesson where work is not null", as: Int64.self)
-            #expect(versions == states.prefix(1).map { $0.version + 1 })
+            expectEqual(versions, states.prefix(1).map { $0.version + 1 })
             for sent in [form, ["unshare": parallel.text]] { try await expectEqual(teacher.post(school.lesson, sent).status, .seeOther) }
             try await expectEqual(others(), ["23"], "a lesson with something of its own stays recorded")
         }
@@ -126,12 +126,12 @@ import Web
             for sent in [form, ["unshare": school.schoolClass.text]] {
                 let page: String = try await teacher.plainPage(teacher.post(school.lesson, sent).location ?? "")
                 #expect(page.contains("остаётся тема «Корень»") && page.contains("остаётся задание «§ 5, 6»"))
-                #expect(page.contains("Копии этого урока там нет") == (sent == form))
+                expectEqual(page.contains("Копии этого урока там нет"), sent == form)
             }
             let foreign: UUID = LessonKey(classID: colleagues, day: try #require(Day("2026-11-23")), number: 3).lessonID
             for group in [colleagues, parallel] {
                 let refused = try await teacher.post(school.lesson, ["share": "1", "share-\(group.text)": foreign.text, "topic": "Ядро"])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Ядро\""))
+                expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Ядро\""))
             }
             try await expectEqual(others(), ["23 Корень § 5, 6"])
             try await expectEqual(school.database.rows("select work from lesson where work is not null", as: String.self), ["Контрольная"])

@@ -96,8 +96,8 @@ import Web
                 five, typed("3", for: school.masha), typed("4", for: school.masha, ["seen": "3"]), five,
             ]
             let results: [Outcome] = try await post(presses, by: teacher).results
-            #expect(results.map(\.status) == [409, 404, 400, 422, 200, 200, 200, 200])
-            #expect(results.prefix(2).map(\.cell) == [Cell(text: "4", average: "4,00"), nil])
+            expectEqual(results.map(\.status), [409, 404, 400, 422, 200, 200, 200, 200])
+            expectEqual(results.prefix(2).map(\.cell), [Cell(text: "4", average: "4,00"), nil])
             try await expectEqual(school.database.rows("select value from mark_change order by changed_at", as: String.self), ["3", "4"])
             _ = try await post(presses + [undo(five)], by: teacher)
             try await expectEqual(post([typed("5", for: school.egor, ["teacher": school.director.text])], by: teacher).status, 404)
@@ -116,11 +116,11 @@ import Web
                 let log: StatementLog = StatementLog()
                 let presses: [Press] = pupils.map { typed(mark, for: $0, ["seen": seen]) }
                 let results: [Outcome] = try await log.noting { try await post(presses, by: teacher).results }
-                #expect(results.map(\.cell?.text) == pupils.map { _ in mark })
+                expectEqual(results.map(\.cell?.text), pupils.map { _ in mark })
                 counts.append(log.statements.count)
                 seen = mark
             }
-            #expect(counts[1] == counts[2] && counts[2] > 0)
+            expect(counts[1] == counts[2] && counts[2] > 0)
         }
     }
 }

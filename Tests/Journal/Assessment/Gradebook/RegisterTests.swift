@@ -49,13 +49,13 @@ import Web
                 """)
             let path = "/journal/classes/\(school.schoolClass.text)/register"
             let page = try await teacher.get(path + School.biology)
-            #expect(page.status == .ok && !page.body.contains("[[") && page.body.contains("Тема 2026-11-06/3"))
+            expect(page.status == .ok && !page.body.contains("[[") && page.body.contains("Тема 2026-11-06/3"))
             // Both have one mark, and three are needed.
             #expect(page.body.contains("Мало оценок для аттестации:</b> Агапов Егор, Белова Маша") && !page.body.contains("должны сдать"))
             let read = try JSONDecoder().decode(Page.self, from: Data(try await teacher.get(path + ".json" + School.biology).body.utf8))
-            #expect(read.rows.map(\.name) == ["Агапов Егор", "Белова Маша"] && read.lessons.count == 4)
-            #expect(read.rows[0].cells.map(\.text) == ["5", "", "", "осв"])
-            #expect(read.rows[1].cells.map(\.text) == ["н", "н", "н 4", "н"] && read.rows[1].average == "4,00")
+            expect(read.rows.map(\.name) == ["Агапов Егор", "Белова Маша"] && read.lessons.count == 4)
+            expectEqual(read.rows[0].cells.map(\.text), ["5", "", "", "осв"])
+            expect(read.rows[1].cells.map(\.text) == ["н", "н", "н 4", "н"] && read.rows[1].average == "4,00")
             for other in [school.stranger, school.mother] {
                 try await expectEqual(school.reader(other, client).get(path + School.biology).status, .notFound)
             }
@@ -96,12 +96,12 @@ import Web
             let json: String = try await head.get(path + ".json" + School.biology).body
             let page: Page = try JSONDecoder().decode(Page.self, from: Data(json.utf8))
             let signs: [[String]] = page.rows.map { $0.cells.map(\.text) }
-            #expect(page.rows.map(\.name) == ["Белова Маша"])
-            #expect(signs == [["осв"]])
+            expectEqual(page.rows.map(\.name), ["Белова Маша"])
+            expectEqual(signs, [["осв"]])
             for period in ["2026-2", "2026"] {
                 let address: String = "\(path).pdf\(School.biology)&period=\(period)"
                 let printed: String = try await PrintedText.pages(of: try await head.bytes(address)).joined()
-                #expect(printed.ranges(of: "осв").count == 1, "\(period)")
+                expectEqual(printed.ranges(of: "осв").count, 1, "\(period)")
                 #expect(printed.contains("Белова") && !printed.contains("Агапов"), "\(period)")
             }
         }

@@ -29,7 +29,7 @@ import Web
                 #expect(page.contains("&amp;day=\(lesson)"), "\(lesson)")
             }
             #expect(!page.contains("2026-11-25"), "what is still to come has no column")
-            #expect(page.components(separatedBy: " data-cell ").count == 3, "two pupils, two fields")
+            expectEqual(page.components(separatedBy: " data-cell ").count, 3, "two pupils, two fields")
             #expect(page.contains(">5</td>") && page.contains("class=\"gap\""))
             // The last lesson of a term of many.
             try await school.database.execute(
@@ -39,8 +39,8 @@ import Web
                 from generate_series(0, 79) as place
                 """)
             let long = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-20&number=3")
-            #expect(long.status == .ok && long.body.components(separatedBy: "scope=\"col\"").count > 80)
-            #expect(long.body.components(separatedBy: " data-cell ").count == 3)
+            expect(long.status == .ok && long.body.components(separatedBy: "scope=\"col\"").count > 80)
+            expectEqual(long.body.components(separatedBy: " data-cell ").count, 3)
         }
     }
 
@@ -58,7 +58,7 @@ import Web
             try await expectEqual(teacher.post(school.lesson, ["topic": "Листья", "homework": "§ 13"]).status, .seeOther)
             let after = try await teacher.get("/journal/gradebook").body
             let unwritten = after.components(separatedBy: "<li class=\"own-lesson").filter { $0.contains("осталось записать") }
-            #expect(unwritten.count == 1 && unwritten[0].contains("2026-11-18"), "Wednesday's lesson alone")
+            expect(unwritten.count == 1 && unwritten[0].contains("2026-11-18"), "Wednesday's lesson alone")
             let mother = try await school.reader(school.mother, client, kids: [school.masha]).get(school.diary).body
             #expect(!mother.contains("gradebook.webmanifest") && mother.contains("zvonok.webmanifest"))
         }
@@ -93,7 +93,7 @@ import Web
             let cell = "cell-\(school.masha.text)"
             let results = "/journal/classes/\(school.schoolClass.text)/results" + School.biology + "&part=1"
             let refused = try await teacher.post(school.lesson, [cell: "1"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Оценка от 2 до 5"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Оценка от 2 до 5"))
             try await expectEqual(director.post(rules, Self.usual.merging(["givesOnes": "yes"]) { $1 }).status, .seeOther)
             try await expectEqual(teacher.post(school.lesson, [cell: "1 списал"]).status, .seeOther)
             try await expect(teacher.get(school.gradebook + School.biology).body.contains("самая низкая оценка в вашей школе"))

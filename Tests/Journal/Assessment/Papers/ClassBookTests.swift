@@ -72,8 +72,8 @@ import Web
             let path = "/journal/classes/\(school.schoolClass.text)/book.pdf?period=2026"
             let book = try await PrintedSpreads(try await teacher.bytes(path), surnames: Set(year.pupils.keys))
             let stored = try await Self.stored(year)
-            #expect(Set(stored).symmetricDifference(book.cells) == [])
-            #expect(book.cells.count == stored.count && stored.count > 250)
+            expectEqual(Set(stored).symmetricDifference(book.cells), [])
+            expect(book.cells.count == stored.count && stored.count > 250)
             #expect(Set(["4/3", "2→4", "н4", "5-", "зач"]).isSubset(of: stored.map(\.text)))
             try Self.holdSpreads(book)
             try Self.holdOtherSheets(book, absences: stored.count { $0.text.hasPrefix("н") })
@@ -106,10 +106,10 @@ import Web
                 "/journal/classes/\(school.schoolClass.text)/book.pdf?period=2026-2")
             let book = try await PrintedSpreads(pdf, surnames: Set(year.pupils.keys))
             let stored = try await Self.stored(year).filter { ["11", "12", "01"].contains($0.date.suffix(2)) }
-            #expect(Set(book.cells) == Set(stored.filter { $0.date == "01.01" || !$0.date.hasSuffix(".01") }))
-            #expect(book.spreads.first { $0.gradebook.hasSuffix("1 группа") }?.surnames == ["Агапов", "Белова", "Власов"])
+            expectEqual(Set(book.cells), Set(stored.filter { $0.date == "01.01" || !$0.date.hasSuffix(".01") }))
+            expectEqual(book.spreads.first { $0.gradebook.hasSuffix("1 группа") }?.surnames, ["Агапов", "Белова", "Власов"])
             #expect(book.pages.allSatisfy { $0.contains("2-я четверть, 2026/27 учебный год") })
-            #expect(book.pages.first { $0.contains("Общие сведения") && $0.contains("Агапов") }?.contains("Громова") == false)
+            expectEqual(book.pages.first { $0.contains("Общие сведения") && $0.contains("Агапов") }?.contains("Громова"), false)
         }
     }
 
@@ -117,10 +117,10 @@ import Web
         // 24 + 24 + 30 + 24 = 102 lessons: two spreads a quarter, eight in all.
         let algebra = book.spreads.filter { $0.gradebook == SeededYear.algebra }
         try #require(algebra.map(\.dates.count) == [20, 4, 20, 4, 20, 10, 20, 4])
-        #expect(algebra[0].dates.prefix(3) == ["07.09", "07.09", "10.09"])
-        #expect(algebra.map(\.results) == [[:], ["Белова": "5"], [:], [:], [:], [:], [:], ["Агапов": "34"]])
-        #expect(algebra[3].surnames == ["Агапов", "Белова", "Власов", "Гусева", "Жуков"])
-        #expect(algebra[4].surnames == ["Агапов", "Власов", "Гусева", "Дёмин", "Жуков"])
+        expectEqual(algebra[0].dates.prefix(3), ["07.09", "07.09", "10.09"])
+        expectEqual(algebra.map(\.results), [[:], ["Белова": "5"], [:], [:], [:], [:], [:], ["Агапов": "34"]])
+        expectEqual(algebra[3].surnames, ["Агапов", "Белова", "Власов", "Гусева", "Жуков"])
+        expectEqual(algebra[4].surnames, ["Агапов", "Власов", "Гусева", "Дёмин", "Жуков"])
         #expect(book.pages[algebra[2].sheet - 1].contains("выбыла 01.12") && book.pages[algebra[2].sheet - 1].contains("приказ"))
         #expect(book.pages[algebra[4].sheet - 1].contains("прибыла 01.02"))
         let end = book.pages[algebra[7].sheet]
@@ -128,15 +128,15 @@ import Web
         for spread in book.spreads {
             let left = book.pages[spread.sheet - 1]
             let right = book.pages[spread.sheet]
-            #expect(spread.sheet.isMultiple(of: 2) && right.matches(of: /Тема \d/).count == spread.dates.count, "\(spread)")
-            #expect(number(of: left) != nil && number(of: left) == number(of: right))
+            expect(spread.sheet.isMultiple(of: 2) && right.matches(of: /Тема \d/).count == spread.dates.count, "\(spread)")
+            expect(number(of: left) != nil && number(of: left) == number(of: right))
         }
         // One was cancelled and one gave way to history; the moved one stands on its new day.
         let biology = book.spreads.filter { $0.gradebook == SeededYear.biology }
         try #require(biology.count == 4)
-        #expect(biology[0].dates.prefix(3) == ["11.09", "24.09", "09.10"] && book.pages[biology[0].sheet].contains("Чужих"))
+        expect(biology[0].dates.prefix(3) == ["11.09", "24.09", "09.10"] && book.pages[biology[0].sheet].contains("Чужих"))
         #expect(book.pages[biology[3].sheet].contains("расписанию: 34") && book.pages[biology[3].sheet].contains("Проведено уроков: 32"))
-        #expect(book.spreads.filter { $0.gradebook == "История" }.map(\.dates) == [["02.10"]])
+        expectEqual(book.spreads.filter { $0.gradebook == "История" }.map(\.dates), [["02.10"]])
     }
 
     private static func number(of page: String) -> Substring? { page.firstMatch(of: /(\d+) · сторона/)?.1 }
@@ -154,7 +154,7 @@ import Web
         try expect(sheet("Общие сведения").contains(/Агапов Саша Ивановна +ж +07\.03\.2013/))
         try expect(sheet("Общие сведения").contains("Б-14") && !book.pages.joined().contains("Я-99"))
         let total = try #require(try sheet("Пропущенные дни").split(separator: "\n").first { $0.contains("Весь класс") })
-        #expect(total.split(separator: " ").dropLast().last == "\(absences)")
+        expectEqual(total.split(separator: " ").dropLast().last, "\(absences)")
         let last = try #require(book.pages.last)
         #expect(last.contains("прошнуровано") && last.contains(": \(book.pages.count)") && last.contains("Директор"))
     }
@@ -188,8 +188,8 @@ import Web
                 teacher.post(lesson("2026-11-11/2"), ["topic": "Корни", "cell-\(school.egor.text)": "."]).status, .seeOther)
             let found = try await biology()
             // Today's lesson is not late yet.
-            #expect(found.map { $0.links.map(\.title) } == [["04.11", "13.11", "18.11"], ["06.11"], ["11.11"], ["2-я четверть"]])
-            #expect(found.map(\.count) == [3, 1, 1, 2])
+            expectEqual(found.map { $0.links.map(\.title) }, [["04.11", "13.11", "18.11"], ["06.11"], ["11.11"], ["2-я четверть"]])
+            expectEqual(found.map(\.count), [3, 1, 1, 2])
             for link in found.flatMap(\.links) { try await expectEqual(teacher.get(link.address).status, .ok, "\(link)") }
             try await expectEqual(teacher.post(lesson("2026-11-06/3"), ["topic": "Листья"]).status, .seeOther)
             try await expect(!biology().contains { $0.what == "Записано без темы" })
@@ -214,7 +214,7 @@ import Web
             #expect(sheets[0].contains("Агапов Егор Петровна, 7 «Б»") && sheets[0].contains(/Биология +3×1,5 +3,00\n/))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let own = try await PrintedText.pages(of: try await mother.bytes("/journal/children/\(school.masha.text)/results.pdf"))
-            #expect(own.count == 1)
+            expectEqual(own.count, 1)
             for sheet in own + [sheets[1]] {
                 for text in [
                     "Набережная", "Белова Маша Петровна", "2026/27", "не завершён", "средневзвешенный", "История", "Пропущенные уроки: 1",

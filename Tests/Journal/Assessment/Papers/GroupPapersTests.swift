@@ -78,8 +78,8 @@ import Web
     }
 
     @Test("a meeting counts in hours of 45 minutes, and an extended day in clock hours") func hours() {
-        #expect([0, 30, 60, 80, 100, 135].map(GroupPurpose.club.hours(ofMinutes:)) == [1, 1, 1, 2, 2, 3])
-        #expect([20, 200, 300].map(GroupPurpose.extendedDay.hours(ofMinutes:)) == [1, 3, 5])
+        expectEqual([0, 30, 60, 80, 100, 135].map(GroupPurpose.club.hours(ofMinutes:)), [1, 1, 1, 2, 2, 3])
+        expectEqual([20, 200, 300].map(GroupPurpose.extendedDay.hours(ofMinutes:)), [1, 3, 5])
     }
 
     @Test("AF-2: an absent teacher's meetings are substituted, cancelled and given back, and the substitute's hours count")
@@ -120,8 +120,8 @@ import Web
     }
 
     @Test("AF-3: a recorded or substituted meeting keeps its hour when others are added, moved or removed") func numbers() async throws {
-        #expect(MeetingNumbers(starts: [15: 900, 16: 950]).numbers(startingAt: [930, 980]) == [15, 16])
-        #expect(MeetingNumbers(starts: [15: 900]).numbers(startingAt: [800, 910]) == [16, 15])
+        expectEqual(MeetingNumbers(starts: [15: 900, 16: 950]).numbers(startingAt: [930, 980]), [15, 16])
+        expectEqual(MeetingNumbers(starts: [15: 900]).numbers(startingAt: [800, 910]), [16, 15])
         try await found(.club, "Шахматы", "чт 17:00–17:45")
         try await record("Шахматы", on: "2026-11-12", "5")
         try await school.serve { [self] client in

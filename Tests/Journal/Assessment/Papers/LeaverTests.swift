@@ -139,26 +139,27 @@ import Web
         try await school.serve { [reported] client in
             let head = try await reported.school.reader(reported.school.director, client)
             let report = try await ShownReport.read(by: head, at: reported.ofSchool + "/view?kind=movement&year=2026&part=1")
-            #expect(
-                report.parts.map { $0.figures.map(\.cell.text) } == [
+            expectEqual(
+                report.parts.map { $0.figures.map(\.cell.text) },
+                [
                     ["616", "0", "0", "616"], ["612", "44", "25", "6", "70", "9", "616", "530", "4", "1"],
                 ])
-            #expect(report.lines().contains("7 «Б» | 545 | 0 | 0 | 545") && report.table("Переводы между классами") == nil)
+            expect(report.lines().contains("7 «Б» | 545 | 0 | 0 | 545") && report.table("Переводы между классами") == nil)
             let left = report.lines("Кто выбыл за лето")
-            #expect(left.count == 75 && left.count { $0.hasSuffix("окончание школы | 90 от 28.05.2026") } == 69)
+            expect(left.count == 75 && left.count { $0.hasSuffix("окончание школы | 90 от 28.05.2026") } == 69)
             let ofSixth = "/journal/classes/\(sixth.text)/reports/view?kind=summary"
             try await expect(!ShownReport.read(by: head, at: ofSixth).lines().joined().contains("выбыл"))
             guard changeDay < "2026-09" else { return }
             let debts = try await head.get("/journal/schools/\(reported.school.school.text)/debts").body
-            #expect(debts.components(separatedBy: "<li>Ученик").count == 5, "the four who were promoted on condition")
+            expectEqual(debts.components(separatedBy: "<li>Ученик").count, 5, "the four who were promoted on condition")
             let summary = try await ShownReport.read(by: head, at: ofSixth + "&year=2025")
             let decisions = summary.lines().filter { $0.hasSuffix(", протокол № 7 от 27.05.2026") }
-            #expect(decisions.count == 535 && decisions.count { $0.contains("Переведён в 7 класс условно,") } == 4)
-            #expect(decisions.first?.contains("Оставлен на повторное обучение") == true)
+            expect(decisions.count == 535 && decisions.count { $0.contains("Переведён в 7 класс условно,") } == 4)
+            expectEqual(decisions.first?.contains("Оставлен на повторное обучение"), true)
             let ofNinth = "/journal/classes/\(ninth.text)/reports/view?kind=summary&year=2025"
             let gone: [String] = try await ShownReport.read(by: head, at: ofNinth).lines()
             let finished: Int = gone.count { $0.hasSuffix("из 9 класса, протокол № 7 от 27.05.2026") }
-            #expect(finished == 31, "the six who left at their family's wish have the council's decision too")
+            expectEqual(finished, 31, "the six who left at their family's wish have the council's decision too")
         }
     }
 
@@ -190,12 +191,12 @@ import Web
         try await school.serve { [self] client in
             let head = try await school.reader(school.director, client)
             let movement = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=movement")
-            #expect(movement.lines() == ["Белова Маша | 08.03.2013 | 7 «Б» | 16.11 | Тверь, лицей | 114-у от 13.11.2026"])
-            #expect(movement.table()?.rows.first?.name.address == "/journal/schools/\(school.school.text)/leavers/\(school.masha.text)")
+            expectEqual(movement.lines(), ["Белова Маша | 08.03.2013 | 7 «Б» | 16.11 | Тверь, лицей | 114-у от 13.11.2026"])
+            expectEqual(movement.table()?.rows.first?.name.address, "/journal/schools/\(school.school.text)/leavers/\(school.masha.text)")
             let own = try await ShownReport.read(by: head, at: "/journal/classes/\(school.schoolClass.text)/report")
-            #expect(own.lines("Кто выбыл") == ["Белова Маша | 16.11 | Тверь, лицей | 114-у от 13.11.2026"])
+            expectEqual(own.lines("Кто выбыл"), ["Белова Маша | 16.11 | Тверь, лицей | 114-у от 13.11.2026"])
             let summary = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=summary")
-            #expect(summary.lines().last == "Белова Маша | выбыла 16.11 | приказ № 114-у от 13.11.2026")
+            expectEqual(summary.lines().last, "Белова Маша | выбыла 16.11 | приказ № 114-у от 13.11.2026")
             try await expect(printed(head, "/journal/classes/\(school.schoolClass.text)/book.pdf").contains("№ 114-у от"))
         }
     }
@@ -269,8 +270,8 @@ import Web
         func lastDay(since: Day, typed: Int? = nil, ill: [Int] = []) -> String {
             DebtTerm(typedSince: nil, typedIllDays: typed, usualSince: since, illness: ill.map { since + $0 }).lastDay.iso
         }
-        #expect(lastDay(since: since, typed: 14, ill: [200]) == "2028-06-09")
-        #expect(lastDay(since: since, ill: [-3, 0] + Array(200..<213) + [379, 381]) == "2028-06-09")
+        expectEqual(lastDay(since: since, typed: 14, ill: [200]), "2028-06-09")
+        expectEqual(lastDay(since: since, ill: [-3, 0] + Array(200..<213) + [379, 381]), "2028-06-09")
         try expectEqual(lastDay(since: day("2028-02-29")), "2029-02-28")
     }
 

@@ -28,7 +28,7 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let years = "/journal/children/\(school.masha.text)/results/all-years"
             let page = try await director.get(home)
-            #expect(page.status == .ok && page.body.contains("Белова") && !page.body.contains("Агапов") && !page.body.contains("Музыка"))
+            expect(page.status == .ok && page.body.contains("Белова") && !page.body.contains("Агапов") && !page.body.contains("Музыка"))
             try await expect(mother.get(years).body.contains("школа назначит день"))
             let id = try await school.database.rows("select id from result where value = '2'", as: UUID.self)[0]
             let debt = "\(home)/\(id.text)"
@@ -37,7 +37,7 @@ import Web
                 (["day-1": "2026-11-23", "value-1": "семь"], "value-1"),
             ] {
                 let wrong = try await director.post(debt, form)
-                #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-\(id.text)-wrong\""), "\(field)")
+                expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-\(id.text)-wrong\""), "\(field)")
             }
             // A 1 is a mark where the school says so.
             let one = ["day-1": "2026-11-16", "value-1": "1"]
@@ -81,12 +81,12 @@ import Web
             let director = try await school.reader(school.director, client)
             let page: String = try await director.get(home).body
             let ids: [String] = page.matches(of: /id="debt-([0-9a-f-]{36})"/).map { String($0.output.1) }
-            #expect(ids.count == 2 && page.contains("Белова") && page.contains("Агапов"))
+            expect(ids.count == 2 && page.contains("Белова") && page.contains("Агапов"))
             let passed: [String: String] = ["day-1": "2026-11-16", "value-1": "4"]
             for id in ids { try await expectEqual(director.post("\(home)/\(id)", passed).status, .seeOther) }
             let values: [String] = try await school.database.rows(
                 "select value from result where grade = 9 order by 1", as: String.self)
-            #expect(values == ["3", "4", "4", "4"])
+            expectEqual(values, ["3", "4", "4", "4"])
         }
     }
 
@@ -114,7 +114,7 @@ import Web
             try await expectEqual(director.post("\(home)/\(id.text)", passed).status, .seeOther)
             let values: [String] = try await school.database.rows(
                 "select value from result where grade = 4", as: String.self)
-            #expect(values == ["3"])
+            expectEqual(values, ["3"])
         }
     }
 }

@@ -30,7 +30,7 @@ import Web
             let director = try await school.reader(school.director, client)
             let works = "/journal/groups/\(first.text)/control-works"
             let page = try await teacher.get(works)
-            #expect(page.status == .ok && page.body.contains("1 группа") && !page.body.contains("[["))
+            expect(page.status == .ok && page.body.contains("1 группа") && !page.body.contains("[["))
             let form = ["subject": DividedClass.english, "lesson": "2026-11-24/3", "title": "Тест «Глаголы»"]
             for _ in 1...2 { try await expectEqual(teacher.post(works, form).status, .seeOther) }
             try await expectEqual(school.database.rows("select group_id from control_work", as: UUID.self), [first])
@@ -40,10 +40,10 @@ import Web
 
             for (pupil, isHis) in [(school.egor, true), (school.masha, false)] {
                 let own = try await school.reader(pupil, client, isPupil: true).get("/journal/children/\(pupil.text)/results/control-works")
-                #expect(own.status == .ok && own.body.contains("Глаголы") == isHis)
+                expect(own.status == .ok && own.body.contains("Глаголы") == isHis)
             }
             let other = try await director.get("/journal/groups/\(second.text)/control-works")
-            #expect(other.status == .ok && !other.body.contains("Глаголы"))
+            expect(other.status == .ok && !other.body.contains("Глаголы"))
             let whole = try await director.get("/journal/classes/\(school.schoolClass.text)/control-works")
             #expect(whole.body.contains("Глаголы") && whole.body.contains("1 группа"))
             // In the lesson it is what the marks are for; the other group's has nothing of it.

@@ -39,7 +39,7 @@ import Web
 
     private static func text(_ reader: Browser, _ address: String) async throws -> String {
         let seen = try await reader.visit(address)
-        #expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(address)")
+        expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(address)")
         return seen.body.replacing("\u{A0}", with: " ").replacing("&amp;", with: "&")
     }
 
@@ -78,7 +78,7 @@ import Web
         let report = try await school.database.transaction { [school] tx in
             try ImportLessons(table: table).run(school: school.school, at: Self.lastWeek, in: tx, outbox: school.outbox)
         }
-        #expect(report.bad == [])
+        expectEqual(report.bad, [])
     }
 
     @Test("a lesson counts for who held it, and not when it was cancelled, on a holiday or today") func fairLessons() async throws {
@@ -109,9 +109,9 @@ import Web
                 teacher.post(home + "/lessons/2026-11-18/2", ["topic": "Корень", "homework": "не задано"]).status, .seeOther)
             try await expectEqual(teacher.post(home + "/lessons/2026-11-13/3", ["topic": "Лист"]).status, .seeOther)
             let kept = try await keeping()
-            #expect(lessons(kept.teachers[school.biologist]) == [2, 0, 1] && lessons(kept.teachers[school.stranger]) == [1, 1, 1])
-            #expect(lessons(kept.teachers[school.classTeacher]) == [1, 1, 1] && lessons(kept.nobody) == [1, 1, 1])
-            #expect(kept.whole.lessons.filter(\.isLate).map(\.day.iso) == ["2026-11-13"])
+            expect(lessons(kept.teachers[school.biologist]) == [2, 0, 1] && lessons(kept.teachers[school.stranger]) == [1, 1, 1])
+            expect(lessons(kept.teachers[school.classTeacher]) == [1, 1, 1] && lessons(kept.nobody) == [1, 1, 1])
+            expectEqual(kept.whole.lessons.filter(\.isLate).map(\.day.iso), ["2026-11-13"])
 
             let first = try await Self.text(substitute, "/journal/gradebook")
             let list = try #require(first.firstMatch(of: /href="([^"]*)">1 урок без темы/)?.output.1)
@@ -127,7 +127,7 @@ import Web
             try await expectEqual(teacher.post(home + "/lessons/2026-11-25/2", ["cell-\(school.masha.text)": "4"]).status, .seeOther)
         }
         let late = try await keeping(at: Self.lastWeek).teachers[school.biologist]?.lessons.filter(\.isLate)
-        #expect(late?.map(\.day.iso) == ["2026-11-13", "2026-11-25"] && late?.last?.lateMarks?.iso == "2026-12-26")
+        expect(late?.map(\.day.iso) == ["2026-11-13", "2026-11-25"] && late?.last?.lateMarks?.iso == "2026-12-26")
     }
 
     @Test("grade 1, a class's hour, a subject without a teacher, and teachers who change in the quarter") func fairGradebooks()
@@ -151,18 +151,18 @@ import Web
                 1А,mon,3,Математика,S2,1
                 """
             let imported = try ImportTimetable(table: NamedRows(text: week)).run(school: school.school, at: School.noon, in: tx)
-            #expect(imported.bad == [])
+            expectEqual(imported.bad, [])
         }
         let kept = try await keeping(at: Self.lastWeek)
         // The gradebook is another's now: her lessons stay in her row, and only they are left for her to finish.
         let gone = try #require(kept.teachers[school.biologist])
         let come = try #require(kept.teachers[school.stranger])
-        #expect(lessons(gone) == [5, 5, 5] && gone.count(.results) == 0 && gone.due == JournalKeeping.Due(topics: 5, homework: 5))
-        #expect(come.due == JournalKeeping.Due(results: 2, marks: 2, topics: 11, homework: 10))
-        #expect(kept.nobody.count(.results) == 2 && kept.nobody.lessons.count == 6)
+        expect(lessons(gone) == [5, 5, 5] && gone.count(.results) == 0 && gone.due == JournalKeeping.Due(topics: 5, homework: 5))
+        expectEqual(come.due, JournalKeeping.Due(results: 2, marks: 2, topics: 11, homework: 10))
+        expect(kept.nobody.count(.results) == 2 && kept.nobody.lessons.count == 6)
         // Five class's hours, eight lessons of the first grade, and the two of history that she held.
-        #expect(kept.teachers[school.classTeacher]?.due == JournalKeeping.Due(topics: 15, homework: 2))
-        #expect(kept.whole.count(.results) == 4)
+        expectEqual(kept.teachers[school.classTeacher]?.due, JournalKeeping.Due(topics: 15, homework: 2))
+        expectEqual(kept.whole.count(.results), 4)
     }
 
     @Test("each group answers for its own pupils; marks count as a proposal counts them") func marks() async throws {
@@ -183,9 +183,9 @@ import Web
                 "\($0.gradebook.subject) \($0.pupil == school.egor ? "Егор" : "Маша") \($0.count)"
             }.sorted()
         }
-        #expect(few(divided.ivanova) == ["Английский язык Егор 0", "Биология Егор 2"])
-        #expect(few(divided.petrova) == ["Английский язык Маша 0", "История Егор 0", "История Маша 0"])
-        #expect(kept.teachers[divided.ivanova]?.marksPerPupil == 167 && kept.teachers[divided.ivanova]?.count(.results) == 3)
+        expectEqual(few(divided.ivanova), ["Английский язык Егор 0", "Биология Егор 2"])
+        expectEqual(few(divided.petrova), ["Английский язык Маша 0", "История Егор 0", "История Маша 0"])
+        expect(kept.teachers[divided.ivanova]?.marksPerPupil == 167 && kept.teachers[divided.ivanova]?.count(.results) == 3)
         try await school.serve(at: Self.lastWeek) { [self] client in
             let result = ["subject": "Биология", "year": "2026", "part": "1", "cell-\(school.egor.text)": "н/а"]
             try await expectEqual(school.reader(school.biologist, client).post(home + "/results", result).status, .seeOther)
@@ -193,7 +193,7 @@ import Web
             #expect(periods.contains("не выставлено 7 оценок") && periods.contains("А. П. Ветрова</a> <span class=\"muted\">2<"))
         }
         kept = try await keeping(at: Self.lastWeek)
-        #expect(few(divided.ivanova) == ["Английский язык Егор 0"] && kept.whole.count(.results) == 7)
+        expect(few(divided.ivanova) == ["Английский язык Егор 0"] && kept.whole.count(.results) == 7)
     }
 
     @Test("what is due opens only its own lines, while the table counts all") func dueLines() async throws {
@@ -208,7 +208,7 @@ import Web
             #expect(!due.contains("Егор") && all.contains("Егор"))
         }
         let kept = try await keeping(at: Self.lastWeek)
-        #expect(kept.teachers[school.biologist]?.count(.marks) == 2)
+        expectEqual(kept.teachers[school.biologist]?.count(.marks), 2)
         for (teacher, account) in kept.teachers {
             #expect(JournalKeeping.Gap.allCases.allSatisfy { account.due[$0] == (kept.undone[teacher]?.count($0) ?? 0) })
         }
@@ -227,7 +227,7 @@ import Web
                 }
                 let page = try await Self.text(reader, start)
                 let lists = page.matches(of: /href="([^"]*list=(\w+)[^"]*)/).map { (String($0.output.2), String($0.output.1)) }
-                #expect(Set(lists.map(\.0)) == ["results", "topics", "homework", "marks", "gradebooks", "held"], "\(start)")
+                expectEqual(Set(lists.map(\.0)), ["results", "topics", "homework", "marks", "gradebooks", "held"], "\(start)")
                 for list in Dictionary(lists, uniquingKeysWith: { $1 }).values {
                     let line = try #require(links(try await Self.text(reader, list)).min(), "\(list)")
                     try await expectEqual(reader.get(line).status, .ok, "\(line)")
@@ -272,7 +272,7 @@ import Web
             async let one = head.post(press + "?whom=\(school.biologist.text)")
             async let other = school.reader(school.classTeacher, client).post(home + "/teachers/reminders?whom=\(school.biologist.text)")
             let answers = try await [one, other]
-            #expect(answers.compactMap { $0.location?.last }.sorted() == ["0", "1"])
+            expectEqual(answers.compactMap { $0.location?.last }.sorted(), ["0", "1"])
             let page = try await Self.text(head, #require(try await head.post(press + "?everybody=1").location))
             #expect(page.contains("Напомнили 1 учителю.") && page.contains("Напомнили сегодня") && !page.contains("/reminders"))
             try await expectEqual(published(), [2])
@@ -281,7 +281,7 @@ import Web
             try await expectEqual(teacher.post(home + "/lessons/2026-12-16/2", ["topic": "Цветок", "homework": "§ 9"]).status, .seeOther)
             try await expectEqual(round(at: Self.lastWeek), 1)
             let left = try #require(try await told().first { $0.teacherID == school.biologist })
-            #expect(left.lessonsWithoutTopic == 0 && left.missingPeriodMarks == 2 && !left.ended && left.version == 2)
+            expect(left.lessonsWithoutTopic == 0 && left.missingPeriodMarks == 2 && !left.ended && left.version == 2)
             try await expectEqual(teacher.get("/journal/reminder?id=\(left.reminderID.text)").location?.contains("year=2026&part=1"), true)
             let cells = ["cell-\(school.masha.text)": "н/а", "cell-\(school.egor.text)": "н/а"]
             try await expectEqual(

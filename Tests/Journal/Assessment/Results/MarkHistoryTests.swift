@@ -20,7 +20,7 @@ import Web
     private var lesson: UUID { LessonKey(classID: school.schoolClass, day: Self.today, number: 3).lessonID }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style="] { #expect(!seen.body.contains(wrong)) }
     }
 
@@ -50,7 +50,7 @@ import Web
             let places = ["поставлена оценка 3", "исправлено с 3 на 4", "исправлено с 4 на 5"].map {
                 history.body.range(of: $0)?.lowerBound
             }
-            #expect(places.allSatisfy { $0 != nil } && places.compactMap(\.self) == places.compactMap(\.self).sorted())
+            expect(places.allSatisfy { $0 != nil } && places.compactMap(\.self) == places.compactMap(\.self).sorted())
             for text in ["сегодня, 12:47, ", "сегодня, 13:47, ", "сегодня, 14:47, ", "Ветрова"] {
                 #expect(history.body.contains(text), "\(text)")
             }

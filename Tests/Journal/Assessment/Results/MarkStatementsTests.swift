@@ -60,7 +60,7 @@ import Testing
                 for page in ["report", "periods", "gradebook", "my-class"] { own.append(try await count(director, "/journal/\(page)")) }
                 counts.append(own)
             }
-            #expect(counts[0] == counts[1] && !counts[0].contains(0))
+            expect(counts[0] == counts[1] && !counts[0].contains(0))
         }
     }
 }

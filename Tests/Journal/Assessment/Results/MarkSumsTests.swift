@@ -48,7 +48,7 @@ struct MarkSumsTests {
                     firsts,
                 ]
             }
-            #expect(expected.count > 15 && found == expected, "\(change), from \(first)")
+            expect(expected.count > 15 && found == expected, "\(change), from \(first)")
         }
     }
 
@@ -100,7 +100,7 @@ struct MarkSumsTests {
         }
         let state: [(Int, Int)] = try await school.database.rows(
             "select (select count(*) from mark_sum), (select count(*) from stale_mark_sum)", as: Int.self, Int.self)
-        #expect(state[0].0 == year.pupils.count * 4 && state[0].1 == 0, "each pupil has the sums of each quarter")
+        expect(state[0].0 == year.pupils.count * 4 && state[0].1 == 0, "each pupil has the sums of each quarter")
     }
 
     @Test("alike days have the timetable's lessons, and classes the absences of their pupils")
@@ -124,7 +124,7 @@ struct MarkSumsTests {
             let absences = try ClassAbsences(school: school.school, [classes[0]: days, classes[1]: days], in: tx)
             for child in try Directory.children(Array(Set(absences.pupils.values.joined())), in: tx) {
                 let own: AbsenceCount = try MissedTopics.of(child, from: whole.starts, to: today, in: tx).count
-                #expect(absences.days(of: child.id, in: classes).values.reduce(AbsenceCount(), +) == own)
+                expectEqual(absences.days(of: child.id, in: classes).values.reduce(AbsenceCount(), +), own)
             }
             let total: AbsenceCount = absences.count(ofClasses: classes)
             #expect(total.days > total.illDays && total.illDays > 0 && total.late > 0)

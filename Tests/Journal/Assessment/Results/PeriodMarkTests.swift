@@ -61,7 +61,7 @@ import Web
         try await school.story { [school, home, masha] client in
             let classTeacher = try await school.reader(school.classTeacher, client)
             let page = try await classTeacher.get(home + "/results" + School.biology)
-            #expect(page.status == .ok && page.body.contains("выставляет учитель предмета") && !page.body.contains("data-cell"))
+            expect(page.status == .ok && page.body.contains("выставляет учитель предмета") && !page.body.contains("data-cell"))
             try await expectEqual(set(classTeacher, "Биология", [masha: "5 так решила"]).status, .unprocessableContent)
             try await expectEqual(results(), [])
             try await expect(classTeacher.get(home + "/results").body.contains("name=\"subject\" value=\"История\""))
@@ -182,7 +182,7 @@ import Web
             try await expectEqual(school.database.rows("select planned_by from control_work", as: UUID.self), [school.biologist])
             let told = try await school.database.rows(
                 "select count(*) from outbox where type = 'journal.control-work-request.changed.v1'", as: Int.self)
-            #expect(told == [6], "asked three times; taken back, declined, allowed")
+            expectEqual(told, [6], "asked three times; taken back, declined, allowed")
         }
     }
 }

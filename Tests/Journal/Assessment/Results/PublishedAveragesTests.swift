@@ -38,7 +38,7 @@ import Testing
             )
         }
         let steps = events.first { $0.personID == school.masha }?.averages.first { $0.subject == "Биология" }?.steps ?? []
-        #expect(steps.last?.hundredths == card.subjects.first { $0.name == "Биология" }?.average.hundredths)
+        expectEqual(steps.last?.hundredths, card.subjects.first { $0.name == "Биология" }?.average.hundredths)
         return (count, steps.map(\.hundredths))
     }
 

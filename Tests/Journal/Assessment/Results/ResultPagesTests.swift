@@ -20,7 +20,7 @@ import Web
     private var works: String { "/journal/classes/\(school.schoolClass.text)/control-works" }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style="] { #expect(!seen.body.contains(wrong)) }
     }
 
@@ -55,7 +55,7 @@ import Web
             let page = try await mother.get(unfolded)
             Self.isWhole(page)
             let opened: Int = page.body.matches(of: /id="subject-\d+" open>/).count
-            #expect(opened == 1)
+            expectEqual(opened, 1)
             for text in [
                 "2-я четверть", "Контрольная «Клетка»", "вес 3 · за доску", "18.11", "исправлено с 3 на 5",
                 "(4 × 3 + 5) : (3 + 1) = 17 : 4 = 4,25", "2 оценки по 1 предмету", "оценок нет",
@@ -110,7 +110,7 @@ import Web
             // Biology is the third lesson of four on Wednesdays and Fridays of this small school: its only one and its first.
             let form = ["subject": "Биология", "lesson": "2026-12-04/3", "title": "Контрольная «Корень»"]
             let refused = try await teacher.post(works, form)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("первый или последний урок"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("первый или последний урок"))
             #expect(refused.body.contains("Контрольная «Корень»") && refused.body.contains("может разрешить завуч"))
             try await expectEqual(director.post(works, form).status, .unprocessableContent, "he says why")
             for _ in 1...2 {
@@ -125,7 +125,7 @@ import Web
             #expect(lesson.body.contains("На этом уроке контрольная") && lesson.body.contains("value=\"Контрольная «Корень»\""))
             // Another subject on that day is warned.
             let history = try await director.post(works, ["subject": "История", "lesson": "2026-12-04/4", "title": "Тест"])
-            #expect(history.status == .unprocessableContent && history.body.contains("в этот день уже есть контрольная: Биология"))
+            expect(history.status == .unprocessableContent && history.body.contains("в этот день уже есть контрольная: Биология"))
             let plan = try await teacher.get(works)
             let withdrawal = try #require(plan.body.firstMatch(of: /action="([^"]+withdrawal)"/)?.output.1)
             try await expectEqual(teacher.post(String(withdrawal)).status, .seeOther)
@@ -166,7 +166,7 @@ import Web
             #expect(page.body.contains("3,33") && page.body.contains("1 из 3"))
             // Of three lessons Egor has two marks: too few to be assessed.
             let departing = try await save(teacher, [masha: "4", egor: "5"])
-            #expect(
+            expect(
                 departing.status == .unprocessableContent && departing.body.contains("Предложено 3")
                     && departing.body.contains("Предложено н/а"))
             try await expect(save(teacher, [masha: "пять"]).body.contains("value=\"пять\""))
@@ -189,14 +189,14 @@ import Web
             try await expectEqual(teacher.post(closing).status, .notFound)
             try await expectEqual(director.post(closing).status, .seeOther)
             let shut = try await save(teacher, [masha: "4 пересчёт"], was: [masha: "3"])
-            #expect(shut.status == .unprocessableContent && shut.body.contains("Этот период закрыт"))
+            expect(shut.status == .unprocessableContent && shut.body.contains("Этот период закрыт"))
             let lesson = try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"])
-            #expect(
+            expect(
                 lesson.status == .unprocessableContent && lesson.body.contains("Этот период закрыт") && lesson.body.contains("value=\"5\""))
 
             try await expectEqual(director.post(opening, ["until": "2026-11-23"]).status, .unprocessableContent)
             let unread = try await director.post(opening, ["until": "2026-11-23", "reason": "ошибка", "class": "7Б"])
-            #expect(unread.status == .unprocessableContent && unread.body.contains("id=\"class-7-wrong\""), "never all classes")
+            expect(unread.status == .unprocessableContent && unread.body.contains("id=\"class-7-wrong\""), "never all classes")
             try await expectEqual(
                 director.post(opening, ["until": "2026-11-23", "reason": "ошибка в журнале", "class": ""]).status, .seeOther)
             Self.isWhole(try await director.get("/journal/periods"))
@@ -213,7 +213,7 @@ import Web
             #expect(corrected.contains("исправлено с 4 на 5") && corrected.contains("опечатка"))
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.result.changed.v1' order by seq", as: String.self)
-            #expect(told.count == 3 && told.last?.contains(#""previous":"3""#) == true && told.allSatisfy { !$0.contains("олимпиада") })
+            expect(told.count == 3 && told.last?.contains(#""previous":"3""#) == true && told.allSatisfy { !$0.contains("олимпиада") })
 
             try await expectEqual(director.post(closing).status, .seeOther)
             try await expectEqual(save(teacher, [masha: "5 ещё раз"], was: [masha: "4 не учтена работа"]).status, .unprocessableContent)
@@ -257,7 +257,7 @@ import Web
             let form = ["subject": "Биология", "year": "2026", "part": "1", "was-\(cell)": ""]
             try await expectEqual(director.post(results, form.merging([cell: "4 по работам"]) { $1 }).status, .seeOther)
             let asked = try await teacher.post(results, form.merging([cell: "5 по ответам"]) { $1 })
-            #expect(asked.status == .unprocessableContent && asked.body.contains("уже поставили «4 по работам»"))
+            expect(asked.status == .unprocessableContent && asked.body.contains("уже поставили «4 по работам»"))
             #expect(asked.body.contains("value=\"5 по ответам\"") && asked.body.contains("value=\"4 по работам\""))
             let again = form.merging([cell: "5 по ответам", "was-\(cell)": "4 по работам"]) { $1 }
             for _ in 1...2 { try await expectEqual(teacher.post(results, again).status, .seeOther) }
@@ -272,10 +272,10 @@ import Web
             let form = ["five": "4,6", "four": "3.6", "three": "2,5", "fewestMarks": "2", "mostMissed": "40"]
             try await expectEqual(director.post(path, form).status, .seeOther)
             let rules = try await school.database.read { [school] in try AssessmentRules.of(school: school.school, in: $0) }
-            #expect(rules == AssessmentRules(five: 460, four: 360, three: 250, fewestMarks: 2, mostMissed: 40))
+            expectEqual(rules, AssessmentRules(five: 460, four: 360, three: 250, fewestMarks: 2, mostMissed: 40))
             for (field, value) in [("five", "7"), ("four", "4,7"), ("fewestMarks", "-1"), ("mostMissed", "много")] {
                 let wrong = try await director.post(path, form.merging([field: value]) { $1 })
-                #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
+                expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
                 #expect(wrong.body.contains("value=\"\(value)\""))
             }
         }
@@ -372,7 +372,7 @@ import Web
             let told = try await school.database.rows(
                 "select count(*) from outbox where type <> 'journal.remark.changed.v1' and convert_from(body, 'UTF8') like '%тайна%'",
                 as: Int.self)
-            #expect(told == [0])
+            expectEqual(told, [0])
         }
     }
 
@@ -397,7 +397,7 @@ import Web
                     try ImportResults(table: NamedRows(text: list)).run(
                         school: school.school, at: School.noon, in: tx, outbox: school.outbox)
                 }
-                #expect(report.taken == 4 && report.bad.map(\.line) == [6, 7, 8, 9, 10], "\(report)")
+                expect(report.taken == 4 && report.bad.map(\.line) == [6, 7, 8, 9, 10], "\(report)")
             }
             try await expectEqual(school.database.rows("select count(*) from outbox", as: Int.self), [4])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])

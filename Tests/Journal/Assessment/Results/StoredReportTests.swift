@@ -14,7 +14,7 @@ import Testing
             "rows":[{"cells":[{"words":"All"},{"whole":5}],"isTotal":true}],"title":"Marks"}
             """
         let table = try JSONDecoder().decode(ReportTable.self, from: Data(stored.utf8))
-        #expect(table.columns == [TableColumn("Pupil"), TableColumn("Algebra", .mark, group: "Term", isTurned: true)])
+        expectEqual(table.columns, [TableColumn("Pupil"), TableColumn("Algebra", .mark, group: "Term", isTurned: true)])
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
         expectEqual(String(decoding: try encoder.encode(table), as: UTF8.self), stored)

@@ -106,7 +106,7 @@ import Web
             let ranked: [Int] = [weeks.pupils[school.masha]?.all.hundredths].compactMap(\.self)
             return (found, [told?.averages.compactMap(\.steps.last?.hundredths) ?? [], ranked])
         }
-        for copy in copies { #expect(copy == found.card.values.filter { $0 > 0 }) }
+        for copy in copies { expectEqual(copy, found.card.values.filter { $0 > 0 }) }
         return found
     }
 
@@ -125,7 +125,7 @@ import Web
             try await expect(teacher.plainPage(home + "/results" + School.biology).contains("placeholder=\"зач?\""))
             let stale = try await teacher.post(
                 home + "/results", ["subject": "Биология", "fill": "1", "seen-cell-\(school.egor.text)": ""])
-            #expect(stale.status == .unprocessableContent && stale.body.contains("теперь предлагается осв"))
+            expect(stale.status == .unprocessableContent && stale.body.contains("теперь предлагается осв"))
             try await expectEqual(teacher.post(home + "/results", ["subject": "Биология", "fill": "1"]).status, .seeOther)
             try await expectEqual(rows(teacher, home + "/results" + School.biology + "&part=year").map(\.proposal), ["осв", "зач"])
             let page: String = try await teacher.get(home + "/releases").body
@@ -156,7 +156,7 @@ import Web
             try await give("2 2 2", to: school.masha)
             try await expectEqual(head.post(home + "/results", ["subject": "Биология", "part": "year", masha: "2"]).status, .seeOther)
             let before: Outcome = try await outcome()
-            #expect(before.card["Биология"] == 200 && before.atRisk.count == 2)
+            expect(before.card["Биология"] == 200 && before.atRisk.count == 2)
             try await expectEqual(
                 [set("pass", 2025), set("x"), set("pass", 2027)], [.unprocessableContent, .unprocessableContent, .seeOther])
             try await expectEqual(outcome(), before)
@@ -173,7 +173,7 @@ import Web
                         year.standings.flatMap(\.debts).count, try Debt.of([school.masha], timetable.calendar, today: today, in: tx).count,
                     ]
                 }
-                #expect(debts == (kind == "pass" ? [1, 1] : [0, 0]))
+                expectEqual(debts, kind == "pass" ? [1, 1] : [0, 0])
             }
             try await expect(head.get(address).body.contains("Внеурочная, с зачётом"))
             try await expect(head.get(address + School.biology).body.contains("value=\"extracurricular\" selected"))
@@ -267,7 +267,7 @@ private let beforeSettings: [Migrations] = JournalService.migrations.map { serie
             try tx.script(migration)
             return try SubjectSettings.read(school: school, taught: [], in: tx)
         }
-        #expect(["Факультатив", "ОРКСЭ"].map { settings.kind(of: $0, grade: 4, year: 2025) } == [.marked, .ungraded])
-        #expect(settings.kind(of: "Факультатив", grade: 5, year: 2025) == .ungraded)
+        expectEqual(["Факультатив", "ОРКСЭ"].map { settings.kind(of: $0, grade: 4, year: 2025) }, [.marked, .ungraded])
+        expectEqual(settings.kind(of: "Факультатив", grade: 5, year: 2025), .ungraded)
     }
 }

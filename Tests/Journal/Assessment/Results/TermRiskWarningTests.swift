@@ -50,7 +50,7 @@ import Testing
         try await write([school.masha: "3"], on: 13)
         try await write([school.masha: "2"], on: 20)
         let first: TermRiskChanged = try #require(try await risk())
-        #expect(first.cause == .lowAverage && first.figure == 233 && !first.isQuiet && !first.ended)
+        expect(first.cause == .lowAverage && first.figure == 233 && !first.isQuiet && !first.ended)
         try await write([school.masha: "5"], on: 20)
         try await expectEqual(risk(hours: 0.1)?.ended, true)
         try await write([school.masha: "2"], on: 20)
@@ -60,7 +60,7 @@ import Testing
         try await expectEqual(risk(hours: 25)?.ended, true)
         try await write([school.masha: "2"], on: 20)
         let again: TermRiskChanged? = try await risk(hours: 26)
-        #expect(isAt(again, hours: 2) && again?.ended == false)
+        expect(isAt(again, hours: 2) && again?.ended == false)
         try await expectEqual(risk(hours: 40 * 24)?.ended, true, "the quarter is over")
     }
 
@@ -75,7 +75,7 @@ import Testing
         for hours in [0.0, 24] { try await expectEqual(risk(hours: hours)?.isQuiet, true) }
         try await write([school.masha: "2"], on: 20)
         let told: TermRiskChanged? = try await risk(hours: 25)
-        #expect(told?.isQuiet == false && isAt(told, hours: 25))
+        expect(told?.isQuiet == false && isAt(told, hours: 25))
     }
 
     @Test("FM-3: missed lessons count in the period's second half, and a leaver's risk ends") func missed() async throws {
@@ -83,7 +83,7 @@ import Testing
         for date in [6, 13, 20] { try await write([school.masha: "н", school.egor: "4"], on: date) }
         try await expect(risk() == nil)
         let told: TermRiskChanged? = try await risk(hours: 14 * 24)
-        #expect(told?.cause == .missedLessons && told?.figure == 3)
+        expect(told?.cause == .missedLessons && told?.figure == 3)
         let left = PupilChanged(
             personID: school.masha, version: 2, schoolID: school.school, classID: nil, accountNumber: "0270000001",
             pupilCode: "I44F2EUE1", ended: true)

@@ -9,15 +9,15 @@ import Testing
 
     @Test("HW-6: the place goes wherever it stands; the pixels and the orientation stay") func cleaned() throws {
         let files: [CleanFile] = try samples.map { try CleanFile($0) }
-        #expect(files.map(\.mediaType) == ["image/jpeg", "image/png", "image/webp", nil, nil])
+        expectEqual(files.map(\.mediaType), ["image/jpeg", "image/png", "image/webp", nil, nil])
         for file in files {
-            #expect(file.content.range(of: SamplePhotos.place) == nil && file.content.range(of: SamplePhotos.pixels) != nil)
+            expect(file.content.range(of: SamplePhotos.place) == nil && file.content.range(of: SamplePhotos.pixels) != nil)
         }
-        #expect(files[0].content == SamplePhotos.cleanJPEG)
+        expectEqual(files[0].content, SamplePhotos.cleanJPEG)
         // The checksum is zlib's.
         #expect(files[1].content.range(of: SamplePhotos.orientationAlone + SamplePhotos.hex("D6674B69")) != nil)
-        #expect(files[2].content == SamplePhotos.webP(flags: "18", SamplePhotos.riffChunk("EXIF", SamplePhotos.orientationAlone)))
-        #expect(files[3...].map(\.content.count) == samples[3...].map(\.count))
+        expectEqual(files[2].content, SamplePhotos.webP(flags: "18", SamplePhotos.riffChunk("EXIF", SamplePhotos.orientationAlone)))
+        expectEqual(files[3...].map(\.content.count), samples[3...].map(\.count))
     }
 
     @Test("HW-6: a photo that cannot be cleaned is refused, and any other file is a download") func others() throws {
@@ -28,7 +28,7 @@ import Testing
         for sample in samples.prefix(3) { #expect(throws: CleanFile.Refusal.damaged) { try CleanFile(sample.prefix(90)) } }
         for text in ["<svg/>", "GIF89a", "PK"] {
             let file: CleanFile = try CleanFile(Data(text.utf8))
-            #expect(file.mediaType == nil && file.content == Data(text.utf8))
+            expect(file.mediaType == nil && file.content == Data(text.utf8))
         }
     }
 
@@ -37,7 +37,7 @@ import Testing
         var pictures: Int = 0
         for sample in samples {
             for length in 0...sample.count {
-                #expect((try? CleanFile(sample.prefix(length)))?.content.range(of: SamplePhotos.place) == nil)
+                expect((try? CleanFile(sample.prefix(length)))?.content.range(of: SamplePhotos.place) == nil)
             }
             for _ in 0..<600 {
                 var bytes: [UInt8] = Array(sample)

@@ -111,10 +111,10 @@ import Web
             // The first request comes once more, after the second.
             for text in ["Второй", "Первый"] { try await expectEqual(pupil.post(work, ["text": text, "token": "a"]).status, .seeOther) }
             let second: Shown = try await shown(pupil)
-            #expect(second.isLate == !isReturned && second.state == "handedIn" && second.latest?.number == 2)
+            expect(second.isLate == !isReturned && second.state == "handedIn" && second.latest?.number == 2)
             try await review(isAccepted: true)
             let refused: Browser.Seen = try await pupil.post(work, ["text": "Третий"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Третий"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Третий"))
         }
     }
 
@@ -147,7 +147,7 @@ import Web
                 let sent: Browser.Seen = try await pupil.post(work, [:], file: "files", named: "ответ.txt", Data(text.utf8))
                 #expect(isTaken ? sent.status == .seeOther : sent.body.contains("закончилось место"))
                 let first: Browser.Seen = try await school.reader(school.director, client).get(SchoolTodayPage.address(school.school))
-                #expect(first.body.contains("Изменить квоту") == (text != "first"))
+                expectEqual(first.body.contains("Изменить квоту"), text != "first")
             }
             try await expect(school.reader(school.director, client).get(settings).body.contains("Место заканчивается"))
         }

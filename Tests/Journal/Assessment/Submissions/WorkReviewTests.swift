@@ -120,7 +120,7 @@ import Testing
                 }
                 models[pupil] = model
                 let open: [SubmissionChanged] = try await published()
-                #expect(Dictionary(open.map { ($0.personID, $0.stage) }) { $1 } == models.filter(\.value.isOpen).mapValues(\.stage))
+                expectEqual(Dictionary(open.map { ($0.personID, $0.stage) }) { $1 }, models.filter(\.value.isOpen).mapValues(\.stage))
                 #expect(open.allSatisfy { $0.due == friday && $0.reviewerIDs == ($0.stage == .handedIn ? [school.biologist] : []) })
                 try await expectEqual(cells(of: pupil).joined().joined(), model.mark, "step \(step)")
             }
@@ -236,7 +236,7 @@ import Testing
             try await send("Лист", as: school.masha, client)
             let erased: Browser.Seen = try await teacher.post(
                 school.lesson.replacing("11-20/3", with: "11-18/2"), ["homework": "", "was-homework": "§ 13"])
-            #expect(erased.status == .unprocessableContent && erased.body.contains("но не стереть"))
+            expect(erased.status == .unprocessableContent && erased.body.contains("но не стереть"))
             let head: Browser = try await school.reader(school.director, client)
             let other: Browser = try await school.reader(school.stranger, client)
             let cover: [String: String] = ["subject": "Биология", "teacher": school.stranger.text, "day": friday.iso, "number": "3"]

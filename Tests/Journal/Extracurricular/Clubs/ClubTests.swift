@@ -29,11 +29,11 @@ import Web
             let page = "/journal/groups/\(chess.text)/journal"
             try await expect(teacher.get("/journal/gradebook").body.contains(page), "it stands among his gradebooks")
             let opened = try await teacher.get(page)
-            #expect(opened.status == .ok && opened.body.contains("Белова Маша"))
+            expect(opened.status == .ok && opened.body.contains("Белова Маша"))
             let masha = "cell-\(school.masha.text)"
             let egor = "cell-\(school.egor.text)"
             let wrong = try await teacher.post("\(page)/2026-11-20", [masha: "7", egor: "н", "topic": "Дебют"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"7\"") && wrong.body.contains("value=\"Дебют\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"7\"") && wrong.body.contains("value=\"Дебют\""))
             for _ in 1...2 {
                 try await expectEqual(teacher.post("\(page)/2026-11-20", [masha: "5", egor: "н", "topic": "Дебют"]).status, .seeOther)
             }
@@ -51,10 +51,10 @@ import Web
             let missed = try await school.reader(school.classTeacher, client).get("/journal/classes/\(school.schoolClass.text)/missed")
             #expect(!missed.body.contains("Агапов Егор"))
             let report = try await school.reader(school.classTeacher, client).get("/journal/classes/\(school.schoolClass.text)/report.json")
-            #expect(report.status == .ok && report.body.contains("Агапов") && !report.body.contains("\"missed\":\"1\""))
+            expect(report.status == .ok && report.body.contains("Агапов") && !report.body.contains("\"missed\":\"1\""))
             let own = try await school.reader(school.egor, client, isPupil: true)
                 .get("/journal/children/\(school.egor.text)/results/missed.json")
-            #expect(own.status == .ok && own.body.contains("\"isEmpty\":true"))
+            expect(own.status == .ok && own.body.contains("\"isEmpty\":true"))
         }
     }
 }

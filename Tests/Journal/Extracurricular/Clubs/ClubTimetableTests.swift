@@ -61,7 +61,7 @@ import Web
         try await school.serve { [school, chess] client in
             let form = ["times": "пн 15:00–16:00, ср 15:00–16:00, сб 11:00–12:00", "room": "21", "from": "2026-11-02"]
             let saved = try await school.reader(school.director, client).post("/journal/groups/\(chess.text)/hours", form)
-            #expect(saved.status == .seeOther)
+            expectEqual(saved.status, .seeOther)
             try await tell(client)
         }
     }
@@ -106,7 +106,7 @@ import Web
                 """
                 select day, lessons from class_day where class_id = \(chess) and day >= '2026-11-23' and lessons <> '[]' order by day
                 """, as: Day.self, JSON<[LessonSlot]>.self)
-            #expect(told.map(\.0.iso) == ["2026-11-26"] && told.flatMap(\.1.value).map(\.isClub) == [true])
+            expect(told.map(\.0.iso) == ["2026-11-26"] && told.flatMap(\.1.value).map(\.isClub) == [true])
         }
     }
 
@@ -223,7 +223,7 @@ import Web
             try AnnounceClassDays(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
             return try tx.rows("select lessons from class_day where class_id = \(school.schoolClass)", as: JSON<[LessonSlot]>.self)
         }
-        #expect(Set(days.flatMap(\.value).compactMap(\.teacher)) == ["Ветрова Анна Петровна", "И.\u{A0}П.\u{A0}Громова"])
+        expectEqual(Set(days.flatMap(\.value).compactMap(\.teacher)), ["Ветрова Анна Петровна", "И.\u{A0}П.\u{A0}Громова"])
     }
 
     @Test("An organiser without teachers is led to enter one, and can then name him") func organiser() async throws {

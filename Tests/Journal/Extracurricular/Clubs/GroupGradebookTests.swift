@@ -107,7 +107,7 @@ import Web
             for chosen in [GroupPurpose.extendedDay, .club, .extracurricular] {
                 try await expectEqual(head.post("\(group)/purpose", ["purpose": chosen.rawValue]).status, .seeOther)
                 let clubs: ClubTimetable = try await school.database.read { try ClubTimetable.of(school: school.school, in: $0) }
-                #expect(clubs.group(id)?.purpose == chosen)
+                expectEqual(clubs.group(id)?.purpose, chosen)
             }
             try await expectEqual(head.post("\(group)/purpose", ["purpose": "individual"]).status, .unprocessableContent)
             try await school.database.transaction { tx in
@@ -149,7 +149,7 @@ import Web
             ]
             for (path, form) in attempts {
                 let refused: Browser.Seen = try await teacher.post(path, form)
-                #expect(refused.status == .unprocessableContent && refused.body.contains("В первом классе оценок нет"), "\(form)")
+                expect(refused.status == .unprocessableContent && refused.body.contains("В первом классе оценок нет"), "\(form)")
             }
             try await expectEqual(teacher.post(meeting, [masha: "5", "cell-\(small.text)": "н"]).status, .seeOther)
             try await expectEqual(biologist.post(school.lesson, [egor: "5"]).status, .unprocessableContent)
@@ -176,8 +176,8 @@ import Web
             }
             let json: String = try await head.get("\(group)/journal?choosing=2026-11-18", accept: "application/json").body
             let former: FormerBook = try JSONDecoder().decode(FormerBook.self, from: Data(json.utf8))
-            #expect(former.openDayNumber == "18" && former.columns.map(\.work) == ["Лагерь", "Микроскоп"])
-            #expect(former.rows.flatMap(\.cells).map(\.text) == ["5", "5"])
+            expect(former.openDayNumber == "18" && former.columns.map(\.work) == ["Лагерь", "Микроскоп"])
+            expectEqual(former.rows.flatMap(\.cells).map(\.text), ["5", "5"])
             let hidden: [String] = ["2,00", "3,50", "/journal/children/"]
             try await shows(head, "\(group)/journal", "Микроскоп", "16:00–17:30", without: hidden)
             try await shows(head, "\(group)/lessons/2026-11-17/15/keypad", "Белова", without: hidden)

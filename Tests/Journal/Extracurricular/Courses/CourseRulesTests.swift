@@ -71,19 +71,19 @@ import Testing
             case 4:
                 let isIn = list.accept(person, at: now)
                 naive.accept(person, at: now)
-                #expect(isIn == naive.inside.contains(person), "step \(step)")
+                expectEqual(isIn, naive.inside.contains(person), "step \(step)")
             default:
                 list.passTime(to: now)
                 naive.pass(to: now)
             }
             func found(_ state: SignUp.State) -> [UUID] { list.all.filter { $0.state == state }.map(\.personID) }
-            #expect(Set(found(.signedUp)) == Set(naive.inside), "step \(step)")
-            #expect(Set(found(.offered)) == Set(naive.asked.map(\.person)), "step \(step)")
+            expectEqual(Set(found(.signedUp)), Set(naive.inside), "step \(step)")
+            expectEqual(Set(found(.offered)), Set(naive.asked.map(\.person)), "step \(step)")
             let waiting = list.all.filter { $0.state == .waiting }.sorted { $0.number < $1.number }.map(\.personID)
-            #expect(waiting == naive.queue, "step \(step)")
+            expectEqual(waiting, naive.queue, "step \(step)")
             let seats = list.all.compactMap(\.seat)
-            #expect(Set(seats).count == seats.count && seats.allSatisfy { (1...largest).contains($0) }, "step \(step)")
-            #expect(Set(list.all.map(\.personID)).count == list.all.count, "step \(step)")
+            expect(Set(seats).count == seats.count && seats.allSatisfy { (1...largest).contains($0) }, "step \(step)")
+            expectEqual(Set(list.all.map(\.personID)).count, list.all.count, "step \(step)")
         }
     }
 
@@ -92,29 +92,29 @@ import Testing
         let people = (1...18).map { _ in UUID.v7() }
         var list = SignUpList(offer: .v7(), period: .v7(), largest: 15)
         for person in people { list.signUp(person, at: Self.begin) }
-        #expect(list.taken == 15 && list.waiting == 3 && list.free == 0)
+        expect(list.taken == 15 && list.waiting == 3 && list.free == 0)
         for place in [3, 7] { list.leave(people[place], at: Self.begin) }
-        #expect([15, 16, 17].map { list.state(of: people[$0]) } == [.offered, .offered, .waiting])
+        expectEqual([15, 16, 17].map { list.state(of: people[$0]) }, [.offered, .offered, .waiting])
         let isIn = list.accept(people[15], at: Self.begin + 47 * Self.hour)
         #expect(isIn)
         list.passTime(to: Self.begin + 48 * Self.hour)
-        #expect([15, 16, 17].map { list.state(of: people[$0]) } == [.signedUp, .declined, .offered])
+        expectEqual([15, 16, 17].map { list.state(of: people[$0]) }, [.signedUp, .declined, .offered])
         let isLate = list.accept(people[16], at: Self.begin + 49 * Self.hour)
         #expect(!isLate, "the place is another's by now")
     }
 
     @Test("the hours of a week as a deputy head writes them") func hours() throws {
         let times = try #require(WeeklyTime.read("Пятница 15.00 - 15.45; ср. 9:30–10:15"))
-        #expect(times.map(\.weekday) == [3, 5] && times.map(\.starts.text) == ["9:30", "15:00"])
-        #expect(WeeklyTime.read("wed 15:00–15:45")?.first?.ends.text == "15:45")
-        #expect(WeeklyTime.read("ср 9:30–10:15 пт 15:00–15:45") == times && WeeklyTime.read(WeeklyTime.typed(times)) == times)
-        #expect(WeeklyTime.read("Пн-пт с 13.00 до 18.00")?.map(\.weekday) == [1, 2, 3, 4, 5])
-        #expect(WeeklyTime.read("вт и чт 15:00-15:40, 15:50-16:30; сб 9:00-10:00")?.map(\.weekday) == [2, 2, 4, 4, 6])
+        expect(times.map(\.weekday) == [3, 5] && times.map(\.starts.text) == ["9:30", "15:00"])
+        expectEqual(WeeklyTime.read("wed 15:00–15:45")?.first?.ends.text, "15:45")
+        expect(WeeklyTime.read("ср 9:30–10:15 пт 15:00–15:45") == times && WeeklyTime.read(WeeklyTime.typed(times)) == times)
+        expectEqual(WeeklyTime.read("Пн-пт с 13.00 до 18.00")?.map(\.weekday), [1, 2, 3, 4, 5])
+        expectEqual(WeeklyTime.read("вт и чт 15:00-15:40, 15:50-16:30; сб 9:00-10:00")?.map(\.weekday), [2, 2, 4, 4, 6])
         for wrong in ["пт-пн 13:00-18:00", "13:00-18:00", "ср 13:00-18:00, чт", "вторая среда 13:00-18:00"] {
-            #expect(WeeklyTime.read(wrong) == nil, "\(wrong)")
+            expectNil(WeeklyTime.read(wrong), "\(wrong)")
         }
         for wrong in ["", "вчера 15:00–15:45", "ср 15:00", "ср 16:00–15:00", "ср 15:00–16:00, ср 15:30–16:30", "ср 25:00–26:00"] {
-            #expect(WeeklyTime.read(wrong) == nil, "\(wrong)")
+            expectNil(WeeklyTime.read(wrong), "\(wrong)")
         }
     }
 }

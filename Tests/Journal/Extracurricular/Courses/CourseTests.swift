@@ -51,7 +51,7 @@ import Web
     }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style=", "missing-asset"] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 
@@ -61,7 +61,7 @@ import Web
             let director = try await school.reader(school.director, client)
             for page in ["/journal/groups", "/journal/course-offers", making] { Self.isWhole(try await director.get(page)) }
             let wrong = try await director.post(making, form("Робототехника", ["times": "вчера", "largest": "0"]))
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"вчера\"") && wrong.body.contains("Робототехника"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"вчера\"") && wrong.body.contains("Робототехника"))
             let (address, choosing) = try await offer(director, "Робототехника")
             try await expectEqual(offer(director, "Робототехника").address, address, "sent twice it is one course")
 
@@ -186,13 +186,13 @@ import Web
             let (chess, choosingChess) = try await offer(director, "Шахматы", ["times": "пн 15:30–16:15"])
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let busy = try await masha.post(choosingEarly, ["period": try await periods(early)[0].text])
-            #expect(busy.status == .unprocessableContent && busy.body.contains("среда, 9:25–10:10, Биология"))
+            expect(busy.status == .unprocessableContent && busy.body.contains("среда, 9:25–10:10, Биология"))
             let wish = ["period": try await periods(robots)[0].text]
             let second = try await masha.post(choosingRobots, wish.merging(["second": try await periods(early)[0].text]) { $1 })
-            #expect(second.status == .unprocessableContent && second.body.contains("Биология"))
+            expect(second.status == .unprocessableContent && second.body.contains("Биология"))
             try await expectEqual(masha.post(choosingRobots, wish).status, .seeOther)
             let other = try await masha.post(choosingChess, ["period": try await periods(chess)[0].text])
-            #expect(other.status == .unprocessableContent && other.body.contains("Робототехника"))
+            expect(other.status == .unprocessableContent && other.body.contains("Робототехника"))
             try await expectEqual(states(), ["signedUp"])
         }
     }

@@ -50,13 +50,13 @@ import Testing
         try await expectEqual(school.outgoing(ExitAlarmChanged.self).map(\.teacherIDs), [[group.carer]])
         try await group.at("16:50") { teacher, _ in
             let list: CareGroup.List = try await group.list(teacher)
-            #expect(list.alarms.map(\.standing) == ["выход из школы в 15:10"] && list.uncollected.isEmpty)
+            expect(list.alarms.map(\.standing) == ["выход из школы в 15:10"] && list.uncollected.isEmpty)
             let key: CareGroup.List.Key = try #require(list[school.masha]?.ways.first { $0.title == "бабушка" })
             // The press has waited for the network, and its first answer is lost.
             let press: [String: String] = ["collector": key.value, "press": UUID.v7().text, "time": "16:42"]
             for _ in 1...2 { try await expectEqual(group.press(teacher, school.masha, press), .seeOther) }
             let told: [PickupChanged] = try await school.outgoing(PickupChanged.self)
-            #expect(told.map(\.collector) == ["Нина Петровна (бабушка)"] && told.map(\.leftAt) == [CareGroup.moment("16:42")])
+            expect(told.map(\.collector) == ["Нина Петровна (бабушка)"] && told.map(\.leftAt) == [CareGroup.moment("16:42")])
         }
         try await group.pass(school.masha, .left, at: "16:51")
         try await group.pass(school.egor, .entered, at: "16:55")
@@ -64,7 +64,7 @@ import Testing
         try await expectEqual(school.outgoing(ExitAlarmChanged.self).map(\.ended), [false, true])
         try await group.at("18:00") { teacher, client in
             let list: CareGroup.List = try await group.list(teacher)
-            #expect(list.uncollected.count == 21 && list[school.egor]?.state == "gone" && list.alarms.isEmpty)
+            expect(list.uncollected.count == 21 && list[school.egor]?.state == "gone" && list.alarms.isEmpty)
             try await expectEqual(totals(teacher), ["23", "2", "2"])
             let keypad: String = "/journal/groups/\(group.id.text)/lessons/\(School.today)/15/keypad"
             _ = try await teacher.post(keypad, ["key": "н", "pupil": group.others[5].text])
@@ -72,7 +72,7 @@ import Testing
             try await expectEqual(group.list(teacher)[group.others[5]]?.state, "away")
             let printed: [String] = try await PrintedText.pages(of: teacher.bytes(group.sheet + ".pdf"))
             #expect(printed.joined().contains("«А»") && !printed.joined().contains(/0\s+0\s+0\s+0/))
-            #expect(printed.count == 1 && printed.joined().contains("Белова Маша") && printed.joined().contains("Чужих"))
+            expect(printed.count == 1 && printed.joined().contains("Белова Маша") && printed.joined().contains("Чужих"))
             let book: [String] = try await PrintedText.pages(of: teacher.bytes("/journal/groups/\(group.id.text)/journal.pdf"))
             #expect(book.joined().contains("1А") && book.joined().contains("2А"), "a mixed group's journal names the classes")
             try await expect(group.fallIll(on: School.today + 6, client).contains("Продлёнка"))
@@ -89,7 +89,7 @@ import Testing
             let token: String = UUID.v7().text
             let masha: UUID = school.masha
             let refused: Browser.Seen = try await teacher.post(group.meeting, ["pupil": masha.text, "name": "Соседка"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Соседка\""))
+            expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Соседка\""))
             for form in [["key": "alone"], ["collector": school.otherMother.text], ["collector": school.mother.text, "time": "9:30"]] {
                 try await expectEqual(group.press(teacher, masha, form), .unprocessableContent)
             }
@@ -129,7 +129,7 @@ import Testing
         }
         try await group.at("15:00") { teacher, _ in
             let first: String = try await teacher.get("/journal/gradebook").body
-            #expect([1, 2].map { first.contains("\(group.page)/\(School.today - $0)/15") } == [true, false])
+            expectEqual([1, 2].map { first.contains("\(group.page)/\(School.today - $0)/15") }, [true, false])
             #expect(first.contains("день ГПД без записи"))
         }
         let planned: Day? = try await school.database.read { tx in
@@ -138,7 +138,7 @@ import Testing
                 of: [group.id], timetable, with: School.today, subject: "Продлёнка", withUnplanned: true, today: School.today, in: tx
             ).lessons(of: PlanYear.Book(classID: group.id, groupID: nil, subject: "Продлёнка")).first?.day
         }
-        #expect(planned == School.today - 1)
+        expectEqual(planned, School.today - 1)
     }
 
     @Test("AF-6: a parent who loses his rights leaves the list with all that he allowed, until that order is cancelled")
@@ -149,11 +149,11 @@ import Testing
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let page: String = group.pickup(school.masha)
             let refused: Browser.Seen = try await father.post(page + "/collectors", granny.merging(["phone": "12"]) { $1 })
-            #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Нина Петровна\""))
+            expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Нина Петровна\""))
             for _ in 1...2 { _ = try await father.post(page + "/collectors", granny) }
             _ = try await father.post(page + "/alone", ["from": "14:00"])
             let told: [PickupPermissionChanged] = try await school.outgoing(PickupPermissionChanged.self)
-            #expect(told.map(\.changedBy) == [group.father, group.father])
+            expectEqual(told.map(\.changedBy), [group.father, group.father])
             let named: String = try #require(told.first).permissionID.text
 
             try await school.setRights(of: group.father, lastDay: -1, version: 2)
@@ -217,11 +217,11 @@ import Testing
                     let seen: Browser.Seen = try await reader.get(path)
                     let isReader: Bool = readers.contains(person)
                     let hasPhone: Bool = isReader && parents.contains(giver) && (path == family || path.contains(School.today.iso))
-                    #expect((seen.status == .ok) == isReader && seen.body.contains("123-45-67") == hasPhone, "\(path)")
+                    expect((seen.status == .ok) == isReader && seen.body.contains("123-45-67") == hasPhone, "\(path)")
                     #expect(isReader || !seen.body.contains("Белова") && !seen.body.contains("Нина"), "\(path)")
                 }
                 let status: HTTPResponse.Status = try await group.press(reader, school.masha, ["key": "here"])
-                #expect((status == .seeOther) == allowed[group.meeting]?.contains(person))
+                expectEqual(status == .seeOther, allowed[group.meeting]?.contains(person))
             }
             let leaks: SQL = "select count(*) from outbox where convert_from(body, 'UTF8') like '%9161234567%'"
             try await expectEqual(school.database.rows(leaks, as: Int.self), [0])
@@ -242,7 +242,7 @@ import Testing
             try await school.serve(at: CareGroup.moment("16:00") + Double(days) * 86_400) { client in
                 let substitute: Browser = try await school.reader(school.biologist, client)
                 let page: String = try await substitute.get(group.meeting, accept: "application/json").body
-                #expect(page.contains("123-45-67") == (days == 0) && page.contains("Нина Петровна") == (days < 8))
+                expect(page.contains("123-45-67") == (days == 0) && page.contains("Нина Петровна") == (days < 8))
                 try await expectEqual(substitute.get(group.page).status, days == 0 ? .ok : .notFound)
                 try await expectEqual(group.press(substitute, group.others[days], ["key": "absent"]), days < 8 ? .seeOther : .conflict)
             }
@@ -262,8 +262,8 @@ import Testing
             try await group.at("18:05") { teacher, _ in
                 try await expectEqual(group.list(teacher).uncollected.contains { $0.id == masha }, isMissing)
                 let page: String = try await teacher.get(group.page).body
-                #expect(page.contains("<b>Нет данных турникетов с 8:05.") == isMissing)
-                #expect([egor, masha].map { page.contains("name=\"came\" value=\"\($0.text)") } == [true, false])
+                expectEqual(page.contains("<b>Нет данных турникетов с 8:05."), isMissing)
+                expectEqual([egor, masha].map { page.contains("name=\"came\" value=\"\($0.text)") }, [true, false])
             }
         }
     }

@@ -35,7 +35,7 @@ import Web
     private func one(_ id: String) -> String { "/journal/children/\(school.masha.text)/achievements/\(id)" }
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style="] { #expect(!seen.body.contains(wrong)) }
     }
 
@@ -55,7 +55,7 @@ import Web
             let diploma = Data("диплом-7".utf8)
             for _ in 1...2 {
                 let added = try await mother.post(adding, olympiad(["once": "1"]), file: "files", named: "диплом.xyz", diploma)
-                #expect(added.status == .seeOther && added.location?.contains("done=added") == true)
+                expect(added.status == .seeOther && added.location?.contains("done=added") == true)
             }
             try await expectEqual(mother.get(page).body.components(separatedBy: "<details id=\"section-").count, 2, "no empty section")
             let id = try await newest()
@@ -66,7 +66,7 @@ import Web
             let waiting = try await mother.get(page)
             Self.isWhole(waiting)
             #expect(waiting.body.contains("ноября 2026</small>"), "paper has the date")
-            #expect(waiting.body.contains("н/п") && waiting.body.components(separatedBy: ">Олимпиада по биологии</a>").count == 2)
+            expect(waiting.body.contains("н/п") && waiting.body.components(separatedBy: ">Олимпиада по биологии</a>").count == 2)
             try await expectEqual(rating(mother), "0 баллов")
 
             let biologist = try await school.reader(school.biologist, client)
@@ -89,11 +89,11 @@ import Web
             try await expectEqual(mother.post(one(id), olympiad(["day": "2025-11-12"])).status, .seeOther)
             // Nobody confirms what he has not read.
             let old = try await biologist.post("\(one(id))/confirmation", ["version": "1", "from": "teacher"])
-            #expect(old.location == "/journal/achievements?done=changed")
+            expectEqual(old.location, "/journal/achievements?done=changed")
             try await expectEqual(rating(mother), "0 баллов")
             for _ in 1...2 {
                 let confirmed = try await biologist.post("\(one(id))/confirmation", ["version": "2", "from": "teacher"])
-                #expect(confirmed.location == "/journal/achievements?done=confirmed")
+                expectEqual(confirmed.location, "/journal/achievements?done=confirmed")
             }
             try await expectEqual(rating(mother), "5 баллов")
             let own = try await biologist.get("/journal/achievements")
@@ -120,7 +120,7 @@ import Web
             ]
             for (browser, round, result, done, sum) in changes {
                 let filled = try await fill(browser, round, result)
-                #expect(filled.status == .seeOther && filled.location?.contains("done=\(done)") == true, "\(round) \(result)")
+                expect(filled.status == .seeOther && filled.location?.contains("done=\(done)") == true, "\(round) \(result)")
                 try await expectEqual(rating(pupil), sum, "\(round) \(result)")
             }
             try await expectEqual(fill(teacher, 1, "4").status, .badRequest)
@@ -138,12 +138,12 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let club = ["section": section("outside"), "title": "Музыкальная школа", "day": "2026-09-01", "teacher": school.biologist.text]
             let refused = try await mother.post(adding, club.merging(["title": "", "subject": "Скрипка", "day": "2027-01-01"]) { $1 })
-            #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Скрипка\""))
+            expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Скрипка\""))
             #expect(refused.body.contains("Напишите название") && refused.body.contains("Укажите прошедший день"))
             #expect(refused.body.contains("value=\"\(section("outside"))\""))
             try await expectEqual(mother.post(adding, club.merging(["defence": "yes"]) { $1 }).status, .seeOther)
             let kept = try await school.database.rows("select count(*) from achievement where prepared_by is null", as: Int.self)
-            #expect(kept == [1])
+            expectEqual(kept, [1])
             let id = try await newest()
             let teacher = try await school.reader(school.classTeacher, client)
             try await expectEqual(teacher.post("\(one(id))/confirmation", ["version": "1"]).status, .seeOther)
@@ -166,7 +166,7 @@ import Web
             ]
             try await expectEqual(teacher.post(points, form).status, .notFound)
             let unnamed = try await director.post(points, form.merging(["round-1": "", "points-2-1": "много"]) { $1 })
-            #expect(unnamed.status == .unprocessableContent && unnamed.body.contains("уже есть результаты"))
+            expect(unnamed.status == .unprocessableContent && unnamed.body.contains("уже есть результаты"))
             #expect(unnamed.body.contains("value=\"много\""))
             try await expectEqual(rating(teacher), "5 баллов")
             try await expectEqual(director.post(points, form).status, .seeOther)
@@ -178,7 +178,7 @@ import Web
             // Sections without an achievement stand in the JSON alone.
             let whole = try await teacher.get(page + ".json").body
             #expect(whole.contains("Конкурсы"), "the others stay as they were proposed")
-            #expect(whole.components(separatedBy: "\"title\":\"Волонтёрство\"").count == 2)
+            expectEqual(whole.components(separatedBy: "\"title\":\"Волонтёрство\"").count, 2)
         }
     }
 
@@ -264,7 +264,7 @@ import Web
                 case 1, 2:
                     let place = dice.below(all.count)
                     let confirmed = try await teacher.post("\(one(all[place].id))/confirmation", ["version": "\(all[place].version)"])
-                    #expect(confirmed.location?.hasSuffix("done=confirmed") == true)
+                    expectEqual(confirmed.location?.hasSuffix("done=confirmed"), true)
                     all[place].isConfirmed = true
                     all[place].rounds = all[place].rounds.mapValues { Known.Round(value: $0.value, isConfirmed: true) }
                 case 3, 4:
@@ -290,7 +290,7 @@ import Web
                 let sum = all.filter(\.isConfirmed).flatMap(\.rounds).filter(\.value.isConfirmed)
                     .reduce(0) { $0 + (worth[$1.key - 1][$1.value.value] ?? 0) }
                 let shown = try await rating(mother)?.prefix { $0.isNumber }
-                #expect(shown.map { String($0) } == "\(sum)", "after step \(step)")
+                expectEqual(shown.map { String($0) }, "\(sum)", "after step \(step)")
                 let stranger = strangers[dice.below(strangers.count)]
                 try await expectEqual(stranger.get(page).status, .notFound)
                 if let known = all.last {

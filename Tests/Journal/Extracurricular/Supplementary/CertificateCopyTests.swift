@@ -72,19 +72,19 @@ import Testing
         try await expectEqual(round(afterHours: 0), 1)
         try await expectEqual(round(afterHours: 0.5), 0)
         let typed = try #require(try await told().first)
-        #expect(typed.wasActivated && typed.number == "0512345678" && typed.lastDay == Day("2031-10-02"))
+        expect(typed.wasActivated && typed.number == "0512345678" && typed.lastDay == Day("2031-10-02"))
 
         // Ledger is upgraded later, and has not heard it.
         try await palace.hear(account(1, .issued, number: "4702118635"))
         let between = try await copy()
-        #expect(between.isActive(on: today) && between.number == "4702118635")
+        expect(between.isActive(on: today) && between.number == "4702118635")
         try await expectEqual(round(afterHours: 1), 1)
         try await expectEqual(round(afterHours: 48), 0, "Ledger has spoken, so it listens")
         try await expectEqual(told(), [typed, typed])
 
         try await palace.hear(account(2, .active, number: "4702118635", lastDay: today))
         let after = try await copy()
-        #expect(after.activatedNumber == nil && after.isActive(on: today) && !after.isActive(on: today + 1))
+        expect(after.activatedNumber == nil && after.isActive(on: today) && !after.isActive(on: today + 1))
         try await expectEqual(named("Белова Маша Петровна", "4702118635"), school.masha)
         try await expect(named("Белова Маша Петровна", "0512345678") == nil)
     }
@@ -103,7 +103,7 @@ import Testing
         try await palace.open()
         for _ in 1...2 { try await expect(request("0512345678")) }
         let sent = try await copy()
-        #expect(sent.requestedNumber == "0512345678" && sent.number == nil && !sent.isActive(on: today))
+        expect(sent.requestedNumber == "0512345678" && sent.number == nil && !sent.isActive(on: today))
         try await palace.hear(account(1, .notIssued, request: CertificateRequest(number: "0512345678", day: today)))
         try await expect(request("0512345678"))
         try await expectEqual(round(afterHours: 48), 0)
@@ -114,7 +114,7 @@ import Testing
         try await expect(copy().requestedNumber == nil)
         try await expect(!request("4702118635"))
         let told = try await told()
-        #expect(told.map(\.version) == [2, 3] && told.allSatisfy { !$0.wasActivated })
+        expect(told.map(\.version) == [2, 3] && told.allSatisfy { !$0.wasActivated })
     }
 
     @Test("only a newer state changes a copy, and one that has ended keeps an older one out") func versions() async throws {
@@ -122,11 +122,11 @@ import Testing
         try await palace.setTerms([CertificateYearTerms(year: 2026, nominal: Money(roubles: 12_000))], contact: "новый", version: 2)
         try await palace.setTerms([], contact: "старый", version: 1)
         let unknown = try await copy()
-        #expect(unknown.terms?.contact == "новый" && unknown.balance(of: 2026, on: today).nominal == nil)
+        expect(unknown.terms?.contact == "новый" && unknown.balance(of: 2026, on: today).nominal == nil)
         try await palace.hear(account(2, .active, number: "4702118635"))
         try await palace.hear(account(1, .issued, number: "0512345678"))
         let known = try await copy()
-        #expect(known.number == "4702118635" && known.balance(of: 2026, on: today).free == Money(roubles: 2000))
+        expect(known.number == "4702118635" && known.balance(of: 2026, on: today).free == Money(roubles: 2000))
         try await palace.hear(account(3, .notIssued, ended: true))
         try await palace.hear(account(2, .active, number: "4702118635"))
         try await expect(copy().account == nil)
@@ -150,7 +150,7 @@ import Testing
         let others = try await school.database.read { [school] in
             try ApplicationData.of(guardian: school.otherMother, child: school.masha, in: $0)
         }
-        #expect(others == nil)
+        expectNil(others)
         try await expect(hear(3, nil, ended: true) == nil)
         try await expect(hear(2, "2") == nil)
         try await expectEqual(school.database.rows("select typed from convenient_address", as: String.self), ["Лесная, 2"])

@@ -85,7 +85,7 @@ import Web
         try await school.serve(at: try Palace.noon("2026-09-01")) { [self] client in
             let ofBoth = try await school.reader(father, client, kids: kids)
             let refused = try await ofBoth.post("\(page)/request", ["certificate": "47 0211 8635"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("другого вашего ребёнка (Егор)"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("другого вашего ребёнка (Егор)"))
             expectPage(try await ofBoth.get(page), ["не выдан"], without: ["ждёт проверки"])
             expectPage(
                 try await ofBoth.get("/journal/contracts"), ["Маша. Сертификат не активирован", page], without: ["Егор. Сертификат"])
@@ -108,7 +108,7 @@ import Web
                 try await mother.get(page), ["не выдан", "Попросить об активации", "Пункт &lt;3&gt; Положения", "Опорный центр"],
                 without: ["Номинал", "Ждёт ответа"])
             let wrong = try await mother.post("\(page)/request", ["certificate": "12"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"12\"") && wrong.body.contains("Десять цифр"))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"12\"") && wrong.body.contains("Десять цифр"))
             try await expectEqual(mother.post("\(page)/request", ["certificate": "05 1234 5678"]).location, "\(page)?done=requested")
             expectPage(try await mother.get(page), ["ждёт проверки", "0512345678", "Исправить номер"], without: ["№ 0512345678"])
 
@@ -147,7 +147,7 @@ import Web
             expectPage(try await mother.get(page), ["не выдан", "Запросить сертификат"])
             for _ in 1...2 { try await expectEqual(mother.post("\(page)/request").location, "\(page)?done=requested") }
             let sent: [CertificateTyped] = try await ledger.published(CertificateTyped.self, about: school.masha)
-            #expect(sent.map(\.number) == [""])
+            expectEqual(sent.map(\.number), [""])
             let texts: [String] = ["ждёт проверки", "Запрос на выдачу сертификата", "Указать номер"]
             expectPage(try await mother.get(page), texts, without: ["Запросить сертификат"])
             try await palace.activate()
@@ -167,7 +167,7 @@ import Web
                 (["presence": "name"], "id=\"born-wrong\""),
             ] {
                 let refused = try await mother.post("\(page)/protection", form)
-                #expect(refused.status == .unprocessableContent && refused.body.contains(error), "\(form)")
+                expect(refused.status == .unprocessableContent && refused.body.contains(error), "\(form)")
                 #expect(refused.body.contains("id=\"protection\" open"))
             }
             for form in [
@@ -294,13 +294,13 @@ import Web
             Palace.isWhole(form)
             let sent = form.body.matches(of: /type="number" id="\w+" name="(\w+)"[^>]* value="(\d*)"/).map { (String($0.1), String($0.2)) }
             let untouched = Dictionary(uniqueKeysWithValues: sent)
-            #expect(untouched == ["content": "", "teacher": "", "conditions": "", "results": ""])
+            expectEqual(untouched, ["content": "", "teacher": "", "conditions": "", "results": ""])
             let empty = try await mother.post(rating, untouched)
-            #expect(empty.status == .unprocessableContent && empty.body.contains("хотя бы один"))
+            expect(empty.status == .unprocessableContent && empty.body.contains("хотя бы один"))
             try await expectEqual(mother.post(rating, untouched.merging(["teacher": "0", "results": "50"]) { $1 }).status, .seeOther)
             expectPage(try await mother.get(card(contracts[0])), ["Работа педагога", "0\u{a0}%", "50\u{a0}%"], without: ["Помещения"])
         }
         let mean = try await school.database.read { [palace] in try ProgrammeRating.mean(of: palace.programme, in: $0) }
-        #expect(mean?.rating.scores == [.content: 80, .teacher: 60] && mean?.families == 4)
+        expect(mean?.rating.scores == [.content: 80, .teacher: 60] && mean?.families == 4)
     }
 }

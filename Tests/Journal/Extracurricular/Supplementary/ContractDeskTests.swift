@@ -32,7 +32,7 @@ struct ContractDeskTests {
             try await expect(mother.get(palace.applying).body.contains("октября 2013"))
             try await expectEqual(mother.post(palace.applying, form).status, .seeOther)
             let filed: [StudyApplication] = try await school.database.read { try StudyApplication.found("true", in: $0) }
-            #expect(filed.map(\.born.iso) == ["2013-10-03"] && filed.allSatisfy { $0.fullName.contains("Маша") })
+            expect(filed.map(\.born.iso) == ["2013-10-03"] && filed.allSatisfy { $0.fullName.contains("Маша") })
         }
     }
 

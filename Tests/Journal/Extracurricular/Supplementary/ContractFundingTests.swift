@@ -32,7 +32,7 @@ import Web
         let application = try await filed()
         for _ in 1...2 {
             let answer = try await head.post("\(palace.desk)/\(application.text)/confirmation")
-            #expect(answer.location == "\(palace.desk)?done=confirmed&detail=held")
+            expectEqual(answer.location, "\(palace.desk)?done=confirmed&detail=held")
         }
         return .derived(from: application, "contract")
     }
@@ -132,13 +132,13 @@ import Web
             try await expectEqual(ledger.round(at: Date()), 0)
             try await expectEqual(ledger.round(at: Date() + FundingRequests.patience + 1), 1, "unanswered, it is sent again")
             let requests = try await ledger.published(FundingRequested.self, about: id)
-            #expect(requests.map(\.version) == [1, 1] && requests.allSatisfy { $0.wholePrice.kopecks == 1_080_000 && $0.hours == 72 })
+            expect(requests.map(\.version) == [1, 1] && requests.allSatisfy { $0.wholePrice.kopecks == 1_080_000 && $0.hours == 72 })
             let request = try await ledger.request(id)
-            #expect(request.agreedParentsPart == Money(roubles: 5000) && request.guardianID == school.mother)
+            expect(request.agreedParentsPart == Money(roubles: 5000) && request.guardianID == school.mother)
             for _ in 1...2 { try await ledger.answer(request, at: try Palace.noon("2026-10-02")) }
             try await expectEqual(stays(), ["2026-09-30 2026-12-31"])
             let told = try await ledger.published(EnrolmentChanged.self, about: id)
-            #expect(told.map(\.state) == [.enrolled] && told.allSatisfy { $0.isCertified && $0.day.iso == "2026-10-02" })
+            expect(told.map(\.state) == [.enrolled] && told.allSatisfy { $0.isCertified && $0.day.iso == "2026-10-02" })
             try await expectEqual(ledger.round(at: Date() + 3 * FundingRequests.patience), 0)
         }
     }
@@ -162,7 +162,7 @@ import Web
             try await expectEqual(mother.post("\(card(withdrawn))/refusal").location, "\(card(withdrawn))?done=refused")
             try await ledger.answer(first, .reserved)
             let last = try await ledger.request(withdrawn)
-            #expect(last.isWithdrawn && last.version == 2)
+            expect(last.isWithdrawn && last.version == 2)
 
             let rejected = try await confirmed(mother, head)
             try await expectEqual(head.post("\(palace.book)/\(rejected.text)/end", ["reason": "Ошибка"]).status, .seeOther)
@@ -203,7 +203,7 @@ import Web
             try await ledger.answer(first, balance: 333_333, version: 2)
             try await expectEqual(contract(id).term.waitsFor, .ledger)
             let second = try await ledger.request(id)
-            #expect(second.version == 2 && second.agreedParentsPart.kopecks == 149_304 && second.from.iso == "2026-09-08")
+            expect(second.version == 2 && second.agreedParentsPart.kopecks == 149_304 && second.from.iso == "2026-09-08")
             try await ledger.answer(second, balance: 333_333, version: 3)
             try await expectEqual(stays(), ["2026-09-08 2026-12-31"])
         }
@@ -228,12 +228,12 @@ import Web
                 try await expectEqual(head.post("\(own)/undelivered", form).status, status, "\(month) \(percent)")
             }
             let shares = try await ledger.request(id)
-            #expect(shares.version == 3 && shares.undelivered.map { "\($0.month) \($0.percent)" } == ["2026-10-01 25", "2026-11-01 50"])
+            expect(shares.version == 3 && shares.undelivered.map { "\($0.month) \($0.percent)" } == ["2026-10-01 25", "2026-11-01 50"])
 
             try await school.database.execute("update programme set price = 1080001")
             try await expectEqual(head.post("\(palace.book)/prolongation").location, "\(palace.book)?prolonged=1&full=0&held=1")
             let dearer = try await ledger.request(.derived(from: id, "prolonged"))
-            #expect(dearer.agreedParentsPart == .zero)
+            expectEqual(dearer.agreedParentsPart, .zero)
             try await ledger.answer(dearer, .refused, refusal: .noNominal)
             try await school.database.execute("update programme set price = 1080000")
             try await expectEqual(head.post("\(palace.book)/prolongation").location, "\(palace.book)?prolonged=1&full=0&held=1")
@@ -249,7 +249,7 @@ import Web
             try await expectEqual(stays(), ["2026-09-01 2026-11-30"])
             let ended = try await ledger.request(id)
             let prolongation = try await ledger.request(next)
-            #expect(ended.endsOn?.iso == "2026-11-30" && !ended.isWithdrawn && prolongation.isWithdrawn)
+            expect(ended.endsOn?.iso == "2026-11-30" && !ended.isWithdrawn && prolongation.isWithdrawn)
             try await expectEqual(ledger.published(EnrolmentChanged.self, about: id).last?.until.iso, "2026-11-30")
             try await expect(mother.post(palace.applying, palace.form()).body.contains("уже есть договор"))
         }
@@ -393,7 +393,7 @@ import Web
                 .save(school.masha, by: father, at: School.noon, in: tx)
             let days = [School.today - 1, School.today]
             let allowed = try days.map { try CertificateProtection.of(school.masha, on: $0, in: tx)?.presence }
-            #expect(allowed == [.name, .forbidden])
+            expectEqual(allowed, [.name, .forbidden])
         }
         try await school.order([(0, nil)])
         try await ledger.round(at: School.noon + 8 * 86_400)

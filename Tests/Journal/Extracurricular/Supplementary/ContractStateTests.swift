@@ -23,7 +23,7 @@ import Testing
         let ends = try Self.day(last)
         let closes = try Self.day(until)
         let term = StudyTerm(starts: ends - 10, ends: ends)
-        #expect(term.ratedUntil == closes)
+        expectEqual(term.ratedUntil, closes)
         #expect(term.mayRate(on: ends) && term.mayRate(on: closes))
         #expect(!term.mayRate(on: ends - 1) && !term.mayRate(on: closes + 1))
     }
@@ -189,7 +189,7 @@ import Testing
                     return true
                 }
                 let isExpected = !world.learns(child, starts, ends) && world.hasPlace(child, starts, ends)
-                #expect(isEnrolled == isExpected, "step \(step): \(child) on \(today)")
+                expectEqual(isEnrolled, isExpected, "step \(step): \(child) on \(today)")
                 if isExpected { world.add(id, of: child, starts, ends) }
             case 3...4:
                 guard let one = world.contracts.randomElement(using: &dice) else { break }
@@ -200,7 +200,7 @@ import Testing
                     return state != nil
                 }
                 let isExpected = world.end(one.id)
-                #expect(isEnded == isExpected, "step \(step)")
+                expectEqual(isEnded, isExpected, "step \(step)")
             case 5:
                 let done = try await database.transaction { tx -> ProlongContracts.Outcome in
                     let done = try ProlongContracts(organisation: palace.id, by: palace.head).run(at: now, in: tx)
@@ -208,7 +208,7 @@ import Testing
                     return done
                 }
                 let expected = prolong(&world, begin: newYear, end: end)
-                #expect(done.count == expected, "step \(step) on \(today)")
+                expectEqual(done.count, expected, "step \(step) on \(today)")
             case 10...14: try await answer(&world, ledger, &dice)
             case 15: try await agree(&world, palace)
             default: world.pass(1 + dice.below(22))
@@ -219,8 +219,8 @@ import Testing
         // What Ledger was told last is how each contract stands.
         for one in world.contracts where world.isCertified {
             let request = try await ledger.request(one.id)
-            #expect(request.from == one.starts && request.endsOn == one.lastDay)
-            if !one.hasFailed || request.isWithdrawn { #expect(request.isWithdrawn == (one.state == .refused)) }
+            expect(request.from == one.starts && request.endsOn == one.lastDay)
+            if !one.hasFailed || request.isWithdrawn { expectEqual(request.isWithdrawn, one.state == .refused) }
         }
     }
 
@@ -284,11 +284,11 @@ import Testing
         }
         let states = Dictionary(contracts.map { ($0.id, $0.term.state(on: world.today)) }, uniquingKeysWith: { $1 })
         let expected = Dictionary(world.contracts.map { ($0.id, $0.state) }, uniquingKeysWith: { $1 })
-        #expect(states == expected, "step \(step) on \(world.today)")
+        expectEqual(states, expected, "step \(step) on \(world.today)")
         var days: [UUID: Set<Day>] = [:]
         for (person, from, until) in members { days[person, default: []].formUnion(from...until) }
         for (number, child) in children.enumerated() {
-            #expect(days[child] ?? [] == world.days[number] ?? [], "step \(step): \(number)")
+            expectEqual(days[child] ?? [], world.days[number] ?? [], "step \(step): \(number)")
         }
     }
 }

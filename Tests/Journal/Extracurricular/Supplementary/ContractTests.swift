@@ -39,13 +39,13 @@ import Web
             Palace.isWhole(page)
             #expect(page.body.contains("Сертификат не активирован") && page.body.contains("12 свободных мест"))
             let wrong = try await mother.post(palace.applying, palace.form(["certificate": "12", "name": "Маша", "born": ""]))
-            #expect(wrong.status == .unprocessableContent && wrong.body.components(separatedBy: "class=\"wrong\"").count == 4)
+            expect(wrong.status == .unprocessableContent && wrong.body.components(separatedBy: "class=\"wrong\"").count == 4)
             #expect(wrong.body.contains("value=\"12\"") && wrong.body.contains("value=\"Маша\""))
             let young = try await mother.post(palace.applying, palace.form(["born": "2017-01-01"]))
-            #expect(young.status == .unprocessableContent && young.body.contains("от 10 до 14 лет") && young.body.contains("будет 9"))
+            expect(young.status == .unprocessableContent && young.body.contains("от 10 до 14 лет") && young.body.contains("будет 9"))
             for _ in 1...2 {
                 let sent = try await mother.post(palace.applying, palace.form(["once": "1"]))
-                #expect(sent.location == "/journal/contracts?tab=waiting&done=applied")
+                expectEqual(sent.location, "/journal/contracts?tab=waiting&done=applied")
             }
             try await expectEqual(count("study_application"), 1)
             let waiting = try await mother.get("/journal/contracts")
@@ -64,9 +64,9 @@ import Web
 
             Palace.isWhole(try await mother.get(settings))
             let unsaid = try await mother.post(settings, palace.form())
-            #expect(unsaid.status == .unprocessableContent && unsaid.body.contains("Выберите один из трёх способов"))
+            expect(unsaid.status == .unprocessableContent && unsaid.body.contains("Выберите один из трёх способов"))
             let wordless = try await mother.post(settings, palace.form(["presence": "codeWord"]))
-            #expect(wordless.status == .unprocessableContent && wordless.body.contains("От 4 до 60 знаков"))
+            expect(wordless.status == .unprocessableContent && wordless.body.contains("От 4 до 60 знаков"))
             try await expectEqual(mother.post(settings, palace.form(["presence": "forbidden"])).status, .seeOther)
             try await expectEqual(head.post("\(one)/confirmation").location, "\(palace.desk)?done=inactive")
             try await palace.activate()
@@ -76,7 +76,7 @@ import Web
             try await expectEqual(head.post("\(one)/confirmation").location, "\(palace.desk)?done=confirmed")
             try await expectEqual(count("study_contract"), 1)
             let days = try await school.database.rows("select from_on, until_on from study_group_member", as: Day.self, Day.self)
-            #expect(days.map { "\($0.0) \($0.1)" } == ["2026-11-20 2026-12-31"], "money of a certificate is of one year")
+            expectEqual(days.map { "\($0.0) \($0.1)" }, ["2026-11-20 2026-12-31"], "money of a certificate is of one year")
             let active = try await mother.get("/journal/contracts")
             #expect(active.body.contains("действует") && !active.body.contains("подана"))
             let card = "/journal/children/\(school.masha.text)/contracts/\(try await newest("study_contract"))"
@@ -85,7 +85,7 @@ import Web
             #expect(shown.body.contains("Дворец творчества") && shown.body.contains("Прекратить обучение"))
             try await expect(mother.get("/journal/children/\(school.masha.text)/clubs").body.contains("Робототехника"))
             let again = try await mother.post(palace.applying, palace.form(["once": "2"]))
-            #expect(again.status == .unprocessableContent && again.body.contains("уже есть договор"))
+            expect(again.status == .unprocessableContent && again.body.contains("уже есть договор"))
 
             // Beside the contract nobody is taken out, and the group is there as long as its programme says.
             let group = "/journal/groups/\(palace.group.text)"
@@ -146,9 +146,9 @@ import Web
             try await expectEqual(mother.post(palace.applying, palace.form(["once": "1"])).status, .seeOther)
             let first = try await newest("study_application")
             let silent = try await head.post("\(palace.desk)/\(first)/rejection", ["reason": " "])
-            #expect(silent.status == .unprocessableContent && silent.body.contains("<details open>"))
+            expect(silent.status == .unprocessableContent && silent.body.contains("<details open>"))
             let said = try await head.post("\(palace.desk)/\(first)/rejection", ["reason": "Нужна справка врача"])
-            #expect(said.location?.hasSuffix("done=rejected") == true)
+            expectEqual(said.location?.hasSuffix("done=rejected"), true)
             let card = "/journal/children/\(school.masha.text)/applications"
             let read = try await mother.get("\(card)/\(first)")
             Palace.isWhole(read)
@@ -211,7 +211,7 @@ import Web
 
     @Test("SE-11: a code word is hashed without its case, extra spaces and «ё», but with its accents as they were typed")
     func hashedCodeWord() {
-        #expect(Array(CodeWord.normalized(" Жёлтыи\u{306}  КОТ ").utf8) == Array("желтыи\u{306} кот".utf8))
+        expectEqual(Array(CodeWord.normalized(" Жёлтыи\u{306}  КОТ ").utf8), Array("желтыи\u{306} кот".utf8))
     }
 
     @Test("SE-11: tries are limited, also for the right word") func guessing() async throws {
@@ -223,7 +223,7 @@ import Web
             try await expectEqual(mother.post(settings, palace.form(["presence": "codeWord", "word": "птица"])).status, .seeOther)
             for number in 1...6 {
                 let tried = try await head.post("\(palace.desk)/enrolment", palace.form(["word": "слово \(number)"]))
-                #expect(tried.status == .unprocessableContent && tried.body.contains("Слишком много попыток") == (number > 5), "\(number)")
+                expect(tried.status == .unprocessableContent && tried.body.contains("Слишком много попыток") == (number > 5), "\(number)")
             }
             try await expectEqual(head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status, .unprocessableContent)
         }
@@ -263,7 +263,7 @@ import Web
                 let seen = try await mother.get(card)
                 Palace.isWhole(seen)
                 #expect(seen.body.contains(state), "\(day)")
-                #expect(seen.body.contains("по 13\u{a0}января") == (state != "действует"), "\(day)")
+                expectEqual(seen.body.contains("по 13\u{a0}января"), state != "действует", "\(day)")
                 try await expect(mother.get("/journal/contracts").body.contains(state), "\(day)")
             }
         }
@@ -274,7 +274,7 @@ import Web
                 try await expectEqual(mother.post("\(card)/refusal").location, "\(card)?done=\(done)")
             }
             let members = try await school.database.rows("select until_on from study_group_member", as: Day.self)
-            #expect(members.map(\.iso) == ["2027-03-31"])
+            expectEqual(members.map(\.iso), ["2027-03-31"])
             try await expectEqual(mother.get("\(card)/rating").status, .notFound, "the month is studied to its end")
         }
         try await school.serve(at: try Palace.noon("2027-03-31")) { [self] client in
@@ -298,7 +298,7 @@ import Web
         }
         let told = try await school.database.rows(
             "select convert_from(body, 'UTF8') from outbox where type = 'journal.enrolment.changed.v1' order by seq", as: String.self)
-        #expect(told.count == 3 && zip(told, ["enrolled", "prolonged", "left"]).allSatisfy { $0.contains("\"\($1)\"") })
+        expect(told.count == 3 && zip(told, ["enrolled", "prolonged", "left"]).allSatisfy { $0.contains("\"\($1)\"") })
     }
 
     @Test("other families see the mean of a programme once three have rated it, each child once")
@@ -309,7 +309,7 @@ import Web
             for (time, score) in scores.enumerated() {
                 try await school.database.transaction { [palace] tx in
                     let early = try ProgrammeRating.mean(of: palace.programme, in: tx)?.rating
-                    #expect(early == nil, "\(number)")
+                    expectNil(early, "\(number)")
                     let contract = UUID.v7()
                     let day = Day(year: 2026, month: 9 + time, day: 1)
                     try tx.execute(
@@ -329,6 +329,6 @@ import Web
             }
         }
         let mean = try await school.database.read { [palace] tx in try ProgrammeRating.mean(of: palace.programme, in: tx)?.rating }
-        #expect(mean?.scores == [.content: 40, .teacher: 100, .conditions: 0, .results: 50])
+        expectEqual(mean?.scores, [.content: 40, .teacher: 100, .conditions: 0, .results: 50])
     }
 }

@@ -67,17 +67,17 @@ private let before = JournalService.migrations.map { series in
         try await Migrations.apply(JournalService.migrations, to: database)
 
         let contracts = try await database.read { try StudyContract.found("c.organisation_id = \(palace.id)", in: $0) }
-        #expect(contracts.count == 5 && contracts.allSatisfy { $0.term.waitsFor == nil })
+        expect(contracts.count == 5 && contracts.allSatisfy { $0.term.waitsFor == nil })
         #expect(
             contracts.allSatisfy { $0.id == paid ? $0.payment == .paid && $0.wholePrice.kopecks == 500_000 : $0.payment == .certificate })
-        #expect(Set(contracts.filter { $0.funding?.chargedFrom == nextMonth }.map(\.id)) == [running, uncertified])
-        #expect(contracts.count { $0.funding != nil } == 2)
+        expectEqual(Set(contracts.filter { $0.funding?.chargedFrom == nextMonth }.map(\.id)), [running, uncertified])
+        expectEqual(contracts.count { $0.funding != nil }, 2)
 
         try await palace.activate()
         try await ledger.setTerms(years: [nextMonth.year: 1_000_000])
         try await expectEqual(ledger.round(at: Date()), 1, "the other child has no nominal yet")
         let request = try await ledger.request(running)
-        #expect(request.chargedFrom == nextMonth && request.agreedParentsPart == .zero && request.hours > 200)
+        expect(request.chargedFrom == nextMonth && request.agreedParentsPart == .zero && request.hours > 200)
         try await ledger.answer(request, .reserved)
         try await expectEqual(ledger.round(at: try Palace.noon(nextMonth.iso)), 0, "Ledger would decide on nothing, once and for all")
         try await expectEqual(ledger.published(FundingRequested.self, about: running).count, 1)

@@ -96,7 +96,7 @@ struct Palace: Sendable {
     static func noon(_ day: String) throws -> Date { SchoolZone.moscow.start(of: try #require(Day(day))) + 43_200 }
 
     static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style=", "missing-asset"] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 }

@@ -144,13 +144,13 @@ import Testing
             let asked = search
             let seen = try await database.read { try asked.run(on: today, limit: 100, in: $0) }
             let expected = Set(all.filter { isFound($0, search, words: wanted, on: today) }.map(\.programme.id))
-            #expect(Set(seen.map(\.id)) == expected, "\(search)")
-            #expect(seen.count == expected.count)
+            expectEqual(Set(seen.map(\.id)), expected, "\(search)")
+            expectEqual(seen.count, expected.count)
             let ways = seen.map { $0.kilometres ?? .infinity }
-            #expect(ways == ways.sorted(), "the nearest first")
+            expectEqual(ways, ways.sorted(), "the nearest first")
             for one in seen {
                 let place = all.first { $0.programme.id == one.id }?.organisation.place
-                #expect((one.kilometres == nil) == (asked.near == nil || place == nil), "what lies nowhere is no distance away")
+                expectEqual(one.kilometres == nil, asked.near == nil || place == nil, "what lies nowhere is no distance away")
             }
             found += seen.count
         }
@@ -187,7 +187,7 @@ import Testing
         for (typed, written, isFound) in cases {
             let query = try #require(SearchWords.query(typed))
             let found = try await TestDatabase.current.database.rows("select \(SearchWords.vector([written])) @@ (\(query))", as: Bool.self)
-            #expect(found == [isFound], "«\(typed)» in «\(written)»")
+            expectEqual(found, [isFound], "«\(typed)» in «\(written)»")
         }
     }
 
@@ -198,14 +198,14 @@ import Testing
         let today = try #require(Day("2026-11-20"))
         for (words, count) in [("маяк", 1), ("робототехнику в Маяке", 1), ("робототехника маяк", 1), ("маяк шахматы", 0), ("!", 1)] {
             let found = try await database.read { try ProgrammeSearch(words: words).run(on: today, limit: 9, in: $0) }
-            #expect(found.count == count, "\(words)")
+            expectEqual(found.count, count, "\(words)")
         }
         let renamed = SchoolChanged(
             schoolID: school, version: 2, name: "Центр «Орлёнок-2»", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
         try await database.transaction { try Directory.apply([Told(renamed)], in: $0) }
         for (words, count) in [("маяк", 0), ("Орленок 2", 1), ("роботы в Орлёнке", 1)] {
             let found = try await database.read { try ProgrammeSearch(words: words).run(on: today, limit: 9, in: $0) }
-            #expect(found.count == count, "\(words), after the renaming")
+            expectEqual(found.count, count, "\(words), after the renaming")
         }
     }
 
@@ -219,7 +219,7 @@ import Testing
         for (day, count) in [("2026-08-20", 0), ("2026-10-02", 0), ("2026-10-03", 1)] {
             let today = try #require(Day(day))
             let found = try await database.read { try ProgrammeSearch(born: born).run(on: today, limit: 9, in: $0) }
-            #expect(found.count == count, "\(day)")
+            expectEqual(found.count, count, "\(day)")
         }
     }
 
@@ -231,21 +231,21 @@ import Testing
         ]
         let first = try #require(Day("2026-09-01"))
         var group = ProgrammeGroup(id: .v7(), programmeID: .v7(), starts: first, ends: first + 14, times: times)
-        #expect(group.hours == (3 * 90 + 2 * 60) / 45)
+        expectEqual(group.hours, (3 * 90 + 2 * 60) / 45)
         group.ends = first + 2
-        #expect(group.hours == 2)
+        expectEqual(group.hours, 2)
         group.statedHours = 72
-        #expect(group.hours == 72)
+        expectEqual(group.hours, 72)
     }
 
     @Test("a way is as long as on a map; what is typed otherwise than maps write it is no place") func coordinates() throws {
         let moscow = try #require(Coordinates("55.7558, 37.6173"))
         let petersburg = try #require(Coordinates("59.9343 30.3351"))
         #expect((630...637).contains(moscow.kilometres(to: petersburg)))
-        #expect(moscow.kilometres(to: moscow) == 0)
-        #expect(Coordinates(moscow.text) == moscow)
+        expectEqual(moscow.kilometres(to: moscow), 0)
+        expectEqual(Coordinates(moscow.text), moscow)
         for wrong in ["", "55.7558", "91, 37", "55, 181", "55,7558, 37,6173", "дом 5", "nan, 1", "1e1, 2", "55.7.5, 37"] {
-            #expect(Coordinates(wrong) == nil, "\(wrong)")
+            expectNil(Coordinates(wrong), "\(wrong)")
         }
     }
 
@@ -257,7 +257,7 @@ import Testing
         ] {
             let today = try #require(Day(day))
             let birthday = try #require(Day(born))
-            #expect(Programme.age(on: today, born: birthday) == age, "\(day)")
+            expectEqual(Programme.age(on: today, born: birthday), age, "\(day)")
         }
     }
 }

@@ -36,7 +36,7 @@ import Web
     ]
 
     private static func isWhole(_ seen: Browser.Seen) {
-        #expect(seen.status == .ok)
+        expectEqual(seen.status, .ok)
         for wrong in ["[[", "{{", " style=", "missing-asset"] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 
@@ -64,7 +64,7 @@ import Web
             let desk = try await make(director)
             try await expectEqual(school.database.rows("select title from programme", as: String.self), ["Шахматы для начинающих"])
             let groups = try await school.database.rows("select id from programme_group", as: UUID.self)
-            #expect(groups.count == 1, "sent twice it is one group")
+            expectEqual(groups.count, 1, "sent twice it is one group")
             let group = try #require(groups.first)
             for page in [
                 "\(root)/programmes", "\(root)/organisation", "\(root)/new-programme", desk, "\(desk)/groups",
@@ -125,7 +125,7 @@ import Web
             let own = "/journal/children/\(school.masha.text)/navigator"
             Self.isWhole(try await mother.get(own))
             let wrong = try await mother.post(own, ["born": "2019-12-03", "near": "", "coordinates": "Набережная, 7"])
-            #expect(
+            expect(
                 wrong.status == .unprocessableContent && wrong.body.contains("value=\"Набережная, 7\"")
                     && wrong.body.contains("value=\"2019-12-03\""))
             try await expectEqual(
@@ -238,14 +238,14 @@ import Web
                 ("about", String(repeating: "а", count: 5001)),
             ] {
                 let seen = try await director.post("\(root)/new-programme", Self.chess.merging([field: value]) { $1 })
-                #expect(seen.status == .unprocessableContent, "\(field) «\(value.prefix(9))»")
+                expectEqual(seen.status, .unprocessableContent, "\(field) «\(value.prefix(9))»")
                 if field != "title" { #expect(seen.body.contains("value=\"Шахматы для начинающих\"")) }
             }
             try await expectEqual(school.database.rows("select count(*) from programme", as: Int.self), [0])
             let desk = try await make(director)
             for (field, value) in [("ends", "2026-08-31"), ("starts", "вчера"), ("places", "0"), ("until-2", "15:00"), ("until-4", "")] {
                 let seen = try await director.post("\(desk)/groups", Self.group.merging([field: value, "once": "b"]) { $1 })
-                #expect(seen.status == .unprocessableContent && seen.body.contains("value=\"Группа 1\""), "\(field) «\(value)»")
+                expect(seen.status == .unprocessableContent && seen.body.contains("value=\"Группа 1\""), "\(field) «\(value)»")
             }
             try await expectEqual(
                 director.post("\(root)/organisation", Self.organisation.merging(["site": "javascript:alert(1)"]) { $1 }).status,
@@ -264,10 +264,10 @@ import Web
             try await expectEqual(
                 director.post("\(root)/new-programme", Self.chess.merging(["price": "1 200 руб"]) { $1 }).status, .seeOther)
             let made = try await school.database.read { [school] in try Programme.of(school.school, in: $0) }
-            #expect(made.map(\.price) == [Money(roubles: 1200)])
+            expectEqual(made.map(\.price), [Money(roubles: 1200)])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let search = try await mother.get("/journal/programmes?q=\(String(repeating: "a", count: 201))")
-            #expect(search.status == .ok && search.body.contains("id=\"q-wrong\">Напишите не больше 200 знаков."))
+            expect(search.status == .ok && search.body.contains("id=\"q-wrong\">Напишите не больше 200 знаков."))
         }
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Journal
@@ -20,7 +21,7 @@ import Testing
             ("ул. Набережная 70", 3), ("8 марта 15", 4), ("Речной, пр. Ленина, 12", 5), ("г. Заречный, Ленина 10", 6),
         ])
     func placed(typed: String, index: Int) {
-        #expect(StreetAddress(typed)?.neighbour(among: Self.organisations)?.address == Self.organisations[index].address)
+        expectEqual(StreetAddress(typed)?.neighbour(among: Self.organisations)?.address, Self.organisations[index].address)
     }
 
     @Test(
@@ -30,6 +31,6 @@ import Testing
             "٣ ½ 99999999999999999999",
         ])
     func unplaced(typed: String) {
-        #expect(StreetAddress(typed)?.neighbour(among: Self.organisations) == nil)
+        expectNil(StreetAddress(typed)?.neighbour(among: Self.organisations))
     }
 }

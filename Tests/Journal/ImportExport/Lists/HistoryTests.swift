@@ -93,7 +93,7 @@ import Testing
             7Б,2026-11-25,2,Биология,,Принести листья,
             """
         let first = try await lessons(list)
-        #expect(first.taken == 4 && first.bad.isEmpty && first.notes.isEmpty, "\(first)")
+        expect(first.taken == 4 && first.bad.isEmpty && first.notes.isEmpty, "\(first)")
         try await expectEqual(
             told(),
             [
@@ -104,7 +104,7 @@ import Testing
             select concat_ws('|', day, number, subject, topic, homework, due_on, to_char(recorded_at at time zone 'Europe/Moscow', 'MM-DD HH24:MI'))
             from lesson order by day
             """, as: String.self)
-        #expect(written.first == "2026-09-04|3|Биология|Клетка|§ 1|2026-09-09|09-04 11:15")
+        expectEqual(written.first, "2026-09-04|3|Биология|Клетка|§ 1|2026-09-09|09-04 11:15")
         #expect(written[2].hasSuffix("Корень|11-20 12:47"))
         try await expectEqual(lessons(list), first)
         // An empty cell contradicts nothing, a full one replaces.
@@ -136,7 +136,7 @@ import Testing
             7Б,11 сентября,3,Химия,День
             7Б,2026-09-02,7,,Без предмета
             """)
-        #expect(report.taken == 2 && report.notes.count == 1 && report.bad.map(\.line).sorted() == [4, 5, 6, 7, 8, 9, 10, 11], "\(report)")
+        expect(report.taken == 2 && report.notes.count == 1 && report.bad.map(\.line).sorted() == [4, 5, 6, 7, 8, 9, 10, 11], "\(report)")
         let marks = try await take(
             .marks,
             """
@@ -146,14 +146,14 @@ import Testing
             P2,2026-09-04,,Физика,4,,
             P1,2026-09-03,,Химия,4,,
             """)
-        #expect(marks.taken == 3 && marks.bad.map(\.line) == [3], "\(marks)")
+        expect(marks.taken == 3 && marks.bad.map(\.line) == [3], "\(marks)")
         let given = try await database.rows(
             """
             select concat_ws(' ', subject, value, weight, work, to_char(given_at at time zone 'Europe/Moscow', 'MM-DD HH24:MI'))
             from mark join lesson on lesson.id = lesson_id order by value desc, subject
             """, as: String.self)
         // No bell rings for a fifth lesson: its marks stand at noon.
-        #expect(given == ["Физика 5 2 Контрольная 09-04 11:15", "Физика 4 2 Контрольная 09-04 11:15", "Химия 4 1 09-03 12:00"])
+        expectEqual(given, ["Физика 5 2 Контрольная 09-04 11:15", "Физика 4 2 Контрольная 09-04 11:15", "Химия 4 1 09-03 12:00"])
         try await expect(told().allSatisfy { $0.contains("history") })
         try await expectEqual(take(.absences, "pupil_number,date,number,state\nP1,2026-09-04,3,absent\nP2,2026-11-18,,excused\n").taken, 2)
     }
@@ -162,7 +162,7 @@ import Testing
     func oneMark() async throws {
         try await open()
         let first = try await take(.marks, "pupil_number,date,number,value\nP1,2026-11-18,2,4\nP1,2026-11-18,2,3\nP1,2026-11-18,2,4\n")
-        #expect(first.taken == 2 && first.bad.map(\.line) == [3], "\(first)")
+        expect(first.taken == 2 && first.bad.map(\.line) == [3], "\(first)")
         _ = try await take(.marks, "pupil_number,date,number,value,comment\nP1,2026-11-18,2,5,пересдал\n")
         try await expectEqual(database.rows("select value || previous || version || comment from mark", as: String.self), ["542пересдал"])
         // Everything that is known of a mark is told anew when its work gets a name.
@@ -181,7 +181,7 @@ import Testing
             """
         for _ in 1...2 {
             let report = try await take(.marks, list)
-            #expect(report.taken == 3 && report.bad.isEmpty, "\(report)")
+            expect(report.taken == 3 && report.bad.isEmpty, "\(report)")
         }
         try await expectEqual(
             database.rows("select concat_ws(' ', place, value, version) from mark order by place, value", as: String.self),
@@ -208,7 +208,7 @@ import Testing
             P1,2026-11-20,Сегодня молодец,both,,S1
             """
         let first = try await take(.remarks, list)
-        #expect(first.taken == 4 && first.waiting == 1 && first.bad.map(\.line) == [4, 5], "\(first)")
+        expect(first.taken == 4 && first.waiting == 1 && first.bad.map(\.line) == [4, 5], "\(first)")
         try await expectEqual(take(.remarks, list), first)
         let said = try await database.rows(
             """
@@ -216,8 +216,9 @@ import Testing
             union all select concat_ws('|', body, subject, written_by_name, to_char(written_at at time zone 'Europe/Moscow', 'HH24:MI')) from comment
             order by 1
             """, as: String.self)
-        #expect(
-            said.map { $0.replacing("\u{A0}", with: " ") } == [
+        expectEqual(
+            said.map { $0.replacing("\u{A0}", with: " ") },
+            [
                 "Забыла форму|А. И. Ветрова|12:00", "Отличный доклад|Биология|А. И. Ветрова|10:10",
                 "Помог на субботнике|Мария Ивановна|12:00",
                 "Сегодня молодец|А. И. Ветрова|12:47",
@@ -233,7 +234,7 @@ import Testing
         let taken = try await database.transaction {
             try WaitingLines.apply(school: school, arrived: ("P7", seventh), at: Self.now, in: $0, outbox: outbox)
         }
-        #expect(taken == 1)
+        expectEqual(taken, 1)
         let (own, parents) = try await database.read { tx in
             let day = { (text: String) in Day(text) ?? Day(daysSince1970: 0) }
             return (
@@ -241,6 +242,6 @@ import Testing
                 try Remark.of([seventh.id], from: day("2026-10-01"), to: day("2026-10-31"), withRemarks: true, in: tx)
             )
         }
-        #expect(own.isEmpty && parents.map(\.text) == ["Спорит"])
+        expect(own.isEmpty && parents.map(\.text) == ["Спорит"])
     }
 }

@@ -46,9 +46,9 @@ import Testing
         func check(_ kind: TableKind, _ table: String, _ sample: String, _ run: @escaping Import) async throws {
             let book = SampleBook(sample)
             let plain = try await tried(book.xlsx, as: kind, into: table, run)
-            #expect(plain.split(separator: "\n").first == "1 lines taken", "\(kind.name): \(plain)")
+            expectEqual(plain.split(separator: "\n").first, "1 lines taken", "\(kind.name): \(plain)")
             let vanished = await AddedCells.vanished(from: book, seeds: 0..<8) { try await tried($0, as: kind, into: table, run) }
-            #expect(vanished == [], "\(kind.name)")
+            expectEqual(vanished, [], "\(kind.name)")
         }
         try await check(ListKind.bells, "bell", "Урок;Начало;Конец\n1;8:00;8:40") { try ImportBells(table: $0).run(school: id, in: $1) }
         try await check(ListKind.terms, "term", "Название;Начало;Конец\nОсень;01.09.2026;25.10.2026") {
@@ -111,7 +111,7 @@ import Testing
             let files = "/journal/schools/\(school.school.text)/timetable-files"
             let form = ["from": "2026-11-23"]
             let dayless = try await deputy.post(files, form, file: "file", named: "grid.xlsx", SampleBook("№;7Б\n1;Химия").xlsx)
-            #expect(dayless.status == .unprocessableContent && dayless.body.contains("не найден день недели"))
+            expect(dayless.status == .unprocessableContent && dayless.body.contains("не найден день недели"))
             let list = Data("Класс;День;Урок;Предмет;Учитель;Преподаватель;Заметка\n7Б;чт;2;Химия;S1;S2;Халаты\n".utf8)
             let address = try #require(try await deputy.post(files, form, file: "file", named: "list.csv", list).location)
             let asked = try await deputy.get(address).body
@@ -187,7 +187,7 @@ import Testing
             #expect(preview.contains("Химия") && preview.contains("2026-11-23"))
             try await expectEqual(deputy.get(address + "/columns").status, hasItsFile ? .ok : .notFound)
             let taken = try await deputy.post(address, ["from": "2026-11-23", "take": "yes"])
-            #expect(taken.location == files + "?taken=1")
+            expectEqual(taken.location, files + "?taken=1")
             try await expectEqual(deputy.get(address).status, .notFound)
         }
     }

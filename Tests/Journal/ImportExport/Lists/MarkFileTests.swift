@@ -42,12 +42,13 @@ import Testing
             ;Средний балл;5;;3.3;;
             Учитель Ветрова А. П.
             """, merges: ["C2:D2", "A2:A3", "B2:B3"])
-        #expect(
-            cells(file) == [
+        expectEqual(
+            cells(file),
+            [
                 "Фионова Ада 2026-12-23 5", "Фионова Ада 2026-12-25 н", "Фионова Ада 2027-01-13 4/3",
                 "Фионова Ада 2 4", "Агапов Егор 2027-01-13 3",
             ])
-        #expect(file.grids.first?.titles.map(\.text) == ["Журнал 7Б по биологии"])
+        expectEqual(file.grids.first?.titles.map(\.text), ["Журнал 7Б по биологии"])
         let said: String = file.account.lines.joined(separator: "\n")
         #expect(said.contains("Column «Средний балл»") && said.contains("It is a total.") && said.contains("Ветрова"))
     }
@@ -89,8 +90,8 @@ import Testing
             let day: String? = column.heading?.day(inYear: 2026).map { "\($0.day)" }
             return [day, column.work?.title, column.work?.stored.weightText].compactMap(\.self).joined(separator: " ")
         }
-        #expect(columns.joined(separator: "|") == expected)
-        #expect(grids.flatMap(\.rows).map(\.pupil) == ["Агеев Иван"])
+        expectEqual(columns.joined(separator: "|"), expected)
+        expectEqual(grids.flatMap(\.rows).map(\.pupil), ["Агеев Иван"])
     }
 
     @Test("A list without days or periods is refused") func noTable() {
@@ -108,15 +109,15 @@ import Testing
             "н/п": "н/п", "оп 10": "оп", "зач": "зач", "н н": "н н", "5.0": "5", "4,00 3.0": "4 3",
             "5 (к/р), 4 (тест)": "5 4", "5×2": "5",
         ]
-        for (text, meant) in texts { #expect(read(text) == meant, "\(text)") }
-        for text in ["54", "1", "н/а", "5 за доску", "4.67", ".", "5 (2)", "5×11", "5 к/р 4"] { #expect(read(text) == nil, "\(text)") }
+        for (text, meant) in texts { expectEqual(read(text), meant, "\(text)") }
+        for text in ["54", "1", "н/а", "5 за доску", "4.67", ".", "5 (2)", "5×11", "5 к/р 4"] { expectNil(read(text), "\(text)") }
     }
 
     @Test("A title names one subject, in any case") func titles() {
-        #expect(subjects.found(in: "Журнал 7Б по русскому языку") == "Русский язык")
-        #expect(subjects.found(in: "Оценки по истории") == "История")
-        #expect(subjects.found(in: "История и литература") == nil)
-        #expect(GridHeading.schoolYear(in: "2025–2026 учебный год") == 2025)
-        #expect(GridHeading.part(in: "Итоги II четверти") == .part(.period(2), unit: "ч"))
+        expectEqual(subjects.found(in: "Журнал 7Б по русскому языку"), "Русский язык")
+        expectEqual(subjects.found(in: "Оценки по истории"), "История")
+        expectNil(subjects.found(in: "История и литература"))
+        expectEqual(GridHeading.schoolYear(in: "2025–2026 учебный год"), 2025)
+        expectEqual(GridHeading.part(in: "Итоги II четверти"), .part(.period(2), unit: "ч"))
     }
 }

@@ -141,7 +141,7 @@ import Web
             let expected: [String] = [
                 "11 5 10", "11 3 Контрольная работа 30", "11 5 Контрольная работа 30", "18 4 Тест 15", "18 2 Ответ на уроке 10",
             ]
-            #expect(marks == expected)
+            expectEqual(marks, expected)
             try await expect(!load("Биология", text, by: head).contains("name=\"take\""))
         }
     }
@@ -215,7 +215,7 @@ import Web
             let results: [String] = try await school.database.rows(
                 "select concat_ws(' ', year, grade, title, subject, value, set_on) from result order by year",
                 as: String.self)
-            #expect(results == ["2025 6 год Биология 4 2026-05-31", "2026 7 2-я четверть История 5 2026-12-28"])
+            expectEqual(results, ["2025 6 год Биология 4 2026-05-31", "2026 7 2-я четверть История 5 2026-12-28"])
             try await expectEqual(news(), [])
         }
     }

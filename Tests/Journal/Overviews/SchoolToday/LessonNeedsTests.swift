@@ -13,10 +13,10 @@ import Testing
     @Test("Quarters begin on working Mondays, the first with September", arguments: 2024...2060)
     func quarters(year: Int) throws {
         let terms: [SchoolCalendar.Term] = UsualYear.terms(from: try #require(Day(year: year, month: 9, day: 1)))
-        #expect(terms.count == 4 && terms[0].starts.month == 9 && terms[0].starts.day <= 3)
+        expect(terms.count == 4 && terms[0].starts.month == 9 && terms[0].starts.day <= 3)
         for term in terms { #expect(term.starts.isWorkingDay && term.ends.isWorkingDay && term.starts < term.ends) }
         for (term, next) in zip(terms, terms.dropFirst()) {
-            #expect(next.starts.weekday == 1 && term.ends.days(until: next.starts) > 7)
+            expect(next.starts.weekday == 1 && term.ends.days(until: next.starts) > 7)
         }
     }
 
@@ -30,8 +30,8 @@ import Testing
         let today: Day = try #require(Day(day))
         let empty = SchoolCalendar(terms: [], unusual: [:])
         let proposed: [SchoolCalendar.Term] = ComingYear(toEnterIn: empty, today: today).proposal(after: empty)
-        #expect(proposed.first?.starts.year == year)
-        #expect(ComingYear(toEnterIn: SchoolCalendar(terms: proposed, unusual: [:]), today: today).year == year)
+        expectEqual(proposed.first?.starts.year, year)
+        expectEqual(ComingYear(toEnterIn: SchoolCalendar(terms: proposed, unusual: [:]), today: today).year, year)
     }
 
     @Test("In August a school is proposed its own terms again") func august() throws {
@@ -39,7 +39,7 @@ import Testing
         let own: SchoolCalendar.Term = .init(name: "1 триместр", starts: today - 348, ends: today - 260)
         let calendar = SchoolCalendar(terms: [own], unusual: [:])
         let proposed: [SchoolCalendar.Term] = ComingYear(toEnterIn: calendar, today: today).proposal(after: calendar)
-        #expect(proposed.map(\.name) == ["1 триместр"] && proposed.first?.starts.iso == "2027-09-01")
+        expect(proposed.map(\.name) == ["1 триместр"] && proposed.first?.starts.iso == "2027-09-01")
     }
 
     @Test("Public holidays lie within them, with the days off that the Labour Code or a decree moves")
@@ -48,7 +48,7 @@ import Testing
         let calendar = SchoolCalendar(terms: [], unusual: [:])
         let days: [Day] = PublicHolidays(within: UsualYear.terms(from: today), calendar, today: today).days
         let expected: [String] = ["2026-11-04", "2027-02-22", "2027-02-23", "2027-03-08", "2027-05-01", "2027-05-03", "2027-05-10"]
-        #expect(days.map(\.iso) == expected)
+        expectEqual(days.map(\.iso), expected)
     }
 }
 
@@ -102,7 +102,7 @@ struct LessonNeedsTests {
             try await expectEqual(Self.open(head, root), [])
             // 4 November has passed in a stored term, and keeps its lessons.
             let days: [Day] = try await school.database.rows("select day from unusual_day order by day", as: Day.self)
-            #expect(days.first?.iso == "2026-12-31" && days.last?.iso == "2027-02-23")
+            expect(days.first?.iso == "2026-12-31" && days.last?.iso == "2027-02-23")
         }
     }
 }

@@ -22,17 +22,17 @@ import Web
         let found = SchoolQuery.readings(of: typed, classes: Self.classes).map { query in
             gradebooks.filter { query.fits($0.name) && query.isAll(in: $0.subject) }.map { "\($0.name.compact) \($0.subject)" }
         }
-        #expect(found.first { !$0.isEmpty } == ["7Б Алгебра"])
+        expectEqual(found.first { !$0.isEmpty }, ["7Б Алгебра"])
     }
 
     @Test func classesAndNames() {
         func first(_ typed: String) -> SchoolQuery? { SchoolQuery.readings(of: typed, classes: Self.classes).first }
-        #expect(first("7A")?.letter == "А" && first("7,")?.letter == "Б" && first("9.1")?.letter == "1")
-        #expect(first("11 физ")?.grade == 11 && first("11 физ")?.words == ["физ"])
-        #expect(first("7 био")?.letter == nil && first("7 био")?.words == ["био"])
-        #expect(first("Фёдорова А.")?.isAll(in: "Федорова Анна Ильинична") == true)
-        #expect(first("физ-ра")?.isAll(in: "Физическая культура") == true && first("физ-ра")?.isAll(in: "Физика") == false)
-        #expect(first("") == nil && first("?!") == nil && first("99999999999999999999")?.grade == nil)
+        expect(first("7A")?.letter == "А" && first("7,")?.letter == "Б" && first("9.1")?.letter == "1")
+        expect(first("11 физ")?.grade == 11 && first("11 физ")?.words == ["физ"])
+        expect(first("7 био")?.letter == nil && first("7 био")?.words == ["био"])
+        expectEqual(first("Фёдорова А.")?.isAll(in: "Федорова Анна Ильинична"), true)
+        expect(first("физ-ра")?.isAll(in: "Физическая культура") == true && first("физ-ра")?.isAll(in: "Физика") == false)
+        expect(first("") == nil && first("?!") == nil && first("99999999999999999999")?.grade == nil)
     }
 }
 
@@ -42,7 +42,7 @@ import Web
 
     private static func text(_ reader: Browser, _ address: String) async throws -> String {
         let seen = try await reader.get(address)
-        #expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(address)")
+        expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(address)")
         return seen.body.replacing("\u{A0}", with: " ").replacing("&amp;", with: "&")
     }
 
@@ -116,7 +116,7 @@ import Web
                 try Directory.apply([Told(enrolled)], in: tx)
                 let week = try NamedRows(text: School.timetable + "\n7А,mon,2,Биология,S3,12\n7А,mon,3,История,S2,14")
                 let imported = try ImportTimetable(table: week).run(school: school.school, at: School.noon, in: tx)
-                #expect(imported.bad == [])
+                expectEqual(imported.bad, [])
             }
             let head = try await school.reader(school.director, client)
             let teacher = try await school.reader(school.biologist, client)
@@ -147,7 +147,7 @@ import Web
         let gone = PupilDay(
             passages: [.init(time: time, isEntering: false)], lessons: [], notes: [], day: SchoolZone.moscow.day(of: School.noon),
             isGateInUse: true)
-        #expect([false, true].map { ClassPresence(known, [(pupil, gone)], at: time, isDayOver: $0).here } == [0, 1])
+        expectEqual([false, true].map { ClassPresence(known, [(pupil, gone)], at: time, isDayOver: $0).here }, [0, 1])
         // Who has missed only the last lesson did come, and his absence still needs checking.
         let (first, second) = try (#require(TimeOfDay("9:00")), #require(TimeOfDay("10:00")))
         let lessons: [PupilDay.Lesson] = [
@@ -157,8 +157,8 @@ import Web
         let partly = PupilDay(passages: [], lessons: lessons, notes: [], day: SchoolZone.moscow.day(of: School.noon), isGateInUse: false)
         let during: ClassPresence = ClassPresence(known, [(pupil, partly)], at: time)
         let after: ClassPresence = ClassPresence(known, [(pupil, partly)], at: time, isDayOver: true)
-        #expect(during.here == 0 && during.missing.count == 1 && during.unclear.isEmpty)
-        #expect(after.here == 1 && after.missing.isEmpty && after.unclear.count == 1)
+        expect(during.here == 0 && during.missing.count == 1 && during.unclear.isEmpty)
+        expect(after.here == 1 && after.missing.isEmpty && after.unclear.count == 1)
         try await school.serve(at: School.noon.addingTimeInterval(6 * 3600)) { [school, root] client in
             let page = try await Self.text(school.reader(school.director, client), root + "/today")
             #expect(page.contains("уроки закончились") && page.contains("Сегодня пришли 0 из 2") && page.contains("нет сведений: 2"))
@@ -234,11 +234,11 @@ import Web
                 )
             }
             let presence = ClassPresence(known, pupils, at: time)
-            #expect(presence.isMuchIll == isMuch && presence.here == all - ill)
+            expect(presence.isMuchIll == isMuch && presence.here == all - ill)
             let drawing = SeatDrawing([presence], largest: all)
             let dots = drawing.dots.split(separator: "M").count
             let rings = drawing.rings.split(separator: "M").count
-            #expect(dots == all - ill && rings == ill)
+            expect(dots == all - ill && rings == ill)
         }
     }
 }

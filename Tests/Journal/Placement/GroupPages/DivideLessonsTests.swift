@@ -44,7 +44,7 @@ import Web
                 try await expectEqual(send(wrong).status, .unprocessableContent, "\(wrong)")
             }
             let clash = try await send(["teacher-\(second)": school.biologist.text])
-            #expect(clash.status == .unprocessableContent && clash.body.contains("name=\"anyway\"") && clash.body.contains("value=\"31\""))
+            expect(clash.status == .unprocessableContent && clash.body.contains("name=\"anyway\"") && clash.body.contains("value=\"31\""))
             try await expect(biologist.post("\(root)/divided-lessons", form).status != .seeOther)
             for _ in 1...2 { try await expectEqual(send([:]).status, .seeOther) }
 
@@ -66,9 +66,9 @@ import Web
             let second = try #require(
                 try await school.database.rows("select id from study_group where title = '2 группа'", as: UUID.self).first)
             let gradebook = try await school.reader(school.stranger, client).get("/journal/groups/\(second.text)/gradebook")
-            #expect(gradebook.status == .ok && gradebook.body.contains("Белова") && !gradebook.body.contains("Агапов"))
+            expect(gradebook.status == .ok && gradebook.body.contains("Белова") && !gradebook.body.contains("Агапов"))
             let late = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.egor.text)": "4"])
-            #expect(late.status == .seeOther, "the class's teacher can finish its earlier lessons")
+            expectEqual(late.status, .seeOther, "the class's teacher can finish its earlier lessons")
         }
     }
 }

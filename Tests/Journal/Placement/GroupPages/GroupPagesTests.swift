@@ -137,11 +137,11 @@ private struct Gymnasium: Sendable {
             try await expectEqual(deputy.post(school.division, form).status, .seeOther)
             // Sent again it divides nothing twice, and says so beside its field.
             let again = try await deputy.post(school.division, form)
-            #expect(again.status == .unprocessableContent && again.body.contains("уже разделён"))
+            expect(again.status == .unprocessableContent && again.body.contains("уже разделён"))
             let groups = try await school.groups()
             let first = try #require(groups["1 группа"])
             let second = try #require(groups["2 группа"])
-            #expect(first.members == Set(school.pupils.prefix(3)) && second.members == Set(school.pupils.suffix(3)))
+            expect(first.members == Set(school.pupils.prefix(3)) && second.members == Set(school.pupils.suffix(3)))
 
             // Somebody new is in no group until he is placed; what another has changed meanwhile stays.
             let new = UUID.v7()
@@ -162,20 +162,20 @@ private struct Gymnasium: Sendable {
             ]
             for _ in 1...2 { try await expectEqual(deputy.post(school.page, placing).status, .seeOther) }
             let placed = try await school.groups()
-            #expect(placed["1 группа"]?.members == first.members && placed["2 группа"]?.members == second.members.union([new]))
+            expect(placed["1 группа"]?.members == first.members && placed["2 группа"]?.members == second.members.union([new]))
             try await expect(!deputy.get(school.page).body.contains("Без группы: И"))
 
             let teacher = try await school.visitor(school.school.english, client)
             let own = try await teacher.get("/journal/groups")
             #expect(own.body.contains("1 группа") && !own.body.contains("2 группа") && !own.body.contains("Разделить"))
             let members = try await teacher.get("/journal/groups/\(first.id.text)")
-            #expect(members.status == .ok && members.body.contains("Агапов") && !members.body.contains("Ежова"))
+            expect(members.status == .ok && members.body.contains("Агапов") && !members.body.contains("Ежова"))
             try await expectEqual(teacher.get("/journal/groups/\(second.id.text)").status, .notFound)
             try await expectEqual(teacher.get(school.page).status, .notFound)
             try await expectEqual(teacher.get("/journal/children/\(moved.text)/remarks").status, .ok)
             try await expectEqual(teacher.get("/journal/children/\(new.text)/remarks").status, .notFound)
             let json = try await teacher.get("/journal/groups/\(first.id.text).json", accept: "application/json")
-            #expect(json.status == .ok && json.body.contains("Агапов"))
+            expect(json.status == .ok && json.body.contains("Агапов"))
         }
     }
 
@@ -186,7 +186,7 @@ private struct Gymnasium: Sendable {
             let form = [("subject", "Труд"), ("count", "2"), ("deal", "byGender"), ("with", ""), ("from", school.school.today.iso)]
             try await expectEqual(deputy.post(school.division, form).status, .seeOther)
             let group = try #require(try await school.groups()["Девочки"])
-            #expect(group.members == Set([1, 3, 5].map { school.pupils[$0] }))
+            expectEqual(group.members, Set([1, 3, 5].map { school.pupils[$0] }))
             let paths = ["/journal/groups", school.page, "/journal/groups/\(group.id.text)"]
             for family in [
                 try await school.visitor(school.mother, client), try await school.visitor(school.pupils[1], client, isPupil: true),
@@ -196,7 +196,7 @@ private struct Gymnasium: Sendable {
             let classTeacher = try await school.visitor(school.classTeacher, client)
             for path in paths {
                 let seen = try await classTeacher.get(path)
-                #expect(seen.status == .ok && !seen.body.contains("method=\"post\""), "\(path)")
+                expect(seen.status == .ok && !seen.body.contains("method=\"post\""), "\(path)")
             }
             try await expectEqual(classTeacher.post(school.division, form).status, .notFound)
             try await expectEqual(classTeacher.post("/journal/groups/\(group.id.text)", [("title", "Моя")]).status, .notFound)
@@ -212,26 +212,26 @@ private struct Gymnasium: Sendable {
             let other = school.school.other.text
             let merged = [("kind", "merged"), ("title", "7А + 7Б"), ("subject", "Физкультура"), ("class", one)]
             let alone = try await deputy.post(address, merged)
-            #expect(alone.status == .unprocessableContent && alone.body.contains("хотя бы два класса") && alone.body.contains("7А + 7Б"))
+            expect(alone.status == .unprocessableContent && alone.body.contains("хотя бы два класса") && alone.body.contains("7А + 7Б"))
             try await expectEqual(deputy.post(address, merged + [("class", other)]).status, .seeOther)
             let club = [("id", UUID.v7().text), ("kind", "club"), ("title", "Шахматы"), ("subject", "Шахматы")]
             let page = try #require(try await deputy.post(address, club).location)
             try await expectEqual(deputy.post(address, club).location, page)
             let chosen = try await deputy.get("\(page)?class=\(one)")
-            #expect(chosen.status == .ok && chosen.body.contains("Белова"))
+            expect(chosen.status == .ok && chosen.body.contains("Белова"))
             let late = try await deputy.post("\(page)/pupils", [("from", "завтра"), ("home", one), ("pupil", school.pupils[0].text)])
-            #expect(late.status == .unprocessableContent && late.body.contains("value=\"\(school.pupils[0].text)\" checked"))
+            expect(late.status == .unprocessableContent && late.body.contains("value=\"\(school.pupils[0].text)\" checked"))
             #expect(late.body.contains("id=\"from-pupils-wrong\"") && !late.body.contains("id=\"from-wrong\""), "at its own field")
             let nobody = try await deputy.post("\(page)/pupils", [("from", school.school.today.iso), ("home", one)])
-            #expect(nobody.status == .unprocessableContent && nobody.body.contains("Отметьте, кого добавить в группу"))
+            expect(nobody.status == .unprocessableContent && nobody.body.contains("Отметьте, кого добавить в группу"))
             let joining = [("from", school.school.today.iso), ("home", one)] + school.pupils.prefix(2).map { ("pupil", $0.text) }
             for _ in 1...2 { try await expectEqual(deputy.post("\(page)/pupils", joining).status, .seeOther) }
             var groups = try await school.groups()
-            #expect(groups.count == 2 && groups["7А + 7Б"]?.members == Set(school.pupils))
-            #expect(groups["Шахматы"]?.members == Set(school.pupils.prefix(2)))
+            expect(groups.count == 2 && groups["7А + 7Б"]?.members == Set(school.pupils))
+            expectEqual(groups["Шахматы"]?.members, Set(school.pupils.prefix(2)))
             try await expectEqual(deputy.post("\(page)/pupils/\(school.pupils[0].text)/end", []).status, .seeOther)
             groups = try await school.groups()
-            #expect(groups["Шахматы"]?.members == [school.pupils[1]])
+            expectEqual(groups["Шахматы"]?.members, [school.pupils[1]])
             try await expectEqual(deputy.post("\(page)/end", []).location, "/journal/groups")
             try await expect(school.groups()["Шахматы"] == nil)
             try await expectEqual(deputy.post(address, [("kind", "club"), ("title", " "), ("subject", "x")]).status, .unprocessableContent)

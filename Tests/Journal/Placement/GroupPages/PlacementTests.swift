@@ -51,8 +51,8 @@ import Web
                 try await expect(head.get(page).body.replacing("\u{A0}", with: " ").contains(words), "\(page)")
             }
             let report = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=class-teacher&part=1")
-            #expect(report.figure("Отличники")?.text == "1")
-            #expect(report.lines("Не по всем предметам есть оценки") == ["Белова Маша | Английский язык"])
+            expectEqual(report.figure("Отличники")?.text, "1")
+            expectEqual(report.lines("Не по всем предметам есть оценки"), ["Белова Маша | Английский язык"])
 
             let own = "?pupil=\(school.masha.text)"
             for page in [root + "/placement", root + "/placement/part" + own] {
@@ -121,6 +121,6 @@ import Web
             ("Курс по выбору", 3, false),
         ])
     func compulsory(subject: String, subgroups: Int, isCompulsory: Bool) {
-        #expect(CompulsorySubject.isCompulsory(subject, subgroups: subgroups) == isCompulsory)
+        expectEqual(CompulsorySubject.isCompulsory(subject, subgroups: subgroups), isCompulsory)
     }
 }

@@ -69,7 +69,7 @@ import Web
     }
 
     @Test("a task with files may be set in spring for September") func lastDue() {
-        #expect(ExtraHomework.lastDue(setOn: TurningSchool.day("2026-05-20")).iso == "2026-09-30")
-        #expect(ExtraHomework.lastDue(setOn: TurningSchool.day("2026-11-01")).iso == "2026-12-31")
+        expectEqual(ExtraHomework.lastDue(setOn: TurningSchool.day("2026-05-20")).iso, "2026-09-30")
+        expectEqual(ExtraHomework.lastDue(setOn: TurningSchool.day("2026-11-01")).iso, "2026-12-31")
     }
 }

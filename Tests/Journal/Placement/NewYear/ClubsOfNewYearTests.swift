@@ -147,8 +147,8 @@ extension TurningSchool {
             try await turning.move(on: isApplied ? turn : nil, version: version)
             try await turning.hear(isApplied ? .applied : .prepared, version: version, times: 1, on: turn)
             let own: [OwnSubject] = try await school.database.read { try Curricula.of([school.masha], in: $0).all }
-            #expect(own.map(\.last.iso) == [isApplied ? "2026-06-19" : "2026-06-30", "2027-06-30"])
-            #expect(own.map(\.classID) == [turning.seventh, isApplied ? turning.eighth : turning.seventh])
+            expectEqual(own.map(\.last.iso), [isApplied ? "2026-06-19" : "2026-06-30", "2027-06-30"])
+            expectEqual(own.map(\.classID), [turning.seventh, isApplied ? turning.eighth : turning.seventh])
             for one in own {
                 let group: UUID = try #require(one.groupID)
                 try await expectEqual(people(of: group, on: one.last), [school.masha, school.stranger])

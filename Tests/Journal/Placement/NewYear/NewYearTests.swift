@@ -58,7 +58,7 @@ import Web
         try await school.serve(at: TurningSchool.noon(day)) { client in
             let after = try await read(client)
             let earlier = await before.texts
-            #expect(after == earlier)
+            expectEqual(after, earlier)
             let head = try await school.reader(school.director, client)
             for address in [turning.page, turning.page + "/week"] { try await expectEqual(head.post(address, [:]).status, .seeOther) }
 
@@ -66,7 +66,7 @@ import Web
             let card = try await family.get("/journal/children/\(turning.graduates[0].text)/results?open=all")
             #expect(card.body.contains("за скелет"))
             let gone = try await family.get("/journal/children/\(turning.graduates[0].text)/diary?week=2026-09-07")
-            #expect(gone.status == .ok && !gone.body.contains("Биология"))
+            expect(gone.status == .ok && !gone.body.contains("Биология"))
             let diary = try await family.get("/journal/children/\(turning.younger[0].text)/diary?week=2026-08-31")
             #expect(diary.body.contains("Биология") && !diary.body.contains("Гербарий"))
 
@@ -134,10 +134,10 @@ import Web
             try await school.database.read { tx in
                 let september = Self.day("2026-09-08")
                 let timetable = try SchoolTimetable.of(school: school.school, in: tx)
-                #expect(timetable.slots(of: turning.eighth, on: september).map(\.teachers) == [[school.biologist]])
-                #expect(timetable.slots(of: turning.seventh, on: september + 1).map(\.teachers) == [[turning.linguist]])
+                expectEqual(timetable.slots(of: turning.eighth, on: september).map(\.teachers), [[school.biologist]])
+                expectEqual(timetable.slots(of: turning.seventh, on: september + 1).map(\.teachers), [[turning.linguist]])
                 let group = try #require(try Directory.groups(of: school.egor, on: september, in: tx).first { $0.kind == .subgroup })
-                #expect(group.classIDs == [turning.eighth] && group.title == "1")
+                expect(group.classIDs == [turning.eighth] && group.title == "1")
                 try expectEqual(Directory.teachers(of: [group.id], on: september, in: tx)[group.id]?.map(\.personID), [turning.linguist])
                 let plans = try LessonPlan.of(
                     .init(school: school.school, year: 2026, grade: 8, subject: "Биология"), reader: .v7(), in: tx)
@@ -156,7 +156,7 @@ import Web
             try await expectEqual(head.post(turning.page, [:]).status, .conflict)
             let answers = try await school.database.rows(
                 "select count(*) from outbox where type = \(JournalFollowedYear.name)", as: Int.self)
-            #expect(answers == [3])
+            expectEqual(answers, [3])
         }
     }
 
@@ -173,7 +173,7 @@ import Web
         }
         try await turning.hear(.applied, version: 1, times: 1, on: day)
         let open = try await school.database.read { try TimetableLine.of(school: school.school, in: $0) }.filter { $0.until == nil }
-        #expect(open.map(\.group) == [turning.sixth])
+        expectEqual(open.map(\.group), [turning.sixth])
     }
 
     @Test("MV-11: Identity is told of debts, missing results, closings, the next terms and the first new mark") func results() async throws
@@ -185,8 +185,8 @@ import Web
         try await school.database.execute("delete from term where school_id = \(school.school) and starts_on > \(june)")
         try await turning.hear(.prepared, version: 1, on: june)
         let first = try #require(try await turning.told())
-        #expect(first.lastDay == Self.day("2026-05-26") && first.nextFirstDay == nil && first.openGrades == [6, 7, 8])
-        #expect(first.standings.first { $0.personID == school.masha }?.missingResults == 3)
+        expect(first.lastDay == Self.day("2026-05-26") && first.nextFirstDay == nil && first.openGrades == [6, 7, 8])
+        expectEqual(first.standings.first { $0.personID == school.masha }?.missingResults, 3)
         let round = PublishYearResults(context: JobContext(school.database, school.outbox))
         try await expectEqual(round.round(at: TurningSchool.noon(june)), 0)
 
@@ -204,7 +204,7 @@ import Web
         try await round.round(at: TurningSchool.noon(june))
         let second = try #require(try await turning.told())
         #expect(second.standings.contains(YearStanding(personID: school.masha, debts: ["Биология"], missingResults: 2)))
-        #expect(second.version == 2 && second.lastDay == first.lastDay && second.nextFirstDay == Self.day("2026-09-01"))
+        expect(second.version == 2 && second.lastDay == first.lastDay && second.nextFirstDay == Self.day("2026-09-01"))
 
         try await turning.hear(.applied, version: 2, times: 1, on: Self.day("2026-08-25"))
         try await expectEqual(turning.told().map { $0.openGrades.isEmpty && !$0.hasNewMarks }, true)

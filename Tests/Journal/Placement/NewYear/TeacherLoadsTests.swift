@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import JournalCore
@@ -24,12 +25,12 @@ import Testing
 
     @Test func anOverloadedTeacherGivesAClassToOneColleague() {
         let found: [UUID?] = relieved(keeping: [18, 10, 9])
-        #expect(found == [lighter, lighter, busy, busy, busy, light, lighter])
+        expectEqual(found, [lighter, lighter, busy, busy, busy, light, lighter])
     }
 
     @Test(arguments: [[11, 10, 9], [18, 25, 25]])
     func nothingMovesWithinAFullWeekOrWithoutAFreeColleague(hours: [Int]) {
         let found: [UUID?] = relieved(keeping: hours)
-        #expect(found == [busy, busy, busy, busy, busy, light, lighter])
+        expectEqual(found, [busy, busy, busy, busy, busy, light, lighter])
     }
 }

@@ -70,7 +70,7 @@ import Web
             #expect(diary.contains("Биология") && diary.contains("Каникулы по 31") && !diary.contains("История"))
             let family = try await school.reader(school.otherMother, client, kids: [turning.graduates[0]])
             let gone = try await family.get("/journal/children/\(turning.graduates[0].text)/diary")
-            #expect(gone.status == .ok && !gone.body.contains("Биология"))
+            expect(gone.status == .ok && !gone.body.contains("Биология"))
             let biologist = try await school.reader(school.biologist, client)
             try await expectEqual(biologist.get(people).status, .notFound)
             try await expect(biologist.get("/journal/gradebook").body.contains("Мои уроки завтра"))
@@ -84,14 +84,14 @@ import Web
             let stranger = try await school.reader(school.stranger, client)
             let own = try await biologist.get(people)
             let other = try await stranger.get(people)
-            #expect(own.status == .ok && other.status == .notFound)
+            expect(own.status == .ok && other.status == .notFound)
         }
         try await school.database.read { tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
             let teachers: [[UUID]] = timetable.slots(of: turning.eighth, on: Self.first).map(\.teachers)
-            #expect(teachers == [[school.biologist]])
+            expectEqual(teachers, [[school.biologist]])
             let unplaced: Int = try UnplacedPupils(timetable, today: Self.first, in: tx).count
-            #expect(unplaced == 0)
+            expectEqual(unplaced, 0)
         }
     }
 
@@ -116,7 +116,7 @@ import Web
         try await expectEqual(prepared(for: turning.younger[0], turning), ["8Б 2026-09-03"])
         let begins: [Day] = try await school.database.rows(
             "select distinct from_on from timetable_line where taken_with_change = \(turning.change)", as: Day.self)
-        #expect(begins == [Self.first + 2])
+        expectEqual(begins, [Self.first + 2])
 
         try await turning.hear(.prepared, version: 3, on: Self.first - 1)
         try await expectEqual(turning.state(), untouched)
@@ -138,7 +138,7 @@ import Web
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
             return [Self.first, Self.first + 2].flatMap { timetable.slots(of: fresh, on: $0).map(\.subject) }
         }
-        #expect(subjects == ["Биология", "Английский", "Английский"])
+        expectEqual(subjects, ["Биология", "Английский", "Английский"])
         try await expectEqual(prepared(for: school.masha, turning), ["8В 2026-09-01"])
     }
 
@@ -153,9 +153,9 @@ import Web
             group: turning.eighth, weekday: 2, number: 2, subject: "Биология", rooms: [], teachers: [school.stranger])
         let file = ReplaceLines(school: school.school, homes: [:], newLines: [asLastYear], from: Self.first)
         let first = try await school.database.transaction { try file.run(at: Self.first - 1, in: $0) }
-        #expect(first.added.count == 1 && first.ended.isEmpty && first.kept.isEmpty && first.outgoing.count == 3)
+        expect(first.added.count == 1 && first.ended.isEmpty && first.kept.isEmpty && first.outgoing.count == 3)
         let again = try await school.database.transaction { try file.run(at: Self.first - 1, in: $0) }
-        #expect(again.kept.count == 1 && again.added.isEmpty && again.ended.isEmpty && again.outgoing.isEmpty)
+        expect(again.kept.count == 1 && again.added.isEmpty && again.ended.isEmpty && again.outgoing.isEmpty)
 
         // One lesson of three is a short week, on the heads' first page as on that of the new year.
         try await school.database.read { tx in
@@ -163,7 +163,7 @@ import Web
             let gaps: NewYearGaps? = try NewYearGaps(at: school.school, snapshot, in: tx)
             let proposal: NewYearProposal? = try NewYearProposal.latest(at: school.school, in: tx)
             let hasWeek: Bool? = proposal?.classes.first { $0.record.id == turning.eighth }?.hasWeek
-            #expect(gaps?.withShortWeek == 1 && hasWeek == false)
+            expect(gaps?.withShortWeek == 1 && hasWeek == false)
         }
     }
 
@@ -188,10 +188,10 @@ import Web
             ],
             timetable, from: SchoolZone.moscow.day(of: School.noon), classes: { [$0] })
         let named: [UUID?] = week.clashes.map(\.teacher)
-        #expect(named == [school.biologist])
+        expectEqual(named, [school.biologist])
         week.resolve()
         let numbers: [Int] = week.kept.map(\.number)
-        #expect(week.clashes.isEmpty && numbers == [3, 2])
+        expect(week.clashes.isEmpty && numbers == [3, 2])
     }
 
     @Test("MV-11: the heads read what is unready, and a term without a timetable is no holidays") func unready()

@@ -54,7 +54,7 @@ struct TwoClasses: Sendable {
     func importTimetable(_ lines: String) async throws {
         let table = try NamedRows(text: "class,day,number,subject,teacher,room\n" + lines)
         let report = try await database.transaction { [school] tx in try ImportTimetable(table: table).run(school: school, in: tx) }
-        #expect(report.bad == [])
+        expectEqual(report.bad, [])
     }
 
     func open() async throws {
@@ -97,13 +97,14 @@ struct TwoClasses: Sendable {
         try await expect(!school.may(school.english, teach: "Физкультура", to: school.one))
         try await expect(!school.may(school.english, teach: "Английский язык", to: school.other))
         let told = try await school.told()
-        #expect(told.count == 2 && told[school.one]?.title == "7А" && told[school.one]?.kind == .wholeClass)
-        #expect(
-            told[school.one]?.teachers == [
+        expect(told.count == 2 && told[school.one]?.title == "7А" && told[school.one]?.kind == .wholeClass)
+        expectEqual(
+            told[school.one]?.teachers,
+            [
                 GroupTeacher(personID: school.english, subject: "Английский язык"),
                 GroupTeacher(personID: school.sport, subject: "Физкультура"),
             ])
-        #expect(told[school.one]?.members == [], "its pupils are those whom Identity names")
+        expectEqual(told[school.one]?.members, [], "its pupils are those whom Identity names")
 
         // The same again says nothing; another teacher takes over from today.
         let before = try await school.database.rows("select count(*) from outbox", as: Int.self)
@@ -114,8 +115,9 @@ struct TwoClasses: Sendable {
         try await expect(!school.may(school.english, teach: "Английский язык", to: school.one))
         try await expect(school.may(school.sport, teach: "Английский язык", to: school.one))
         let teachers = try await school.told()[school.one]?.teachers.filter { $0.subject == "Английский язык" } ?? []
-        #expect(
-            Set(teachers) == [
+        expectEqual(
+            Set(teachers),
+            [
                 GroupTeacher(personID: school.english, subject: "Английский язык", until: school.today - 1),
                 GroupTeacher(personID: school.sport, subject: "Английский язык", from: school.today),
             ])
@@ -157,7 +159,7 @@ struct TwoClasses: Sendable {
         // The last class of a group ends, and the group with it.
         try await school.hear([school.schoolClass(school.one, "А", version: 2, ended: true)])
         let told = try await school.told()
-        #expect(told[half]?.ended == true && told[school.one]?.ended == true && told[club]?.ended == false)
+        expect(told[half]?.ended == true && told[school.one]?.ended == true && told[club]?.ended == false)
     }
 }
 
@@ -194,7 +196,7 @@ private let before = JournalService.migrations.map { series in
         try await expect(school.may(school.english, teach: "Английский язык", to: school.one))
         try await expect(!school.may(school.english, teach: "Английский язык", to: school.other))
         let told = try await school.told()
-        #expect(told.count == 2 && told[school.one]?.teachers.count == 2 && told[school.one]?.title == "7А")
+        expect(told.count == 2 && told[school.one]?.teachers.count == 2 && told[school.one]?.title == "7А")
         let count = try await database.rows("select count(*) from outbox", as: Int.self)
         _ = try await school.told()
         try await expectEqual(database.rows("select count(*) from outbox", as: Int.self), count)

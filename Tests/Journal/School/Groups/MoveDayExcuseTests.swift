@@ -48,7 +48,7 @@ struct MoveDayExcuseTests: ClassChangeSuite {
             let pupil: PupilDay = try #require(try ClassToday.of(record, on: today, .moscow, in: tx).pupils.first?.day)
             return pupil.lessons.filter { pupil.note(for: $0) != nil }.map(\.number).sorted()
         }
-        #expect(covered == expected)
+        expectEqual(covered, expected)
         try await school.database.transaction { [school] tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
             let note: AbsenceNote? = try AbsenceNote.locked(id, of: school.masha, in: tx)
@@ -91,11 +91,11 @@ struct MoveDayExcuseTests: ClassChangeSuite {
             let corrected: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
             return [note.takesIn(key, timetable), !excused.isEmpty, corrected.takesIn(key, timetable), corrected.state == .sent]
         }
-        #expect(covers == [isUntil, isUntil, !isUntil, true])
+        expectEqual(covers, [isUntil, isUntil, !isUntil, true])
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
         let shown: TimeOfDay? = isUntil ? TimeOfDay("15:15") : TimeOfDay("14:30")
         let hours: [TimeOfDay?] = told.prefix(2).map { $0.awayFrom ?? $0.awayUntil }
-        #expect(hours == [shown, shown])
+        expectEqual(hours, [shown, shown])
     }
 
     @Test("BY-08: a note for one class's lesson does not explain the other class's lesson of that number") func sameNumber() async throws {
@@ -111,7 +111,7 @@ struct MoveDayExcuseTests: ClassChangeSuite {
             let pupil: PupilDay = try #require(try ClassToday.of(record, on: today, .moscow, in: tx).pupils.first?.day)
             return pupil.lessons.map { pupil.isExplained($0) }
         }
-        #expect(explained == [true, false])
+        expectEqual(explained, [true, false])
     }
 
     @Test("BY-08: releasing a pupil who left the former class's lessons covers them and the second shift") func released() async throws {
@@ -133,7 +133,7 @@ struct MoveDayExcuseTests: ClassChangeSuite {
             let pupil: PupilDay = try #require(try ClassToday.of(record, on: today, .moscow, in: tx).pupils.first?.day)
             return pupil.lessons.map { pupil.isExplained($0) }
         }
-        #expect(explained == [false, true, true])
+        expectEqual(explained, [false, true, true])
     }
 
     @Test("A trip that is cut to the morning of a move no longer excuses the second shift's lesson") func shortenedTrip() async throws {

@@ -30,7 +30,7 @@ struct MoveDayLessonsTests: ClassChangeSuite {
             let record: ClassRecord = try #require(try Directory.schoolClass(otherClass, in: tx))
             return try ClassToday.of(record, on: today, .moscow, in: tx).pupils.flatMap(\.day.lessons).map(\.isMissed)
         }
-        #expect(missed == [nil])
+        expectEqual(missed, [nil])
     }
 
     @Test("A lesson missed on the morning of a move into a quarantine is one of that morning's, and can be explained")
@@ -45,14 +45,14 @@ struct MoveDayLessonsTests: ClassChangeSuite {
                 dueBy: SchoolStays(ofSchool: school.school, in: tx), in: tx)
             return [school.masha, school.egor].map { absences.tally(of: $0, in: school.schoolClass).due }
         }
-        #expect(due == [2, 2])
+        expectEqual(due, [2, 2])
         try await school.serve { [self] client in
             let head: Browser = try await school.reader(school.director, client)
             let form: [String: String] = [
                 "kind": "suspended", "first": today.iso, "class": otherClass.text, "reason": "Грипп", "sure": "1",
             ]
             let saved: Browser.Seen = try await head.post("/journal/schools/\(school.school.text)/home-periods", form)
-            #expect(saved.location?.contains("saved") == true)
+            expectEqual(saved.location?.contains("saved"), true)
             try await school.hearOwnDays()
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             _ = try await mother.post("/journal/children/\(school.masha.text)/absence", ["from": today.iso, "reason": "illness"])
@@ -74,18 +74,18 @@ struct MoveDayLessonsTests: ClassChangeSuite {
                     school: school.school, [home: today...today], enrolled: [otherClass: [school.masha]],
                     dueBy: SchoolStays(ofSchool: school.school, in: tx), in: tx)
             }
-            #expect(absences.tally(of: school.masha, in: home).due == expected)
+            expectEqual(absences.tally(of: school.masha, in: home).due, expected)
         }
         let watched: [Int] = try await school.database.read { [otherClass] tx in
             let record: ClassRecord = try #require(try Directory.schoolClass(otherClass, in: tx))
             return try ClassToday.of(record, on: today, .moscow, in: tx).pupils.flatMap(\.day.lessons).map(\.number)
         }
-        #expect(watched == (isNotedInNew ? [2] : [3, 4]))
+        expectEqual(watched, isNotedInNew ? [2] : [3, 4])
         try await school.serve { [self] client in
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let diary: String = try await plain(mother.get(school.diary).body)
-            #expect(diary.ranges(of: "в прежнем классе").count == (isNotedInNew ? 0 : 2))
-            #expect(diary.contains("Химия") == isNotedInNew)
+            expectEqual(diary.ranges(of: "в прежнем классе").count, isNotedInNew ? 0 : 2)
+            expectEqual(diary.contains("Химия"), isNotedInNew)
         }
     }
 
@@ -103,7 +103,7 @@ struct MoveDayLessonsTests: ClassChangeSuite {
             let week: Week = try await json(mother, school.diary)
             let shown: [String] = (week.left + week.right).flatMap(\.lessons).map { plain($0.bellsAndClass ?? "") }
             // Wednesday's biology is an ordinary lesson.
-            #expect(shown == ["", "10:30–11:15 · 7 «Б»", "12:20–13:05 · 7 «Б»", "14:30–15:15 · 7 «А»"])
+            expectEqual(shown, ["", "10:30–11:15 · 7 «Б»", "12:20–13:05 · 7 «Б»", "14:30–15:15 · 7 «А»"])
             let page: String = try await plain(mother.get(school.diary).body)
             #expect(page.contains("14:30–15:15 · 7 «А»"))
         }

@@ -59,7 +59,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try note?.change(to: part, by: school.mother, timetable, at: School.noon, in: tx, outbox: school.outbox)
             return try AbsenceNote.locked(id, of: school.masha, in: tx)?.numberedIn
         }
-        #expect(numbered == (date == 20 ? school.schoolClass : otherClass))
+        expectEqual(numbered, date == 20 ? school.schoolClass : otherClass)
     }
 
     @Test("JR-17: a note of the day of a move that is corrected to a later day has the new class's bells") func laterDay() async throws {
@@ -80,7 +80,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             for date in ["2026-11-20", "2026-11-23"] {
                 // The last day is too early, so the form comes back.
                 let page: String = try await mother.post(own, ["note": id.text, "from": date, "until": "2026-11-19"]).body
-                #expect(page.contains("14:30") && page.contains("former-3") == (date == "2026-11-20"))
+                expect(page.contains("14:30") && page.contains("former-3") == (date == "2026-11-20"))
             }
         }
         try await school.database.transaction { [school] tx in
@@ -89,7 +89,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try note?.change(to: later, by: school.mother, timetable, at: School.noon, in: tx, outbox: school.outbox)
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
-        #expect(told.map { $0.awayFrom } == [TimeOfDay("09:25"), TimeOfDay("14:30")])
+        expectEqual(told.map { $0.awayFrom }, [TimeOfDay("09:25"), TimeOfDay("14:30")])
     }
 
     /// Transfers Маша to the lyceum, whose second lesson begins at 9:00.
@@ -129,11 +129,11 @@ struct MoveNoteFormTests: ClassChangeSuite {
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
         let starts: TimeOfDay? = lesson.isEmpty ? nil : TimeOfDay("09:00")
-        #expect(told.map { $0.awayFrom } == [TimeOfDay("09:25"), starts])
-        #expect(told.map { $0.schoolID } == [school.school, lyceum])
-        #expect(told.last?.classID == theirClass)
+        expectEqual(told.map { $0.awayFrom }, [TimeOfDay("09:25"), starts])
+        expectEqual(told.map { $0.schoolID }, [school.school, lyceum])
+        expectEqual(told.last?.classID, theirClass)
         let stored: [UUID] = try await school.database.rows("select school_id from absence_note", as: UUID.self)
-        #expect(stored == [lyceum])
+        expectEqual(stored, [lyceum])
     }
 
     @Test("JR-17: a note for the day of a transfer stays with the school in which she began it") func dayOfTransfer() async throws {
@@ -148,8 +148,8 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try await expectEqual(mother.post("\(notesPath)/\(id.text)", form).status, .seeOther)
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
-        #expect(told.map { $0.schoolID } == [school.school, school.school])
-        #expect(told.last?.awayUntil == TimeOfDay("11:15"))
+        expectEqual(told.map { $0.schoolID }, [school.school, school.school])
+        expectEqual(told.last?.awayUntil, TimeOfDay("11:15"))
     }
 
     @Test("JR-17: a note for a day after a coming transfer goes by the new school") func beforeTransfer() async throws {
@@ -162,8 +162,8 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try await expectEqual(mother.post(notesPath, ["from": "2026-11-23", "first": "2", "shown": page.form.shown]).status, .seeOther)
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
-        #expect(told.map { $0.schoolID } == [lyceum])
-        #expect(told.map { $0.awayFrom } == [TimeOfDay("09:00")])
+        expectEqual(told.map { $0.schoolID }, [lyceum])
+        expectEqual(told.map { $0.awayFrom }, [TimeOfDay("09:00")])
     }
 
     @Test("JR-17: after the upgrade a stored note names the lessons of the class that she has on its day", arguments: [false, true])
@@ -181,8 +181,8 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try tx.script(script)
             return try AbsenceNote.rows("true order by from_on", in: tx)
         }
-        #expect(notes.map { $0.classID } == [school.schoolClass, school.schoolClass, otherClass])
-        #expect(notes.map { $0.namesOtherClass } == [false, false, false])
+        expectEqual(notes.map { $0.classID }, [school.schoolClass, school.schoolClass, otherClass])
+        expectEqual(notes.map { $0.namesOtherClass }, [false, false, false])
     }
 
     private func addFirstBell() async throws {
@@ -212,7 +212,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let left: [UUID] = try tx.rows(excused, as: UUID.self)
             return [note.takesIn(key, timetable), !given.isEmpty, left.isEmpty]
         }
-        #expect(found == [lesson == 1, lesson == 1, true])
+        expectEqual(found, [lesson == 1, lesson == 1, true])
     }
 
     // The lyceum's second lesson is at 9:00–9:45. In 7 «Б» the first lesson overlaps it, and the second is made to begin later.
@@ -237,7 +237,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
                 let note: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
                 let former: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
                 let keys: [LessonKey] = [1, 2].map { LessonKey(classID: school.schoolClass, day: term.from, number: $0) }
-                #expect(keys.map { note.takesIn($0, former) } == [true, false])
+                expectEqual(keys.map { note.takesIn($0, former) }, [true, false])
                 try note.confirm(by: school.classTeacher, timetable, at: School.noon, in: tx, outbox: school.outbox)
             } else {
                 var giving: GiveReason = GiveReason(person: school.masha, term: term, reason: .illness, replaces: false)
@@ -251,7 +251,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
                 """, as: Int.self)
         }
         // They are the first lesson of 7 «Б» and the lyceum's second.
-        #expect(excused == [1, 2])
+        expectEqual(excused, [1, 2])
     }
 
     @Test("JR-17: a note keeps its hours when only its text is corrected and the pupil's class has no lesson in them")
@@ -266,7 +266,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let id: UUID = try #require(ids.first)
             let body: String = try await plain(mother.get("\(notesPath)?correct=\(id.text)").body)
             #expect(body.contains("другого класса: сегодня, с 14:30 до 15:15") && !body.contains("выберите уроки нового класса"))
-            #expect(body.components(separatedBy: "value=\"kept-2\" selected").count == 3)
+            expectEqual(body.components(separatedBy: "value=\"kept-2\" selected").count, 3)
             let own: String = "\(notesPath)/\(id.text)"
             let wrong: [(String, String, String)] = [(own, "25", "kept-2"), (own, "20", "kept-3"), (notesPath, "20", "kept-2")]
             for (path, date, lesson) in wrong {
@@ -276,7 +276,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try await expectEqual(mother.post(own, form).status, .seeOther)
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
-        #expect(told.map { $0.awayFrom } == [TimeOfDay("14:30"), TimeOfDay("14:30")])
+        expectEqual(told.map { $0.awayFrom }, [TimeOfDay("14:30"), TimeOfDay("14:30")])
     }
 
     // The lyceum's second lesson is at 9:00–9:45.
@@ -300,9 +300,9 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let body: String = try await plain(mother.get(address).body)
             let named: String = "\(starts.dropFirst()) до"
             #expect(body.contains("другого класса") && body.contains(named) && !body.contains("понедельник, 1-й урок"))
-            #expect(body.components(separatedBy: "value=\"\(pick)\" selected").count == 3)
+            expectEqual(body.components(separatedBy: "value=\"\(pick)\" selected").count, 3)
             #expect(body.contains("value=\"2\""))
-            #expect(body.contains("выберите уроки нового класса") == !isExact)
+            expectEqual(body.contains("выберите уроки нового класса"), !isExact)
             let page: NotePage = try await json(mother, address)
             let form: [String: String] = ["from": "2026-11-23", "reason": "doctor", "first": pick, "last": pick, "shown": page.form.shown]
             try await expectEqual(mother.post("\(notesPath)/\(id.text)", form).status, .seeOther)
@@ -310,10 +310,10 @@ struct MoveNoteFormTests: ClassChangeSuite {
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
         let saved: AbsenceNoteChanged = try #require(told.last)
         let home: UUID = isExact ? lyceum : school.school
-        #expect(told.count == 2)
-        #expect(saved.awayFrom == TimeOfDay(starts))
-        #expect(saved.awayUntil == TimeOfDay(ends))
-        #expect(saved.schoolID == home)
+        expectEqual(told.count, 2)
+        expectEqual(saved.awayFrom, TimeOfDay(starts))
+        expectEqual(saved.awayUntil, TimeOfDay(ends))
+        expectEqual(saved.schoolID, home)
     }
 
     @Test("JR-17: a new note for the day of a transfer goes by the class in which she began it") func newOnDayOfTransfer() async throws {
@@ -323,7 +323,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
         try await school.serve { [self] client in
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let page: NotePage = try await json(mother, notesPath + "?day=2026-11-20")
-            #expect(page.form.shown == "3/10:30/11:15 4/12:20/13:05")
+            expectEqual(page.form.shown, "3/10:30/11:15 4/12:20/13:05")
             let part: [String: String] = ["from": "2026-11-20", "first": "4", "shown": page.form.shown]
             for form in [part, ["from": "2026-11-20"]] { try await expectEqual(mother.post(notesPath, form).status, .seeOther) }
             let ids: [UUID] = try await school.database.rows("select id from absence_note where first_lesson is null", as: UUID.self)
@@ -331,8 +331,8 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try await expectEqual(mother.post("\(notesPath)/\(id.text)", ["from": "2026-11-20", "until": "2026-11-23"]).status, .seeOther)
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
-        #expect(told.map { $0.schoolID } == [school.school, school.school, lyceum])
-        #expect(told.first?.awayFrom == TimeOfDay("12:20"))
+        expectEqual(told.map { $0.schoolID }, [school.school, school.school, lyceum])
+        expectEqual(told.first?.awayFrom, TimeOfDay("12:20"))
     }
 
     @Test("JR-17: on the day of a transfer an absence at the new school is explained by a note for the whole day")
@@ -373,7 +373,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let body: String = try await plain(mother.get(notesPath).body)
             #expect(body.contains("10:30 · 7 «Б»") && body.contains("14:30 · 7 «А»"))
             let page: NotePage = try await json(mother, notesPath)
-            #expect(page.form.shown == "former-3/10:30/11:15 former-4/12:20/13:05 new-2/14:30/15:15")
+            expectEqual(page.form.shown, "former-3/10:30/11:15 former-4/12:20/13:05 new-2/14:30/15:15")
             let mixed: [String: String] = ["from": "2026-11-20", "first": "former-3", "last": "new-2"]
             try await expect(plain(mother.post(notesPath, mixed).body).contains("оба урока"))
             for (date, lesson) in [("2026-11-20", "former-15"), ("2026-11-20", "-3"), ("2026-11-23", "former-2")] {
@@ -392,7 +392,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
         let expected: [TimeOfDay?] = [TimeOfDay("10:30"), TimeOfDay("14:30"), TimeOfDay("09:25"), TimeOfDay("14:30")]
-        #expect(told.map { $0.awayFrom } == expected)
+        expectEqual(told.map { $0.awayFrom }, expected)
     }
 
     @Test("JR-17: pages give the hours of a note for a part of the day of a move, and lesson numbers on other days")
@@ -413,7 +413,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let waiting: String = try await plain(head.get("/journal/classes/\(otherClass.text)/today").body)
             for words in ["сегодня, с 10:30 до 11:15", "сегодня, до 13:05", "сегодня, с 14:30"] {
                 let found: [Bool] = [list, short, diary, waiting].map { $0.contains(words) }
-                #expect(found == [true, true, true, true], "\(words)")
+                expectEqual(found, [true, true, true, true], "\(words)")
             }
             #expect(list.contains("понедельник, со 2-го урока") && waiting.contains("понедельник, со 2-го урока"))
         }
@@ -444,7 +444,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
         try await school.serve { [self] client in
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let page: NotePage = try await json(mother, notesPath + "?day=2026-11-20")
-            #expect(page.form.shown == "former-3/10:30/11:15 former-4/12:20/13:05")
+            expectEqual(page.form.shown, "former-3/10:30/11:15 former-4/12:20/13:05")
         }
     }
 
@@ -460,7 +460,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             }
             for (date, lesson, list) in [("2026-11-23", "2", 0), ("2026-11-23", "former-2", 1), ("2026-11-18", "2", 2)] {
                 let refused: Browser.Seen = try await mother.post(notesPath, ["from": date, "first": lesson, "shown": lists[list]])
-                #expect(refused.status == .unprocessableContent && plain(refused.body).contains("другие уроки"))
+                expect(refused.status == .unprocessableContent && plain(refused.body).contains("другие уроки"))
                 // Sent again as it stands, the form must not mean the whole day.
                 #expect(refused.body.contains("14:30") && refused.body.contains("value=\"\(lesson)\" selected"))
             }
@@ -468,6 +468,6 @@ struct MoveNoteFormTests: ClassChangeSuite {
             try await expectEqual(mother.post(notesPath, ["from": "2026-11-23", "first": "2", "shown": lists[2]]).status, .seeOther)
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
-        #expect(told.map { $0.awayFrom } == [TimeOfDay("14:30")])
+        expectEqual(told.map { $0.awayFrom }, [TimeOfDay("14:30")])
     }
 }

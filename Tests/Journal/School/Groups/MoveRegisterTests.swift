@@ -42,7 +42,7 @@ struct MoveRegisterTests: ClassChangeSuite {
                 try await expectEqual(counts(of: otherClass, head), [next])
                 let whole: ShownReport = try await ShownReport.read(
                     by: head, at: "/journal/schools/\(school.school.text)/reports/view?kind=attendance")
-                #expect(whole.table()?.rows.map { $0.cells[3].text } == [next, former, former + next].map(String.init))
+                expectEqual(whole.table()?.rows.map { $0.cells[3].text }, [next, former, former + next].map(String.init))
             }
             try await check(6, 0)
             try await tell(school.masha, in: otherClass, since: 20)
@@ -58,7 +58,7 @@ struct MoveRegisterTests: ClassChangeSuite {
                 let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
                 return try MissedTopics.of(child, from: today - 18, to: today, in: tx).count
             }
-            #expect(own.lessons == 4)
+            expectEqual(own.lessons, 4)
             try await expectEqual(head.get("/journal/classes/\(otherClass.text)/book.pdf").status, .ok)
         }
     }
@@ -88,7 +88,7 @@ struct MoveRegisterTests: ClassChangeSuite {
             for page in ["register", "gradebook"] {
                 let path: String = "/journal/classes/\(otherClass.text)/\(page)?subject=%D0%A5%D0%B8%D0%BC%D0%B8%D1%8F"
                 let shown: Register = try await json(head, path)
-                #expect(shown.rows.map(\.brought) == ["5  4"] && shown.rows.map(\.average) == ["4,00"])
+                expect(shown.rows.map(\.brought) == ["5  4"] && shown.rows.map(\.average) == ["4,00"])
                 let body: String = try await head.get(path).body
                 #expect(body.contains("Из других журналов") && body.contains(">5  4<"))
             }
@@ -166,9 +166,9 @@ struct MoveRegisterTests: ClassChangeSuite {
             let path: String = "/journal/classes/\(school.schoolClass.text)/register"
             let page: Register = try await json(head, path + School.biology)
             let signs: [[String]] = page.rows.map { $0.cells.map(\.text) }
-            #expect(signs == [["", ""], ["осв", ""]])
+            expectEqual(signs, [["", ""], ["осв", ""]])
             let printed: [String] = try await PrintedText.pages(of: try await head.bytes(path + ".pdf" + School.biology))
-            #expect(printed.joined().ranges(of: "осв").count == 1)
+            expectEqual(printed.joined().ranges(of: "осв").count, 1)
         }
     }
 
@@ -193,7 +193,7 @@ struct MoveRegisterTests: ClassChangeSuite {
         for (title, expected) in cases {
             let group: UUID = try #require(groups[title])
             let snapshot: GroupSnapshot = try await own.database.read { try GroupSnapshot.of(group, today: today, in: $0) }
-            #expect(snapshot.moveDays == expected)
+            expectEqual(snapshot.moveDays, expected)
         }
     }
 }

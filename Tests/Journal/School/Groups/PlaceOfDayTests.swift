@@ -38,28 +38,28 @@ struct PlaceOfDayTests: ClassChangeSuite {
             let pupil: Browser = try await school.reader(school.masha, client, isPupil: true)
             let week: String = try await pupil.get(school.diary + "?week=2026-11-23").body
             #expect(!week.contains("Биология") && week.contains("Химия") != isLeaving)
-            #expect(week.contains("§ 77") == isOwnSchool && !week.contains("name=\"done\""))
+            expect(week.contains("§ 77") == isOwnSchool && !week.contains("name=\"done\""))
             let present: String = try await pupil.get(school.diary).body
-            #expect(present.contains("Биология") && present.contains("§ 77") == isOwnSchool)
+            expect(present.contains("Биология") && present.contains("§ 77") == isOwnSchool)
             let told: String = "С 23 ноября " + ["учится в 7 «А»", "учится в другой школе, в 7 «В»", "в этой школе не учится"][kind]
             let before: Diary = try await json(pupil, school.diary)
             let after: Diary = try await json(pupil, school.diary + "?week=2026-11-30")
-            #expect(plain(before.className) == "7 «Б»" && before.moves.map(plain) == [told] && plain(present).contains(told))
-            #expect(plain(after.className) == ["7 «А»", "7 «В»", ""][kind] && after.moves.isEmpty)
-            #expect(plain(after.whyEmpty) == (isLeaving ? told : ""))
+            expect(plain(before.className) == "7 «Б»" && before.moves.map(plain) == [told] && plain(present).contains(told))
+            expect(plain(after.className) == ["7 «А»", "7 «В»", ""][kind] && after.moves.isEmpty)
+            expectEqual(plain(after.whyEmpty), isLeaving ? told : "")
             let short: String = try await pupil.get("/journal/children/\(school.masha.text)/homework-in-short?day=2026-11-23").body
-            #expect(short.contains("§ 77") == isOwnSchool && !short.contains("name=\"done\""))
+            expect(short.contains("§ 77") == isOwnSchool && !short.contains("name=\"done\""))
             let timetable: String = try await pupil.get("/journal/timetable?week=2026-11-23").body
             #expect(!timetable.contains("Биология") && timetable.contains("Химия") != isLeaving)
-            #expect(plain(timetable).contains("Маша, 7 «А»") == isOwnSchool)
+            expectEqual(plain(timetable).contains("Маша, 7 «А»"), isOwnSchool)
         }
         let today: Day = try day(20)
         let events: [ICalendar.Event] = try await school.database.read { [school] tx in
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             return try SchoolEvents.of(child, on: today, .moscow, holidays: "", cancelled: { $0 }, in: tx) ?? []
         }
-        #expect(events.count { $0.title == "Биология" } == 3 && events.contains { $0.title == "Химия" } != isLeaving)
-        #expect(events.contains { "\($0)".contains("§ 77") } == isOwnSchool)
+        expect(events.count { $0.title == "Биология" } == 3 && events.contains { $0.title == "Химия" } != isLeaving)
+        expectEqual(events.contains { "\($0)".contains("§ 77") }, isOwnSchool)
     }
 
     @Test("A future lesson lists the pupils of its day, and takes nothing for one who has yet to come") func roll() async throws {
@@ -74,10 +74,10 @@ struct PlaceOfDayTests: ClassChangeSuite {
             let head: Browser = try await school.reader(school.director, client)
             let now: Gradebook = try await json(head, school.gradebook + School.biology)
             let later: Gradebook = try await json(head, school.gradebook + School.biology + "&day=2026-11-25")
-            #expect(now.rows.count == 2 && later.rows.map(\.name) == ["Агапов Егор"] && later.awaited == nil)
+            expect(now.rows.count == 2 && later.rows.map(\.name) == ["Агапов Егор"] && later.awaited == nil)
             let path: String = "/journal/classes/\(otherClass.text)"
             let next: Gradebook = try await json(head, path + "/gradebook?day=2026-11-25")
-            #expect(next.rows.isEmpty && next.awaited == "Белова Маша")
+            expect(next.rows.isEmpty && next.awaited == "Белова Маша")
             _ = try await head.post(path + "/lessons/2026-11-25/2", ["cell-\(school.masha.text)": "н"])
             try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])
         }
@@ -107,7 +107,7 @@ struct PlaceOfDayTests: ClassChangeSuite {
                 }
                 return counts
             }
-            #expect(passages == expected)
+            expectEqual(passages, expected)
         }
     }
 
@@ -122,12 +122,12 @@ struct PlaceOfDayTests: ClassChangeSuite {
         try await school.serve { [self] client in
             let mother: Browser = try await school.reader(school.mother, client)
             let papers: Papers = try await json(mother, "/journal/children/\(school.masha.text)/leaving")
-            #expect(papers.name == "Маша")
+            expectEqual(papers.name, "Маша")
         }
         let today: Day = try day(20)
         let shown: ChildPeriod = try await school.database.read { [school] in
             try ChildPeriod(of: school.masha, key: nil, today: today, in: $0)
         }
-        #expect(shown.period.key == "2026-1")
+        expectEqual(shown.period.key, "2026-1")
     }
 }

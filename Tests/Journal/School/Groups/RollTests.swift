@@ -74,15 +74,15 @@ import Web
             }
             let register = "/journal/classes/\(school.schoolClass.text)/register" + School.biology
             let kept = try await rows(teacher, register)
-            #expect(kept.map(\.name) == ["Агапов Егор", "Белова Маша"])
-            #expect(kept.map { $0.cells?.map(\.text) } == [["н", "3"], ["4", "5"]] && kept.map(\.average) == ["3,00", "4,50"])
-            #expect(kept.map(\.stay) == ["выбыла 16.11", "выбыла из класса 11.11"])
+            expectEqual(kept.map(\.name), ["Агапов Егор", "Белова Маша"])
+            expect(kept.map { $0.cells?.map(\.text) } == [["н", "3"], ["4", "5"]] && kept.map(\.average) == ["3,00", "4,50"])
+            expectEqual(kept.map(\.stay), ["выбыла 16.11", "выбыла из класса 11.11"])
             let printed = try await teacher.get(register).body
             #expect(printed.contains("выбыла из класса 11.11") && !printed.contains("Мало оценок"))
 
             let old = school.gradebook + School.biology + "&day=2026-11-11"
             let listed = try await rows(teacher, old)
-            #expect(listed.map(\.gone) == ["выбыла 16.11", "выбыла из класса 11.11"] && listed.map(\.average) == ["3,00", "4,50"])
+            expect(listed.map(\.gone) == ["выбыла 16.11", "выбыла из класса 11.11"] && listed.map(\.average) == ["3,00", "4,50"])
             try await expect(!teacher.get(old).body.contains("/journal/children/"))
             try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").map(\.name), ["Агапов Егор"])
             try await expect(rows(teacher, "/journal/classes/\(school.schoolClass.text)/results" + School.biology).isEmpty)
@@ -94,7 +94,7 @@ import Web
             }
             try await expectEqual(rows(teacher, register).map { $0.cells?.map(\.text) }, [["н", "3", "5", ""], ["4", "5", "", ""]])
             let missed = try await rows(school.reader(school.classTeacher, client), "/journal/classes/\(school.schoolClass.text)/missed")
-            #expect(missed.map(\.name) == ["Агапов Егор"] && missed.map(\.gone) == ["выбыла 16.11"])
+            expect(missed.map(\.name) == ["Агапов Егор"] && missed.map(\.gone) == ["выбыла 16.11"])
         }
     }
 
@@ -114,7 +114,7 @@ import Web
                 ended: false)
             try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
             let refused = try await teacher.post(after, [cell: "2"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("можно только стереть"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("можно только стереть"))
             try await expectEqual(teacher.post(after, [cell: "н", "topic": "Корни"]).status, .seeOther)
             try await expectEqual(teacher.post(before, [cell: "4"]).status, .seeOther)
             try await expectEqual(teacher.post(after, [cell: ""]).status, .seeOther)
@@ -131,7 +131,7 @@ import Web
             struct Report: Decodable { let figures: [[String: String]] }
             let report = try await school.reader(school.classTeacher, client).get("/journal/classes/\(school.schoolClass.text)/report.json")
             let figures = try JSONDecoder().decode(Report.self, from: Data(report.body.utf8)).figures
-            #expect(figures.prefix(4).map { $0["value"] } == ["1", "2", "1", "2"])
+            expectEqual(figures.prefix(4).map { $0["value"] }, ["1", "2", "1", "2"])
             let teacher = try await school.reader(school.biologist, client)
             try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-11").map(\.name), ["Агапов Егор"])
             try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").count, 2)
@@ -163,8 +163,8 @@ import Web
             otherGrade: 10)
         let today = try day("2026-11-20")
         let shown = try await school.database.read { [school] in try ChildPeriod(of: school.masha, key: "2025-3", today: today, in: $0) }
-        #expect(shown.periods.all.map(\.key) == ["2025-1", "2025-2", "2025-3", "2025-4", "2025", "2026-1", "2026-2", "2026"])
-        #expect(shown.period.name == "3 четверть" && shown.className?.compact == (hasDates ? "9В" : nil))
+        expectEqual(shown.periods.all.map(\.key), ["2025-1", "2025-2", "2025-3", "2025-4", "2025", "2026-1", "2026-2", "2026"])
+        expect(shown.period.name == "3 четверть" && shown.className?.compact == (hasDates ? "9В" : nil))
     }
 
     @Test("A misspelt subject is asked about once on a page, and taken at once from a program") func spelling() async throws {
@@ -177,7 +177,7 @@ import Web
                 return try await director.post(lines, form)
             }
             let question = try await add(1, asked: "-")
-            #expect(question.status == .unprocessableContent && question.body.contains("«Биология»?"))
+            expect(question.status == .unprocessableContent && question.body.contains("«Биология»?"))
             #expect(question.body.contains("name=\"subject-asked\" value=\"Биалогия\""))
             try await expectEqual(add(1, asked: "Биалогия").status, .seeOther)
             let club = ["kind": "club", "title": "Кружок", "subject": "матиматика"]

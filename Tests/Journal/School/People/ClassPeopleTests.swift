@@ -40,7 +40,7 @@ import Web
             for text in ["Белова Вера", "[[", "{{", " style="] { #expect(!page.body.contains(text), "\(text)") }
             let pupil = try await school.reader(school.masha, client, isPupil: true)
             let read = try await pupil.visit("/journal/people")
-            #expect(read.status == .ok && read.body.contains("Агапов Егор") && !read.body.contains("Белова Ольга"))
+            expect(read.status == .ok && read.body.contains("Агапов Егор") && !read.body.contains("Белова Ольга"))
         }
     }
 }

@@ -44,7 +44,7 @@ struct NamesakeTests {
                 let places = ["Агапов", "Иван Ильич", "Иван Романович", "Белова", "Ёлкина"].compactMap {
                     body.ranges(of: $0).last?.lowerBound
                 }
-                #expect(places.count == 5 && places == places.sorted(), "\(address)")
+                expect(places.count == 5 && places == places.sorted(), "\(address)")
                 #expect(!body.contains("Олеговна"), "\(address)")
             }
         }

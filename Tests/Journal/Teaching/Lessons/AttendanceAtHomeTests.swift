@@ -39,7 +39,7 @@ extension Browser {
     /// The body of a page that opens, with ordinary spaces.
     func plainPage(_ address: String) async throws -> String {
         let seen = try await get(address)
-        #expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(address)")
+        expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(address)")
         return seen.body.replacing("\u{A0}", with: " ").replacing("&amp;", with: "&")
     }
 }
@@ -84,7 +84,7 @@ extension Browser {
             try await expectEqual(register(of: school.masha), ["absent", "absent"])
             try await expectEqual(register(of: school.egor), ["excused valid", "excused valid"])
             let events: [String] = try await told(AttendanceChanged.name, "version", "reason")
-            #expect(events.prefix(3) == ["1", "2 valid", "1 valid"] && Set(events.dropFirst(3)) == ["3", "2"])
+            expect(events.prefix(3) == ["1", "2 valid", "1 valid"] && Set(events.dropFirst(3)) == ["3", "2"])
         }
     }
 
@@ -141,7 +141,7 @@ extension Browser {
                     in: tx)
                 return [school.masha, school.egor].map { absences.tally(of: $0, in: school.schoolClass).due }
             }
-            #expect(due == [3, 5])
+            expectEqual(due, [3, 5])
         }
     }
 

@@ -54,7 +54,7 @@ import Web
         try await expectEqual(divisions().troubles, [school.schoolClass: 26])
         try await place(Dictionary(uniqueKeysWithValues: new.enumerated().map { ($1, $0 < 14 ? first : second) }), from: begin)
         let placed = try await divisions()
-        #expect([first, second].map { placed.sizes[$0] } == [15, 13] && placed.troubles.isEmpty)
+        expect([first, second].map { placed.sizes[$0] } == [15, 13] && placed.troubles.isEmpty)
         try await school.database.execute(
             "insert into study_group_member (group_id, person_id, from_on) values (\(second), \(new[0]), \(begin))")
         try await expectEqual(divisions().troubles, [school.schoolClass: 1])
@@ -68,7 +68,7 @@ import Web
             let ofClass = "?of=class-\(school.schoolClass.text)&week="
             try await expectEqual(ShownTimetable.read(deputy, ofClass + "2026-12-14").lessons(on: "15"), both)
             let before = try await ShownTimetable.read(deputy, ofClass + "2026-12-07").lessons(on: "8")
-            #expect(before == both + ["4 Информатика И. П. Чужих · 12"])
+            expectEqual(before, both + ["4 Информатика И. П. Чужих · 12"])
             for (pupil, lesson) in [(school.egor, both[0]), (school.masha, both[1])] {
                 let own = try await school.reader(pupil, client, isPupil: true)
                 try await expectEqual(ShownTimetable.read(own, "?week=2026-12-14").lessons(on: "15"), [lesson])
@@ -93,7 +93,7 @@ import Web
             try await expectEqual(ivanova.post(lesson(first, "2026-11-17"), ["weight": "1", cell: "4"]).status, .seeOther)
             let subject = "?subject=\(DividedClass.english.percentEncoded)"
             let own = try await ivanova.get("/journal/groups/\(first.text)/results\(subject)")
-            #expect(own.status == .ok && own.body.contains("Белова") && own.body.contains("4,50"))
+            expect(own.status == .ok && own.body.contains("Белова") && own.body.contains("4,50"))
             try await expect(!petrova.get("/journal/groups/\(second.text)/results\(subject)").body.contains("Белова"))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             for (week, mark) in [("2026-11-09", "5"), ("2026-11-16", "4")] {
@@ -135,18 +135,18 @@ import Web
             ]
             for (address, form) in decisions {
                 let saved = try await deputy.post(address, form)
-                #expect(saved.status == .seeOther, "\(address)")
+                expectEqual(saved.status, .seeOther, "\(address)")
             }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let week = try await ShownTimetable.read(mother, "?week=2026-11-23")
-            #expect(week.changes(on: "24") == ["4 Информатика отменён"])
-            #expect(week.changes(on: "25") == ["2 Биология→Информатика замена"])
-            #expect(week.changes(on: "26") == ["3 Биология перенесён с 27 ноября, 3-й урок", "4 Биология дополнительный"])
-            #expect(week.changes(on: "27") == ["3 Биология перенесён на 26 ноября, 3-й урок", "4 История замена"])
-            #expect(week.lessons(on: "27").last == "4 История И. П. Чужих · 14")
+            expectEqual(week.changes(on: "24"), ["4 Информатика отменён"])
+            expectEqual(week.changes(on: "25"), ["2 Биология→Информатика замена"])
+            expectEqual(week.changes(on: "26"), ["3 Биология перенесён с 27 ноября, 3-й урок", "4 Биология дополнительный"])
+            expectEqual(week.changes(on: "27"), ["3 Биология перенесён на 26 ноября, 3-й урок", "4 История замена"])
+            expectEqual(week.lessons(on: "27").last, "4 История И. П. Чужих · 14")
             let egor = try await ShownTimetable.read(try await school.reader(school.egor, client, isPupil: true), "?week=2026-11-23")
-            #expect(egor.changes(on: "24").first == "3 Английский язык группы вместе")
-            #expect(egor.lessons(on: "24").first == "3 Английский язык 1 группа · И. П. Громова · 310")
+            expectEqual(egor.changes(on: "24").first, "3 Английский язык группы вместе")
+            expectEqual(egor.lessons(on: "24").first, "3 Английский язык 1 группа · И. П. Громова · 310")
 
             // Another subject stands in the journal of whoever teaches it.
             let instead = "/journal/classes/\(school.schoolClass.text)/lessons/2026-11-25/2"
@@ -159,7 +159,7 @@ import Web
             let apart = form(divided.petrova, DividedClass.english, "310", "2026-11-24", 3).merging(["together": ""]) { $1 }
             try await expectEqual(deputy.post(try lesson("2026-11-24", 3, first), apart).status, .seeOther)
             let again = try await ShownTimetable.read(try await school.reader(school.egor, client, isPupil: true), "?week=2026-11-23")
-            #expect(again.lessons(on: "24").first == "3 Английский язык 1 группа · А. П. Ветрова · 214")
+            expectEqual(again.lessons(on: "24").first, "3 Английский язык 1 группа · А. П. Ветрова · 214")
         }
     }
 
@@ -173,7 +173,7 @@ import Web
             let page = try await deputy.get(list).body
             let fields = page.matches(of: /name="(do-[0-9a-f-]+)"/).map { String($0.output.1) }
             let decisions = Dictionary(uniqueKeysWithValues: fields.map { ($0, "teacher-\(school.stranger.text)") })
-            #expect(fields.count == 3 && !page.contains("[["))
+            expect(fields.count == 3 && !page.contains("[["))
             try await expectEqual(deputy.post(list, decisions).status, .seeOther)
             let held = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
             let written = ["weight": "1", "cell-\(school.masha.text)": "5"]
@@ -187,7 +187,7 @@ import Web
                     """, as: String.self)
             }
             let wrong = try await deputy.post(list + "/return", ["back": "завтра"])
-            #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"back-wrong\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"back-wrong\""))
             try await expectEqual(deputy.post(list + "/return", ["back": "2026-12-01"]).status, .seeOther)
             try await expectEqual(state(), ["2026-11-24", "2026-11-25", "2026-11-27", "until 2026-11-30"])
             for _ in 1...2 { try await expectEqual(deputy.post(list + "/return", ["back": "2026-11-25"]).location, list + "?saved=1") }
@@ -213,8 +213,8 @@ import Web
         try await school.serve { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let week = try await ShownTimetable.read(mother)
-            #expect(week.lessons(on: "17") == ["2 Химия "] && week.lessons(on: "18") == ["2 Биология А. П. Ветрова · 12"])
-            #expect(week.lessons(on: "20").count == 2 && !week.lessons(on: "20").contains("2 Химия "))
+            expect(week.lessons(on: "17") == ["2 Химия "] && week.lessons(on: "18") == ["2 Биология А. П. Ветрова · 12"])
+            expect(week.lessons(on: "20").count == 2 && !week.lessons(on: "20").contains("2 Химия "))
         }
     }
 }

@@ -32,19 +32,19 @@ import Web
             7Б;пн;3;Технология;S1, S3;12
             """
         let matched = try await school.take(try FileTimetable(Data(list.utf8)), from: Self.monday)
-        #expect(matched.homeless == 0)
+        expectEqual(matched.homeless, 0)
         let timetable = try await school.timetable()
         let classes = try await school.classes()
         let first = try #require(classes["7А"])
         let second = try #require(classes["7Б"])
         for one in [first, second] {
             let slots = timetable.slots(of: one, on: Self.monday)
-            #expect(slots.map(\.subject).first == "Физкультура" && slots.first?.rooms == ["Зал", "Двор"])
+            expect(slots.map(\.subject).first == "Физкультура" && slots.first?.rooms == ["Зал", "Двор"])
         }
         let meetings = timetable.meetings(on: Self.monday, order: [first, second])
-        #expect(meetings.map(\.slot.subject) == ["Физкультура", "Классный час", "Технология"])
-        #expect(meetings.map(\.classes) == [[first, second], [first], [second]])
-        #expect(meetings.map(\.slot.teachers.count) == [1, 0, 2])
+        expectEqual(meetings.map(\.slot.subject), ["Физкультура", "Классный час", "Технология"])
+        expectEqual(meetings.map(\.classes), [[first, second], [first], [second]])
+        expectEqual(meetings.map(\.slot.teachers.count), [1, 0, 2])
     }
 
     @Test("LS-9 to LS-11: a lesson 0 is allowed; the day is in the order of the clock, not of the numbers; a late grade 9 is named")
@@ -111,7 +111,7 @@ import Web
                     .run(at: School.noon, in: tx, outbox: school.outbox)
             }
             let diary = try await mother.get(school.diary + "?week=2026-11-23").body
-            #expect(before > 0 && diary.ranges(of: "§ 20").count == before)
+            expect(before > 0 && diary.ranges(of: "§ 20").count == before)
         }
     }
 

@@ -41,7 +41,7 @@ import Web
 
             try await expectEqual(teacher.post(lesson("2026-11-13/3"), mark).status, .seeOther)
             let shut = try await teacher.post(lesson("2026-11-11/2"), mark)
-            #expect(shut.status == .unprocessableContent && shut.body.contains("value=\"5\""))
+            expect(shut.status == .unprocessableContent && shut.body.contains("value=\"5\""))
             let page = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-11&number=2").body
             #expect(page.contains("Урок закрывается через 7 дней") && !page.contains("data-save>"))
 

@@ -38,7 +38,7 @@ private let before = JournalService.migrations.map { series in
                 """
             var waiting = 0
             while waiting == 0, ContinuousClock.now < end { waiting = try tx.first(waiters, as: Int.self) ?? 0 }
-            #expect(waiting == 1)
+            expectEqual(waiting, 1)
             try tx.execute(
                 """
                 insert into mark (id, lesson_id, person_id, value, given_by_name, given_at)
@@ -51,9 +51,9 @@ private let before = JournalService.migrations.map { series in
         try await eventually("the lesson is written") { holdsLesson.withLock { $0 } }
         try await Migrations.apply(JournalService.migrations, to: database)
         try await saved
-        #expect(attempts.withLock { $0 } == 1)
+        expectEqual(attempts.withLock { $0 }, 1)
         let copied = try await database.rows("select lesson_day::text || ' ' || lesson_subject from mark", as: String.self)
-        #expect(copied == ["2026-11-16 Алгебра"])
+        expectEqual(copied, ["2026-11-16 Алгебра"])
         try await expectEqual(database.rows("select lesson_day::text from attendance", as: String.self), ["2026-11-16"])
         try await database.execute("update lesson set day = '2026-11-17'")
         try await expectEqual(database.rows("select lesson_day::text from attendance", as: String.self), ["2026-11-17"])

@@ -23,11 +23,11 @@ import Web
             ("9/12", "4"), ("86/100", "5"), ("85/100", "4"), ("71/100", "4"), ("70/100", "3"), ("51/100", "3"), ("50/100", "2"),
             ("0/20", "2"),
         ] {
-            #expect(WorkPoints(typed)?.mark == mark, "\(typed)")
+            expectEqual(WorkPoints(typed)?.mark, mark, "\(typed)")
         }
         // What can be two marks is two marks, and one of them mistyped is no points.
         for other in ["4/3", "4/6", "5/8", "13/12", "9/", "/12", "9/12/1", "-1/12", "9/1000"] {
-            #expect(WorkPoints(other) == nil, "\(other)")
+            expectNil(WorkPoints(other), "\(other)")
         }
     }
 
@@ -56,7 +56,7 @@ import Web
             let days = try await school.database.rows(
                 "select day || ' ' || (given_at at time zone 'Europe/Moscow')::date from mark join lesson on lesson.id = lesson_id",
                 as: String.self)
-            #expect(days == ["2026-11-18 2026-11-20"])
+            expectEqual(days, ["2026-11-18 2026-11-20"])
         }
     }
 
@@ -88,7 +88,7 @@ import Web
         try await school.serve { [school, cell] client in
             let teacher = try await school.reader(school.biologist, client)
             let refused = try await teacher.post(school.lesson, [cell: "5"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("В первом классе оценок нет"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("В первом классе оценок нет"))
             #expect(refused.body.contains("lesson-form unmarked"))
             for typed in ["+", "зачтено", "н", "зач"] {
                 try await expectEqual(teacher.post(school.lesson, [cell: typed]).status, .seeOther, "\(typed)")
@@ -106,17 +106,17 @@ import Web
                 let count = try await school.database.transaction { [school] tx in
                     try RemindOfOwed(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
                 }
-                #expect(count == expected)
+                expectEqual(count, expected)
             }
             let said = try await school.database.rows("select body from comment", as: String.self)
-            #expect(said == ["До 23.11 нужно сдать: Самостоятельная."])
+            expectEqual(said, ["До 23.11 нужно сдать: Самостоятельная."])
             // The teacher takes it back, and it does not come again.
             let id = try await school.database.rows("select id from comment", as: UUID.self)[0]
             try await expectEqual(teacher.post("\(school.remarks)/\(id.text)/withdrawal").status, .seeOther)
             let again = try await school.database.transaction { [school] tx in
                 try RemindOfOwed(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
             }
-            #expect(again == 0)
+            expectEqual(again, 0)
         }
     }
 
@@ -132,7 +132,7 @@ import Web
                 ("subject", "История"), ("marks", "5 6"), ("school", " "), ("day", "2026-11-21"), ("day", "2025-11-10"),
             ] {
                 let wrong = try await teacher.post(path, form.merging([field: value]) { $1 })
-                #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
+                expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
             }
             for _ in 1...2 { try await expectEqual(teacher.post(path, form).status, .seeOther) }
             try await expectEqual(teacher.post(school.lesson, [cell: "2"]).status, .seeOther)

@@ -121,7 +121,7 @@ import Testing
         let held: [String] = try await school.database.rows(
             "select convert_from(body, 'UTF8')::jsonb #>> '{data,wasHeld}' from outbox where type = \(LessonRecorded.name) order by seq",
             as: String.self)
-        #expect(held == ["false", "true"])
+        expectEqual(held, ["false", "true"])
     }
 
     @Test("BY-08: a classmate's mark, a topic and an undone «н» silence no alert; a teacher's word on attendance ends it", arguments: 0..<4)
@@ -193,7 +193,7 @@ import Testing
             for path in [address + "/removal", address, address] { try await expectEqual(teacher.post(path).status, .seeOther) }
         }
         let cancellations: [Date?] = try await school.database.rows("select cancelled_at from sighting order by seen_at", as: Date?.self)
-        #expect(cancellations == [at(80), nil])
+        expectEqual(cancellations, [at(80), nil])
     }
 
     /// Moves Masha, during the day, to a class whose only lesson is the second, before those of her own.

@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import JournalCore
@@ -32,8 +33,8 @@ import Testing
 
     @Test("BY-08: a discrepancy concerns the lessons that cause it, and no other of their number") func concerned() {
         let absent: PupilDay = pupil(.absent, .absent, gate: [])
-        #expect(absent.lessonsConcerned(at: time(11)) == [absent.lessons[0]])
-        #expect(absent.lessonsConcerned(at: time(15)) == absent.lessons)
+        expectEqual(absent.lessonsConcerned(at: time(11)), [absent.lessons[0]])
+        expectEqual(absent.lessonsConcerned(at: time(15)), absent.lessons)
     }
 
     @Test("BY-08: only an «н» in the lesson concerned confirms an early leaving while the gates' data are missing") func held() throws {
@@ -43,8 +44,8 @@ import Testing
             gone.coverage = GateCoverage(completeUntil: since, expiresAt: since, zone: zone)
             let found: Discrepancy = try #require(gone.discrepancy(at: time(15)))
             let isConfirmed: Bool = gone.confirms(found, until: zone.date(friday, time(14)), at: time(15))
-            #expect(found.kind == .leftEarly)
-            #expect(isConfirmed == (afternoon != nil))
+            expectEqual(found.kind, .leftEarly)
+            expectEqual(isConfirmed, afternoon != nil)
         }
     }
 
@@ -54,7 +55,7 @@ import Testing
         var row: StoredDiscrepancy = StoredDiscrepancy(
             id: .v7(), person: .v7(), day: friday, school: .v7(), classID: next, found: found, foundAt: zone.date(friday, time(hour - 1)))
         let alert: DiscrepancyChanged? = row.keep(found, of: day, at: zone.date(friday, time(hour)), isToday: true, zone)
-        #expect(alert?.kind == .markedAbsent)
+        expectEqual(alert?.kind, .markedAbsent)
         return row
     }
 
@@ -71,12 +72,12 @@ import Testing
             var row: StoredDiscrepancy = stored
             areWithdrawn.append(row.withdraw(by: day, at: zone.date(friday, time(17)), zone) != nil)
         }
-        #expect(areWithdrawn == [true, true, false, false])
+        expectEqual(areWithdrawn, [true, true, false, false])
     }
 
     @Test("BY-08: the class teacher's page tells the two lessons apart by their starts") func labelled() {
         let absent: PupilDay = pupil(.absent, .absent, gate: [])
-        #expect(absent.labels(of: absent.lessonsConcerned(at: time(11))) == ["2 (9:25)"])
-        #expect(absent.labels(of: absent.lessonsConcerned(at: time(15))) == ["2 (9:25)", "2 (14:25)"])
+        expectEqual(absent.labels(of: absent.lessonsConcerned(at: time(11))), ["2 (9:25)"])
+        expectEqual(absent.labels(of: absent.lessonsConcerned(at: time(15))), ["2 (9:25)", "2 (14:25)"])
     }
 }

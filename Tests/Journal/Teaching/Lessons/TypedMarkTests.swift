@@ -40,8 +40,8 @@ import Web
         for column in ["5 4 3 5", "5 4- н 3", "н 4 5"] { #expect(throws: CellEntry.Refused.column, "\(column)") { try CellEntry(column) } }
         try expectEqual(CellEntry("4 5 ошибок").comment, "5 ошибок")
         #expect(throws: ResultEntry.NotUnderstood.self) { try ResultEntry("5 4 н/а 3") }
-        #expect(EarlierMarks.read("5- 4+, 3", by: AssessmentRules()) == ["5-", "4+", "3"])
-        #expect(CellMarks.shown("4", "5-") == "4", "an older version has corrected the value")
+        expectEqual(EarlierMarks.read("5- 4+, 3", by: AssessmentRules()), ["5-", "4+", "3"])
+        expectEqual(CellMarks.shown("4", "5-"), "4", "an older version has corrected the value")
     }
 
     @Test("«5-» and «4+» are shown as typed and counted as 5 and 4; released fields and events stay plain") func shown() async throws {
@@ -97,7 +97,7 @@ import Web
             try await expect(teacher.get(school.gradebook + School.biology).body.contains("name=\"ask\""))
             try await expectEqual(teacher.post(next, ["ask": "1", "topic": "Корень", masha: "б"]).status, .seeOther, "no mark")
             let asked = try await teacher.post(next, ["ask": "1", masha: "5"])
-            #expect(asked.status == .unprocessableContent && asked.body.contains("ещё не начался") && asked.body.contains("value=\"5\""))
+            expect(asked.status == .unprocessableContent && asked.body.contains("ещё не начался") && asked.body.contains("value=\"5\""))
             #expect(asked.body.contains("начался: среда, 25"))
             try await expectEqual(stored(), [])
             try await expectEqual(teacher.post(next, ["ask": "1", "ahead": "1", masha: "5"]).status, .seeOther)
@@ -107,7 +107,7 @@ import Web
         }
         try await school.serve(at: School.noon.addingTimeInterval(-3 * 3600)) { [school, masha] client in
             let asked = try await school.reader(school.biologist, client).post(school.lesson, ["ask": "1", masha: "5"])
-            #expect(asked.status == .unprocessableContent && asked.body.contains("10:30"))
+            expect(asked.status == .unprocessableContent && asked.body.contains("10:30"))
         }
     }
 }

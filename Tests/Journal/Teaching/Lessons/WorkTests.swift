@@ -51,17 +51,17 @@ import Web
 
     @Test("MK-5: a weight is 0 to 10 in tenths; messages know it whole; a name says what is usual") func weights() {
         for (typed, tenths) in [("1", 10), ("1,5", 15), ("0.1", 1), ("10", 100), ("0", 0), ("10,0", 100)] {
-            #expect(LessonWork.tenths(typed) == tenths, "\(typed)")
+            expectEqual(LessonWork.tenths(typed), tenths, "\(typed)")
         }
-        for wrong in ["", "11", "10,1", "-1", "1,55", "1,", "один"] { #expect(LessonWork.tenths(wrong) == nil, "\(wrong)") }
-        #expect([0, 1, 14, 15, 100].map { LessonWork(tenths: $0).weight } == [0, 1, 1, 2, 10])
+        for wrong in ["", "11", "10,1", "-1", "1,55", "1,", "один"] { expectNil(LessonWork.tenths(wrong), "\(wrong)") }
+        expectEqual([0, 1, 14, 15, 100].map { LessonWork(tenths: $0).weight }, [0, 1, 1, 2, 10])
         for (name, kind, tenths) in [
             ("Контрольная № 2", .control, 30), ("к/р по теме", .control, 30), ("Диктант", .dictation, 20), ("Тестирование", .test, 20),
             ("домашняя работа", .homework, 10), ("зачет", .credit, 20), ("Пробный ЕГЭ", .trial, 30), ("ОГЭ, вариант 3", .trial, 30),
         ] as [(String, WorkKind, Int)] {
-            #expect(WorkKind(of: name) == kind && kind.tenths == tenths, "\(name)")
+            expect(WorkKind(of: name) == kind && kind.tenths == tenths, "\(name)")
         }
-        #expect(WorkKind(of: "Опыт с листом") == nil)
+        expectNil(WorkKind(of: "Опыт с листом"))
     }
 }
 
@@ -126,12 +126,12 @@ import Web
             for _ in 1...2 { try await record(works, on: monday + day) }
         }
         let found = try await average(from: monday, on: monday + 10)
-        #expect((found.sum * 6, found.weights * 6) == (sum * found.unit, weights * found.unit))
+        expect((found.sum * 6, found.weights * 6) == (sum * found.unit, weights * found.unit))
         let standing = try await school.database.read { [school] in
             try Standing.of([school.schoolClass], from: monday, to: monday + 10, givenBefore: School.noon + 1, in: $0)
         }
         let all = standing[school.masha]?.all ?? .init()
-        #expect(all.marks * weights == sum * all.weights && (all.weights > 0) == (weights > 0))
+        expect(all.marks * weights == sum * all.weights && (all.weights > 0) == (weights > 0))
     }
 
     @Test("«точка» is nothing until its day, and the lowest mark after it where the school says so") func owed() async throws {
@@ -169,7 +169,7 @@ import Web
             // Nobody has said what it weighs: a control work weighs 3.
             let adding = ["was-work-2": "", "work-2": "Контрольная «Клетка»", "was-weight-2": "", "weight-2": ""]
             let added = try await teacher.post(school.lesson, adding)
-            #expect(added.status == .seeOther)
+            expectEqual(added.status, .seeOther)
             let open = try await teacher.get(added.location ?? "")
             #expect(open.body.contains("name=\"\(second)\"") && open.body.contains("value=\"Контрольная «Клетка»\""))
             try await expectEqual(school.database.rows("select tenths from further_work", as: Int.self), [30])
@@ -185,7 +185,7 @@ import Web
             let retake = ["was-2-\(school.masha.text)": "4/3", second: "4/3-5"]
             try await expectEqual(director.post(school.lesson, retake).status, .seeOther)
             let asked = try await teacher.post(school.lesson, ["was-2-\(school.masha.text)": "4/3", second: "4/4"])
-            #expect(asked.status == .conflict && asked.body.contains("«4/3→5»") && asked.body.contains("name=\"take-\(second)\""))
+            expect(asked.status == .conflict && asked.body.contains("«4/3→5»") && asked.body.contains("name=\"take-\(second)\""))
             // The gradebook counts a lesson with a retake by the school's rule, and once.
             try await expect(teacher.get(page).body.contains("(5 + 4 × 3 + 5 × 3) : (1 + 3 + 3) = 32 : 7 = 4,57"))
             try await expect(teacher.get(page.replacing("/gradebook", with: "/register")).body.contains(">4,57<"))
@@ -193,13 +193,13 @@ import Web
             #expect(read.contains("3→5") && read.contains("пересдача") && read.contains("не считается") && read.contains("32 : 7 = 4,57"))
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.mark.changed.v1' order by seq", as: String.self)
-            #expect(told.count == 4 && told.last?.contains("Контрольная «Клетка», пересдача") == true)
+            expect(told.count == 4 && told.last?.contains("Контрольная «Клетка», пересдача") == true)
             let lesson = try #require(Self.lessonID(school))
-            #expect(known == [UUID.derived(from: lesson, "mark \(school.masha)")], "as it was when a lesson had one")
+            expectEqual(known, [UUID.derived(from: lesson, "mark \(school.masha)")], "as it was when a lesson had one")
 
             // A work with marks keeps its name; without them it goes.
             let nameless = try await teacher.post(school.lesson, ["work-2": ""])
-            #expect(nameless.status == .unprocessableContent && nameless.body.contains("id=\"work-2-wrong\""))
+            expect(nameless.status == .unprocessableContent && nameless.body.contains("id=\"work-2-wrong\""))
             try await expectEqual(teacher.post(school.lesson, ["work-2": "", second: ""]).status, .seeOther)
             try await expectEqual(school.database.rows("select count(*) from further_work", as: Int.self), [0])
             try await expect(mother.get(card).body.contains("1 оценка по 1 предмету"))
@@ -218,7 +218,7 @@ import Web
             for (field, value) in [(second, "н"), (second, "семь"), ("weight-2", "12")] {
                 let form = ["work-2": "Тест", "weight-2": "2", first: "5", second: "4"].merging([field: value]) { $1 }
                 let again = try await teacher.post(school.lesson, form)
-                #expect(
+                expect(
                     again.status == .unprocessableContent && again.body.contains("value=\"\(value)\"")
                         && again.body.contains("value=\"Тест\""))
             }
@@ -238,7 +238,7 @@ import Web
             ]
             try await expectEqual(teacher.post(school.lesson, form).status, .seeOther)
             let page = try await mother.get(card + "/homework")
-            #expect(page.status == .ok && page.body.contains("нет рисунка") && page.body.contains("mark--2"))
+            expect(page.status == .ok && page.body.contains("нет рисунка") && page.body.contains("mark--2"))
             let report = try await mother.get(card + "?open=all").body
             #expect(!report.contains("нет рисунка") && report.contains("1 оценка по 1 предмету"))
             let pupil = try await school.reader(school.masha, client, isPupil: true)

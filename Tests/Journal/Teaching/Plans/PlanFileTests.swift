@@ -21,7 +21,7 @@ import Testing
     @Test("what a school has said of a column outweighs its title") func chosenColumns() throws {
         let text = Data("Тема;Материал;Домашнее задание\nРастения;Клетка;§ 1".utf8)
         let plan = try PlanFile(text, name: "plan.csv", grade: 7, chosen: ["Материал": "topic", "Домашнее задание": ""])
-        #expect(plan.lines == [PlanLine(topic: "Клетка")])
+        expectEqual(plan.lines, [PlanLine(topic: "Клетка")])
         #expect(says(plan, "Тема") && says(plan, "Домашнее задание"))
     }
 
@@ -41,8 +41,8 @@ import Testing
             """
         let plan = try PlanFile(Data(text.replacing(";", with: separator).utf8), name: "plan.csv", grade: 7)
         let first = "Числа | Дроби, доли, части, проценты, отношения, пропорции, масштаб | № 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 | 20"
-        #expect(shown(plan) == [first, first, "Числа | Контрольная | Контрольная работа"])
-        #expect(plan.account.lines == [])
+        expectEqual(shown(plan), [first, first, "Числа | Контрольная | Контрольная работа"])
+        expectEqual(plan.account.lines, [])
     }
 
     @Test("KT-1: rows of holidays are named as not used; a topic or section about holidays stays") func holidays() throws {
@@ -57,7 +57,7 @@ import Testing
             4;Море;1
             """
         let plan = try PlanFile(Data(text.utf8), name: "plan.csv", grade: 7)
-        #expect(shown(plan) == ["Школа", "Весенние каникулы", "Спорт", "Летние каникулы | Море"])
+        expectEqual(shown(plan), ["Школа", "Весенние каникулы", "Спорт", "Летние каникулы | Море"])
         #expect(says(plan, "Осенние каникулы") && says(plan, "Зимние каникулы"))
         expectEqual(shown(try pasted("Тема\nШкола\nЗимние каникулы\nСпорт")).count, 3)
     }
@@ -65,7 +65,7 @@ import Testing
     @Test("KT-1: only «Тема» is required, and a pasted list needs no head") func bare() throws {
         expectEqual(shown(try pasted("Тема\nДроби, доли\nИтоговый урок\nМодуль числа")), ["Дроби, доли", "Итоговый урок", "Модуль числа"])
         let list = try pasted("1. Дроби\n2) Проценты\n1812 год")
-        #expect(shown(list) == ["Дроби", "Проценты", "1812 год"] && says(list, "no head"))
+        expect(shown(list) == ["Дроби", "Проценты", "1812 год"] && says(list, "no head"))
     }
 
     @Test("KT-1: Word's plain text: breaks in cells and titles, a head of two rows, merged sections, totals") func word() throws {
@@ -86,9 +86,9 @@ import Testing
             4\tПлесень\t1\t23.09\t\t§ 3
             Итого\t4 часа\t\t\t
             """)
-        #expect(shown(plan) == Self.expected)
+        expectEqual(shown(plan), Self.expected)
         for words in ["Календарно", "Дата план", "Итого", "«вопросы»"] { #expect(says(plan, words), "\(words): \(plan.account.lines)") }
-        #expect(plan.account.guesses.count == 1, "\(plan.account.lines)")
+        expectEqual(plan.account.guesses.count, 1, "\(plan.account.lines)")
     }
 
     @Test("KT-1: a spreadsheet with merged cells, numbered columns and quarters gives the same") func merged() throws {
@@ -107,9 +107,9 @@ import Testing
                 4;Плесень;;;;§ 3
                 ;ИТОГО:;4
                 """, merges: ["A1:A2", "B1:B2", "D1:E1", "A4:F4", "A5:F5", "B7:B8", "C7:C8", "F7:F8"]))
-        #expect(shown(plan) == Self.expected)
-        #expect(
-            plan.account.guesses.map(\.description) == ["Where the hours are empty, one lesson is taken. Rows: 10."])
+        expectEqual(shown(plan), Self.expected)
+        expectEqual(
+            plan.account.guesses.map(\.description), ["Where the hours are empty, one lesson is taken. Rows: 10."])
     }
 
     @Test("KT-5: the table of a federal programme is an import like any other") func federal() throws {
@@ -122,8 +122,8 @@ import Testing
             3\tИтоговая работа\t 1 \t 1 \t\t\t
             ОБЩЕЕ КОЛИЧЕСТВО ЧАСОВ ПО ПРОГРАММЕ\t 3 \t 1 \t 1 \t
             """)
-        #expect(shown(plan) == ["Давление", "Измерение силы | Практическая работа", "Итоговая работа | Контрольная работа"])
-        #expect(says(plan, "Библиотека ЦОК") && plan.account.guesses == [])
+        expectEqual(shown(plan), ["Давление", "Измерение силы | Практическая работа", "Итоговая работа | Контрольная работа"])
+        expect(says(plan, "Библиотека ЦОК") && plan.account.guesses == [])
     }
 
     @Test(
@@ -131,12 +131,12 @@ import Testing
         arguments: ["5-6", "5 – 6", "5,6", "5\n6", "5.-6.", "Уроки 5 и 6", "2026-06-05", "05.июн"])
     func ranges(_ number: String) throws {
         let plan = try pasted("№\tТема\n1-4\tДроби\n\(number)\tПроценты\n7\tЗадачи")
-        #expect(plan.lines.map(\.topic).suffix(4) == ["Дроби", "Проценты", "Проценты", "Задачи"] && plan.lines.count == 7)
+        expect(plan.lines.map(\.topic).suffix(4) == ["Дроби", "Проценты", "Проценты", "Задачи"] && plan.lines.count == 7)
     }
 
     @Test("what does not add up is said: hours that are no number, a jump, a total, a section without a sign") func doubts() throws {
         let plan = try pasted("№\tТема\tЧасы\n\tВведение\t2\n1\tДроби\t0,5\n4\tДоли\t1\n\tРезерв\t2\n\tВсего\t34")
-        #expect(shown(plan) == ["Введение | Дроби", "Введение | Доли", "Введение | Резерв", "Введение | Резерв"])
+        expectEqual(shown(plan), ["Введение | Дроби", "Введение | Доли", "Введение | Резерв", "Введение | Резерв"])
         for words in ["«Введение», has no number", "«0,5»", "number 4 where 2", "says 34"] {
             #expect(says(plan, words), "\(words)")
         }
@@ -145,7 +145,7 @@ import Testing
     @Test("in Word's plain text a line of its own is a section or the end of a cell, and the preview says which") func lines() throws {
         let plan = try pasted(
             "№\tТема\tД/з\nВведение\n1\tДроби\t§ 1\n№ 1\n2\tДоли\t§ 2\nПроценты\n3\tЗадачи\t\nНаша Родина. 4 часа.\n4\tИтоги\t\nРаздел 9")
-        #expect(shown(plan) == ["Введение | Дроби | § 1 № 1", "Введение | Доли | § 2", "Проценты | Задачи", "Наша Родина | Итоги"])
+        expectEqual(shown(plan), ["Введение | Дроби | § 1 № 1", "Введение | Доли | § 2", "Проценты | Задачи", "Наша Родина | Итоги"])
         for words in ["«№ 1», is taken as the end", "«Проценты», has no number", "names 4 h", "(Раздел 9)"] {
             #expect(says(plan, words), "\(words): \(plan.account.lines)")
         }
@@ -153,15 +153,15 @@ import Testing
 
     @Test("without columns of their own, the kind of work comes from the topic and the minutes from the homework") func implied() throws {
         let plan = try pasted("Тема\tД/з\nДроби. Итоговая контрольная работа\t\nК/р № 3\t\nАнализ контрольной работы\t№ 3 (30 мин)")
-        #expect(plan.lines.map(\.work) == ["Контрольная работа", "Контрольная работа", nil])
-        #expect(plan.lines.map(\.minutes) == [nil, nil, 30] && says(plan, "taken from the topics"))
+        expectEqual(plan.lines.map(\.work), ["Контрольная работа", "Контрольная работа", nil])
+        expect(plan.lines.map(\.minutes) == [nil, nil, 30] && says(plan, "taken from the topics"))
     }
 
     @Test("of a workbook the grade's sheet is read, or those of all quarters") func sheets() throws {
         let grades = try file(SampleBook([.init("6 класс", "Тема\nДроби"), .init("7 класс", "Тема\nСтепени")]))
-        #expect(shown(grades) == ["Степени"] && says(grades, "Дроби"))
+        expect(shown(grades) == ["Степени"] && says(grades, "Дроби"))
         let quarters = try file(SampleBook([.init("1 четверть", "Тема\nДроби"), .init("2 четверть", "Тема\nСтепени")]))
-        #expect(shown(quarters) == ["Дроби", "Степени"])
+        expectEqual(shown(quarters), ["Дроби", "Степени"])
     }
 
     @Test("what is no plan is refused with its cause") func refused() {
@@ -171,7 +171,7 @@ import Testing
         ]
         for (text, cause) in cases {
             let refusal = #expect(throws: FileRefused.self, "\(text)") { try pasted(text) }
-            #expect(refusal?.description.contains(cause) == true, "\(text)")
+            expectEqual(refusal?.description.contains(cause), true, "\(text)")
         }
     }
 
@@ -181,7 +181,7 @@ import Testing
             let plan = try PlanFile(data, name: "ктп.xlsx", grade: 7)
             return (shown(plan) + plan.account.lines).joined(separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
     }
 
     @Test("whatever cells a table has, it is refused or gives lines that a lesson can take") func generated() {

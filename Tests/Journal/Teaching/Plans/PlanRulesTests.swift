@@ -27,7 +27,7 @@ import Testing
             let now = after.taken.dropFirst(held.count).map { $0?.map { topics[$0 - 1] } ?? [] }
             let before = course.taken.dropFirst(held.count).map { $0?.filter { $0 != line } ?? [] }
             let (nowShown, beforeShown) = (now.filter { !$0.isEmpty }, before.filter { !$0.isEmpty })
-            #expect(nowShown == beforeShown && Array(now.prefix(nowShown.count)) == nowShown, "seed \(seed)")
+            expect(nowShown == beforeShown && Array(now.prefix(nowShown.count)) == nowShown, "seed \(seed)")
         }
     }
 
@@ -41,16 +41,16 @@ import Testing
                 let line = 1 + random.below(count)
                 let lesson = all[random.below(all.count)]
                 let moved = PlanCourse(course.placing(line, at: lesson), all)
-                #expect(moved.lines(of: lesson)?.lowerBound == line, "seed \(seed)")
+                expectEqual(moved.lines(of: lesson)?.lowerBound, line, "seed \(seed)")
                 #expect(all.allSatisfy { $0 >= lesson || moved.lines(of: $0) == course.lines(of: $0) }, "seed \(seed)")
                 course = moved
             }
-            #expect((Array(course.lessonOfLine.keys) + course.left.joined()).sorted() == Array(1...count), "seed \(seed)")
+            expectEqual((Array(course.lessonOfLine.keys) + course.left.joined()).sorted(), Array(1...count), "seed \(seed)")
             let pairs = course.lastPairs(from: first + 7 * random.below(14))
             guard !pairs.isEmpty else { continue }
             var use = course.use
             use.joined.formUnion(pairs.flatMap { $0.dropFirst() })
-            #expect(PlanCourse(use, all).left == [] && PlanCourse(use, all).spare == 0, "seed \(seed)")
+            expect(PlanCourse(use, all).left == [] && PlanCourse(use, all).spare == 0, "seed \(seed)")
         }
     }
 
@@ -63,26 +63,26 @@ import Testing
             let course = PlanStart(plan, lines, all, topics: written, today: today).course(with: chosen)
             return all[14...15].map { course.lines(of: $0)?.lowerBound }
         }
-        #expect(next([:]) == [15, 16] && next([15: "Своя тема"]) == [15, 16])
-        #expect(next([15: "тема 18."]) == [15, 19])
-        #expect(next([14: "Тема 11"]) == [12, 13], "a past lesson without a topic leads up to the next one")
-        #expect(next([14: "Тема 12", 15: "Тема 12"]) == [15, 14], "both hours of a topic are over")
-        #expect(next([13: "Тема 8", 14: "Тема 9", 15: "Решение задач"]) == [15, 11], "a topic that recurs says nothing")
-        #expect(next([15: "Тема 18"], chosen: 3) == [15, 3])
-        #expect(next([15: "Тема 34"]) == [15, nil])
+        expect(next([:]) == [15, 16] && next([15: "Своя тема"]) == [15, 16])
+        expectEqual(next([15: "тема 18."]), [15, 19])
+        expectEqual(next([14: "Тема 11"]), [12, 13], "a past lesson without a topic leads up to the next one")
+        expectEqual(next([14: "Тема 12", 15: "Тема 12"]), [15, 14], "both hours of a topic are over")
+        expectEqual(next([13: "Тема 8", 14: "Тема 9", 15: "Решение задач"]), [15, 11], "a topic that recurs says nothing")
+        expectEqual(next([15: "Тема 18"], chosen: 3), [15, 3])
+        expectEqual(next([15: "Тема 34"]), [15, nil])
     }
 
     @Test("joined lines are one lesson, in which nothing is said twice") func joining() {
         let line = PlanLine(topic: "Дроби", homework: "§ 1", minutes: 20)
-        #expect(PlanLine(joining: [line, line]) == line)
-        #expect(
-            PlanLine(joining: [line, PlanLine(topic: "Итоги", work: "Тест", homework: "§ 2", minutes: 10)])
-                == PlanLine(topic: "Дроби. Итоги", work: "Тест", homework: "§ 1; § 2", minutes: 30))
+        expectEqual(PlanLine(joining: [line, line]), line)
+        expectEqual(
+            PlanLine(joining: [line, PlanLine(topic: "Итоги", work: "Тест", homework: "§ 2", minutes: 10)]),
+            PlanLine(topic: "Дроби. Итоги", work: "Тест", homework: "§ 1; § 2", minutes: 30))
     }
 
     @Test("KT-6: the norms by grade, and minutes as people write them") func minutes() {
-        #expect((1...11).map { HomeworkNorms.limit(grade: $0, firstGrade: 45) } == [45, 90, 90, 120, 120, 150, 150, 150, 210, 210, 210])
-        #expect(["20,0", "20 мин.", "1 ч 10 мин", "15–20", "1,5 часа"].map(HomeworkMinutes.read) == [20, 20, 70, 20, 90])
+        expectEqual((1...11).map { HomeworkNorms.limit(grade: $0, firstGrade: 45) }, [45, 90, 90, 120, 120, 150, 150, 150, 210, 210, 210])
+        expectEqual(["20,0", "20 мин.", "1 ч 10 мин", "15–20", "1,5 часа"].map(HomeworkMinutes.read), [20, 20, 70, 20, 90])
         #expect(["0", "301", "-5", "1,5", "много", "20 30", "99999999999999999999"].allSatisfy { HomeworkMinutes.read($0) == nil })
     }
 }

@@ -21,7 +21,7 @@ import Testing
 
     @Test("a Markdown fence is no lesson, and hours may have an exponent") func spellings() throws {
         let plan: PlanFile = try read("```csv\n№,Тема урока,Кол-во часов\n1.0,Дроби,2E+00\n2.0,Углы,２\n```\n")
-        #expect(topics(plan) == ["Дроби", "Дроби", "Углы", "Углы"])
+        expectEqual(topics(plan), ["Дроби", "Дроби", "Углы", "Углы"])
     }
 
     @Test(
@@ -38,8 +38,8 @@ import Testing
             ;Контрольных работ;;1
             ;Учитель ________ Громова А.И.;;
             """)
-        #expect(topics(plan) == ["Дроби", "Дроби", "Углы"])
-        #expect(plan.totals.whole == 3 && plan.account.guesses == [])
+        expectEqual(topics(plan), ["Дроби", "Дроби", "Углы"])
+        expect(plan.totals.whole == 3 && plan.account.guesses == [])
         #expect(says(plan, "counts the columns") && says(plan, "signature") && says(plan, "Контрольных работ"))
     }
 
@@ -48,8 +48,8 @@ import Testing
         arguments: ["Наречие 2ч +1К", "Наречие (2 ч + 1 Р.р)", "Наречие (3 ч, из них 1 к/р)"])
     func composedHours(_ heading: String) throws {
         let plan: PlanFile = try read("Тема;Количество часов\n\(heading);\nЗначение;2\nДиктант;1")
-        #expect(plan.lines.map(\.section) == ["Наречие", "Наречие", "Наречие"])
-        #expect(plan.totals.parts == 1 && plan.totals.differing == 0)
+        expectEqual(plan.lines.map(\.section), ["Наречие", "Наречие", "Наречие"])
+        expect(plan.totals.parts == 1 && plan.totals.differing == 0)
     }
 
     @Test("a «Раздел» of several «Темы» is compared with all of them") func twoLevels() throws {
@@ -65,17 +65,17 @@ import Testing
             Раздел П. Фигуры (2 ч);
             4;Углы
             """)
-        #expect(
+        expect(
             plan.lines[2].section == "Раздел 1. Числа. Тема 2. Проценты" && plan.lines[3].section == "Раздел П. Фигуры")
-        #expect(plan.totals.parts == 4 && plan.totals.differing == 1 && plan.account.unused == [])
+        expect(plan.totals.parts == 4 && plan.totals.differing == 1 && plan.account.unused == [])
     }
 
     @Test("a topic whose hours are those of the rows under it is their section") func sums() throws {
         let marked: PlanFile = try read("№;Тема;Часов\n1;Дроби;3\n;Доли;1\n;Сравнение;2\n2;Углы;1")
         let byTotal: PlanFile = try read("Тема;Часов\nДроби;3\nДоли;1\nСравнение;2\nУглы;1\nИтого;4")
         for plan in [marked, byTotal] {
-            #expect(topics(plan) == ["Доли", "Сравнение", "Сравнение", "Углы"] && says(plan, "rows under it"))
-            #expect(plan.lines.map(\.section) == ["Дроби", "Дроби", "Дроби", nil] && plan.totals.differing == 0)
+            expect(topics(plan) == ["Доли", "Сравнение", "Сравнение", "Углы"] && says(plan, "rows under it"))
+            expect(plan.lines.map(\.section) == ["Дроби", "Дроби", "Дроби", nil] && plan.totals.differing == 0)
         }
         try expectEqual(read("Тема;Часов\nДроби;2\nДоли;1\nУглы;1\nИтого;4").lines.count, 4)
     }
@@ -113,14 +113,14 @@ import Testing
         for (data, name) in [(book.xlsx, "план.xlsx"), (book.ods, "план.ods"), (book.odt, "план.odt"), (Data(text.utf8), nil)] {
             let plan: PlanFile = try PlanFile(data, name: name, grade: 7)
             let read: [String] = topics(plan).flatMap { $0.components(separatedBy: ". ") }
-            #expect(plan.lines.count == total && plan.totals.whole == total && plan.totals.differing == 0, "\(plan.account.lines)")
-            #expect(read == read.sorted() && Set(read) == Set(written) && says(plan, "Заказчик"))
+            expect(plan.lines.count == total && plan.totals.whole == total && plan.totals.differing == 0, "\(plan.account.lines)")
+            expect(read == read.sorted() && Set(read) == Set(written) && says(plan, "Заказчик"))
         }
     }
 
     @Test("a last revision without a number and hours is a lesson") func bareLastLessons() throws {
         let plan: PlanFile = try read("№;Тема;Часов\n1;Дроби;1\n2;Доли;1\n;Итоговое повторение;\n;Резерв;\n;Методист;")
-        #expect(topics(plan) == ["Дроби", "Доли", "Итоговое повторение", "Резерв"])
+        expectEqual(topics(plan), ["Дроби", "Доли", "Итоговое повторение", "Резерв"])
     }
 
     @Test("lesson numbers divide merged hours, and hours that may be a sum are pointed out") func dividedHours() throws {
@@ -131,21 +131,21 @@ import Testing
 
     @Test("what we fill in is said: a lesson for empty hours, a section's name for its topic") func filled() throws {
         let plan: PlanFile = try read("№;Раздел;Тема;Часов\n1;Введение;;1\n2;Числа;Дроби;\n;Итого;;2")
-        #expect(topics(plan) == ["Введение", "Дроби"] && plan.totals.whole == 2)
+        expect(topics(plan) == ["Введение", "Дроби"] && plan.totals.whole == 2)
         #expect(says(plan, "its name is taken") && says(plan, "one lesson is taken. Rows: 3."))
     }
 
     @Test("of two columns of hours the school's own is read") func ownHours() throws {
         let plan: PlanFile = try read(
             "Тема;Часов в примерной программе;Часов в рабочей программе\nДроби;1;2\nВсего;1;2")
-        #expect(plan.lines.count == 2 && plan.totals.whole == 2)
+        expect(plan.lines.count == 2 && plan.totals.whole == 2)
     }
 
     @Test("topics need no head, with or without their numbers and hours") func headless() throws {
         let column = try PlanFile(SampleBook(";Дроби\n;Углы").xlsx, name: "план.xlsx", grade: 7)
-        #expect(topics(column) == ["Дроби", "Углы"] && says(column, "no head"))
+        expect(topics(column) == ["Дроби", "Углы"] && says(column, "no head"))
         let wide: PlanFile = try read("1;Дроби, доли;2\n2;Углы;1\n;Итого;3")
-        #expect(topics(wide) == ["Дроби, доли", "Дроби, доли", "Углы"] && says(wide, "Column C is taken as the hours"))
+        expect(topics(wide) == ["Дроби, доли", "Дроби, доли", "Углы"] && says(wide, "Column C is taken as the hours"))
     }
 
     @Test("of a Word document the table of lessons is read, over its pages, and not the table of sections")
@@ -154,7 +154,7 @@ import Testing
             table("Наименование разделов и тем;Часов\nЧисла;3\nФигуры;1")
                 + SampleBook.wordParagraph("Поурочное планирование")
                 + table("№;Тема урока;Часов\n1;Дроби;2\n2;Доли;1") + table("3;Углы;1\n;Всего часов;4"))
-        #expect(topics(plan) == ["Дроби", "Дроби", "Доли", "Углы"] && plan.totals.whole == 4 && says(plan, "Фигуры"))
+        expect(topics(plan) == ["Дроби", "Дроби", "Доли", "Углы"] && plan.totals.whole == 4 && says(plan, "Фигуры"))
     }
 
     @Test("of a document for several grades the grade's table is read") func grades() throws {
@@ -162,6 +162,6 @@ import Testing
             SampleBook.wordParagraph("6 класс") + table("№;Тема урока\n1;Дроби\n2;Доли")
                 + SampleBook.wordParagraph("7 класс")
                 + table("№;Тема урока\n1;Степени"))
-        #expect(topics(plan) == ["Степени"])
+        expectEqual(topics(plan), ["Степени"])
     }
 }

@@ -149,7 +149,7 @@ import Web
             )
         }
         func figures(_ all: [PlanProgress]) -> [[Int]] { all.map { [$0.planned, $0.held, $0.topics, $0.behind, $0.shortage] } }
-        #expect(figures(year) == [[34, 33, 34, 0, 0]] && figures(autumn) == [[8, 8, 8, 0, 0]] && figures(before) == [[34, 0, 0, 3, 0]])
+        expect(figures(year) == [[34, 33, 34, 0, 0]] && figures(autumn) == [[8, 8, 8, 0, 0]] && figures(before) == [[34, 0, 0, 3, 0]])
     }
 
     @Test("Earlier marks without topics do not put a plan behind") func earlierMarks() async throws {
@@ -191,9 +191,9 @@ import Web
 
             try await desk.write("2026-11-13/3", ["topic": "Другая тема"])
             let lines = try await school.database.rows("select topic from plan_line order by number", as: String.self)
-            #expect(lines == (1...20).map { "Тема \($0)" })
+            expectEqual(lines, (1...20).map { "Тема \($0)" })
             let again = try PlanFile(try await desk.browser.bytes(desk.address(".xlsx")), name: "plan.xlsx", grade: 7)
-            #expect(again.lines.map(\.topic) == lines && again.lines[3].work == "Контрольная работа" && again.lines[0].minutes == 20)
+            expect(again.lines.map(\.topic) == lines && again.lines[3].work == "Контрольная работа" && again.lines[0].minutes == 20)
             for path in ["/journal/plans", desk.address("/line") + "&line=20", desk.address("/new")] {
                 Palace.isWhole(try await desk.browser.get(path))
             }
@@ -220,7 +220,7 @@ import Web
             try await expectEqual(desk.topic("2026-11-13/3"), "Тема 5")
             let lines = try await school.database.rows("select topic from plan_line order by number", as: String.self)
             let left = (1...20).filter { $0 != 4 }.map { "Тема \($0)" }
-            #expect(lines == left)
+            expectEqual(lines, left)
         }
     }
 
@@ -292,7 +292,7 @@ import Web
             for _ in 1...2 { try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther) }
             let lines = try await school.database.rows(
                 "select topic || ' ' || homework from plan_line order by number", as: String.self)
-            #expect(lines == ["Клетка § 1", "Ткани § 2"])
+            expectEqual(lines, ["Клетка § 1", "Ткани § 2"])
             try await expectEqual(school.database.rows("select count(*) from brought_list", as: Int.self), [0])
 
             let next = try #require(try await head.browser.post(head.address("/new"), text).location)
@@ -314,7 +314,7 @@ import Web
             try await expect(desk.browser.get(preview).body.contains("4 ч, а прочитано уроков: 3"))
             try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther)
             let topics = try await school.database.rows("select topic from plan_line order by number", as: String.self)
-            #expect(topics == ["Техника безопасности", "Клетка", "Ткани"])
+            expectEqual(topics, ["Техника безопасности", "Клетка", "Ткани"])
         }
     }
 
@@ -346,7 +346,7 @@ import Web
             let groups = try await school.database.rows("select id from study_group where kind = 'subgroup'", as: UUID.self)
             try await expectEqual(
                 desk.browser.post("\(root)/divided-lessons", ["subject": "Биология", "from": "2026-11-23"]).status, .seeOther)
-            #expect(groups.count == 2)
+            expectEqual(groups.count, 2)
             for group in groups {
                 try await expectEqual(Desk(browser: desk.browser, group: group, subject: "Биология").topic("2026-11-25/2"), "Тема 7")
             }

@@ -40,7 +40,7 @@ import Web
             try await expect(!deputy.get(board).body.contains(/без замены|нужна замена|замена не назначена/))
 
             let second = try await absent(school.stranger, on: "2026-11-25", deputy)
-            #expect(second.fields == [field])
+            expectEqual(second.fields, [field])
             for page in [first.page, second.page, board] {
                 try await expect(deputy.get(page).body.contains("1 урок без замены"), "\(page)")
             }
@@ -119,12 +119,12 @@ import Web
             try await expectEqual(
                 substitute.post("/journal/lessons/\(lesson.text)", ["topic": "Корень"]).status, .seeOther)
             let before = try JSONDecoder().decode(Hours.self, from: try await deputy.bytes(hours))
-            #expect(before.given == [.init(all: 0, assigned: 2)])
+            expectEqual(before.given, [.init(all: 0, assigned: 2)])
         }
         try await school.serve(at: School.noon + 8 * 86_400) { [self] client in
             let deputy = try await school.reader(school.director, client)
             let after = try JSONDecoder().decode(Hours.self, from: try await deputy.bytes(hours))
-            #expect(after.given == [.init(all: 1, assigned: 1)])
+            expectEqual(after.given, [.init(all: 1, assigned: 1)])
             let file = try await deputy.bytes("\(root)/substitution-register.pdf?month=2026-11-01")
             let printed: String = try await PrintedText.pages(of: file).joined()
             for words in ["Журнал замещённых уроков", "25.11.2026", "«Б»", "больничный", "Чужих", "записан"] {
@@ -147,7 +147,7 @@ import Web
             _ = try await deputy.post(first.page, [try #require(first.fields.first): String(together)])
             let second = try await absent(divided.petrova, on: "2026-11-24", deputy)
             let field = try #require(second.fields.first)
-            #expect(second.fields.count == 1)
+            expectEqual(second.fields.count, 1)
             try await expect(deputy.get(first.page).body.contains("1 урок без замены"))
             try await expectEqual(deputy.post(second.page, [field: "teacher-\(school.stranger.text)"]).status, .seeOther)
             try await expectEqual(teachersOfChanges(), [[school.stranger], [school.stranger]])

@@ -32,7 +32,7 @@ import Testing
             }
             try await expectEqual(school.outgoing(BusyTimesChanged.self).count, 1)
             let lessons: [BusyTime] = try await times(of: divided.ivanova)
-            #expect(lessons.map(\.isAbsence) == [false] && lessons.allSatisfy { hours.contains($0.startsAt) })
+            expect(lessons.map(\.isAbsence) == [false] && lessons.allSatisfy { hours.contains($0.startsAt) })
 
             let deputy = try await school.reader(school.director, client)
             let form: [String: String] = ["teacher": divided.ivanova.text, "from": day.iso]
@@ -49,7 +49,7 @@ import Testing
 
             try await school.database.transaction { try EraseTeacher.run(divided.ivanova, in: $0) }
             let stored: [JSON<[BusyTime]>] = try await school.database.rows("select times from busy_times", as: JSON<[BusyTime]>.self)
-            #expect(stored.count == 1 && !stored.flatMap(\.value).contains { $0.teacherID == divided.ivanova })
+            expect(stored.count == 1 && !stored.flatMap(\.value).contains { $0.teacherID == divided.ivanova })
         }
     }
 }

@@ -29,7 +29,7 @@ import Web
             }
             let text = School.timetable + "\n1А,mon,2,Чтение,S1,5\n3А,mon,2,Математика,S1,5\n3А,tue,2,Музыка,S2,5"
             let report = try ImportTimetable(table: NamedRows(text: text)).run(school: school.school, at: School.noon, in: tx)
-            #expect(report.bad == [])
+            expectEqual(report.bad, [])
         }
         try await school.serve { [self] client in
             let deputy = try await school.reader(school.director, client)
@@ -58,7 +58,7 @@ import Web
             }
             let timetable = try await school.database.read { [school] in try SchoolTimetable.of(school: school.school, in: $0) }
             let hours = SubstitutionHours(timetable.changes(heldWithin: monday...monday), in: timetable) { _ in true }
-            #expect(hours.given == [school.stranger: .init(substituted: 1)] && hours.lessons.map(\.changes.count) == [2])
+            expect(hours.given == [school.stranger: .init(substituted: 1)] && hours.lessons.map(\.changes.count) == [2])
         }
     }
 
@@ -73,7 +73,7 @@ import Web
                     return clashes.of(line, learning: nil).count
                 }
             }
-            #expect(counts == [0, 1, 2])
+            expectEqual(counts, [0, 1, 2])
         }
     }
 }

@@ -31,10 +31,10 @@ import Web
             return change
         }
         let hours = SubstitutionHours(changes) { _ in true }
-        #expect(hours.given == [petrova: .init(substituted: 9), sidorova: .init(together: 3)])
-        #expect(hours.given.values.map(\.all).reduce(0, +) == 12)
-        #expect(hours.missed == [ivanova: .init(substituted: 9, together: 3, cancelled: 2)] && hours.missed[ivanova]?.short == 2)
-        #expect(hours.allGiven.all == 12 && hours.allMissed.all == 14)
+        expectEqual(hours.given, [petrova: .init(substituted: 9), sidorova: .init(together: 3)])
+        expectEqual(hours.given.values.map(\.all).reduce(0, +), 12)
+        expect(hours.missed == [ivanova: .init(substituted: 9, together: 3, cancelled: 2)] && hours.missed[ivanova]?.short == 2)
+        expect(hours.allGiven.all == 12 && hours.allMissed.all == 14)
     }
 
     @Test("LS-6: of several teachers only the one who is ill is replaced, or the others do it without him") func several() throws {
@@ -45,17 +45,17 @@ import Web
         let was = LessonChange.Content(subject: "Труд", teachers: [ill, colleague], rooms: [])
         var change = LessonChange(lesson: .v7(), group: .v7(), home: place, held: place, was: was, now: was)
         change.replace(ill, by: other)
-        #expect(change.now.teachers == [other, colleague] && change.substitute(of: ill) == other)
+        expect(change.now.teachers == [other, colleague] && change.substitute(of: ill) == other)
         let hours = SubstitutionHours([change]) { _ in true }
-        #expect(hours.given == [other: .init(substituted: 1)] && hours.missed == [ill: .init(substituted: 1)])
+        expect(hours.given == [other: .init(substituted: 1)] && hours.missed == [ill: .init(substituted: 1)])
         change.replace(colleague, by: nil)
-        #expect(change.now.teachers == [other])
+        expectEqual(change.now.teachers, [other])
         change.giveBack(to: colleague)
         change.giveBack(to: ill)
         #expect(change.isNothing)
         change.cancel()
         change.replace(ill, by: nil)
-        #expect(!change.isCancelled && change.now.teachers == [colleague])
+        expect(!change.isCancelled && change.now.teachers == [colleague])
         change.giveBack(to: ill)
         #expect(change.isNothing)
     }
@@ -72,7 +72,7 @@ import Web
                 return change
             }
             let hours = SubstitutionHours(changes) { _ in true }
-            #expect(hours.given == [substitute: .init(substituted: 1)] && hours.missed == [absent: .init(substituted: 1)])
+            expect(hours.given == [substitute: .init(substituted: 1)] && hours.missed == [absent: .init(substituted: 1)])
         }
     }
 }
@@ -129,7 +129,7 @@ import Web
             try await expectEqual(deputy.post("\(root)/absent-teachers", absent).location, list)
             let page = try await deputy.get(list).body
             let lessons = matches(/name="do-([0-9a-f-]+)"/, in: page)
-            #expect(lessons.count == 3 && page.contains("3 урока без замены") && !page.contains("[["))
+            expect(lessons.count == 3 && page.contains("3 урока без замены") && !page.contains("[["))
             let together = try #require(matches(/value="(together-[0-9a-f-]+)"/, in: page).first)
             let decisions = [together, "teacher-\(school.stranger.text)", "cancelled"]
             let form = Dictionary(uniqueKeysWithValues: zip(lessons, decisions).map { ("do-\($0)", $1) })
@@ -185,13 +185,13 @@ import Web
             let sheet = Data("Лист".utf8)
             let given = try await substitute.post(
                 "\(own)/homework", ["text": "Зарисовать корень", "pupil": school.masha.text], file: "files", named: "лист.txt", sheet)
-            #expect(given.status == .seeOther && given.location == "\(own)/homework?saved=1")
+            expect(given.status == .seeOther && given.location == "\(own)/homework?saved=1")
             try await expect(substitute.get("\(own)/homework").body.contains("Зарисовать корень"))
             try await expectEqual(school.reader(school.classTeacher, client).get("\(own)/homework").status, .notFound)
             let diary = "/diary?week=2026-11-23"
             for (pupil, isHis) in [(school.masha, true), (school.egor, false)] {
                 let seen = try await school.reader(pupil, client, isPupil: true).get("/journal/children/\(pupil.text)\(diary)").body
-                #expect(seen.contains("Зарисовать корень") == isHis)
+                expectEqual(seen.contains("Зарисовать корень"), isHis)
             }
             try await expectEqual(substitute.get(school.gradebook + School.biology).status, .notFound)
             try await expectEqual(substitute.post(school.lesson, written).status, .notFound)
@@ -202,11 +202,11 @@ import Web
 
             for address in ["\(change)/cancellation", "\(change)/return"] {
                 let refused = try await deputy.post(address)
-                #expect(refused.status == .unprocessableContent || address.hasSuffix("return"), "\(address)")
+                expect(refused.status == .unprocessableContent || address.hasSuffix("return"), "\(address)")
             }
             form["number"] = "4"
             let moved = try await deputy.post(change, form)
-            #expect(
+            expect(
                 moved.status == .unprocessableContent && moved.body.contains("уже стоят оценки") && !moved.body.contains("name=\"anyway\""))
             try await expectEqual(school.database.rows("select value from mark where not ended", as: String.self), ["5"])
         }
@@ -226,7 +226,7 @@ import Web
             try await expectEqual(teacher.post(written, ["topic": "Корень", "weight": "1"]).status, .seeOther)
             var form = ["teacher": school.biologist.text, "subject": "Биология", "room": "12", "day": "2026-11-27", "number": "\(history)"]
             let clash = try await deputy.post(change, form)
-            #expect(clash.status == .unprocessableContent && clash.body.contains("другой урок") && clash.body.contains("name=\"swap\""))
+            expect(clash.status == .unprocessableContent && clash.body.contains("другой урок") && clash.body.contains("name=\"swap\""))
             form["swap"] = "yes"
             try await expectEqual(deputy.post(change, form).status, .seeOther)
             try await expectEqual(told("2026-11-27"), ["3 История И. П. Громова", "4 Биология А. П. Ветрова"])
@@ -256,7 +256,7 @@ import Web
             let again = try await school.database.transaction { tx in
                 try AnnounceClassDays(school: school.school).run(at: School.noon, in: tx, outbox: Outbox(service: "journal"))
             }
-            #expect(again == 0)
+            expectEqual(again, 0)
             try await expectEqual(deputy.post(change + "/return").status, .seeOther)
             for day in ["2026-11-26", "2026-11-27"] { try await expectEqual(moves(day), []) }
 
@@ -269,7 +269,7 @@ import Web
             for _ in 1...2 { try await expectEqual(deputy.post("\(root)/substitutions", added).status, .seeOther) }
             try await expectEqual(told("2026-11-26"), ["3 Биология А. П. Ветрова"])
             let lessons = try await school.database.rows("select lesson_id from lesson_change", as: UUID.self)
-            #expect(lessons.count == 1)
+            expectEqual(lessons.count, 1)
             try await expectEqual(deputy.post("\(root)/substitutions/2026-11-26/\(lessons.first?.text ?? "")/return").status, .seeOther)
             try await expectEqual(told("2026-11-26"), [])
         }

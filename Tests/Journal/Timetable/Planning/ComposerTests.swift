@@ -64,7 +64,7 @@ import Testing
         for number in 0..<4 { sketch.add(Self.unplaced(4), "Music", of: number) }
         for number in 0..<4 { sketch.add(Self.unplaced(20), of: number, by: [20 + number]) }
         let placement: WeekPlacement = try await Self.compose(sketch.week).placement
-        #expect(Set((0..<16).compactMap { placement[$0]?.hour }).count == 16)
+        expectEqual(Set((0..<16).compactMap { placement[$0]?.hour }).count, 16)
     }
 
     @Test("TT-3: FET's first answer keeps every rule with shifts, six days, buildings, groups across classes, rooms and alternating weeks")
@@ -78,8 +78,8 @@ import Testing
             let answer: FETProgram.Answer = try await BackgroundThread.run {
                 try program.solve(file, seed: seed, processorSeconds: 10) { _ in true }
             }
-            #expect(
-                WeekCheck(week, activities.placement(activities.all.indices.map { answer.slots[$0] })).brokenRules == [], "seed \(seed)")
+            expectEqual(
+                WeekCheck(week, activities.placement(activities.all.indices.map { answer.slots[$0] })).brokenRules, [], "seed \(seed)")
             let texts: [Substring] = file.text.split(separator: "<").flatMap { $0.split(separator: ">").dropFirst() }
             #expect(Set(texts).filter { Double($0) == nil }.isSubset(of: ["\n", "Official", "true", "false"]), "the file names nobody")
         }
@@ -93,8 +93,8 @@ import Testing
             }
         }
         let score: WeekCheck.Score = WeekCheck(sketch.week, try await Self.compose(sketch.week, seconds: 10).placement).score
-        #expect(score.unplaced + score.brokenRules == 0)
-        #expect(score.classesWithoutLightDay == 0 && score.teacherWindows == 0)
+        expectEqual(score.unplaced + score.brokenRules, 0)
+        expect(score.classesWithoutLightDay == 0 && score.teacherWindows == 0)
     }
 
     @Test("TT-4: in mid-year a sound timetable stays as it is, and a new wish swaps two lessons") func fewestMoves() async throws {
@@ -102,7 +102,7 @@ import Testing
         try await expectEqual(Self.compose(sketch.week, keepsPresent: true).placement, sketch.week.presentPlacement)
         sketch.block([20], at: 22)
         let score: WeekCheck.Score = WeekCheck(sketch.week, try await Self.compose(sketch.week, keepsPresent: true).placement).score
-        #expect(score.unplaced == 0 && score.brokenRules == 0 && score.movedLessons == 2)
+        expect(score.unplaced == 0 && score.brokenRules == 0 && score.movedLessons == 2)
     }
 
     @Test("TT-5: an impossible school gets a whole draft that breaks one rule") func impossible() async throws {
@@ -110,7 +110,7 @@ import Testing
         sketch.add(Self.unplaced(20), by: [20])
         sketch.block([20], at: 11)
         let score: WeekCheck.Score = WeekCheck(sketch.week, try await Self.compose(sketch.week).placement).score
-        #expect(score.unplaced == 0 && score.brokenRules == 1)
+        expect(score.unplaced == 0 && score.brokenRules == 1)
     }
 
     @Test("what FET cannot take stays and is named, and pins that clash do not stop the rest") func setAside() async throws {
@@ -120,9 +120,9 @@ import Testing
         sketch.add([71, 21, 21], by: [20]) { $0.pinned = $0.present }
         for number in 0..<2 { sketch.add(Self.unplaced(10), of: number, by: [20]) }
         let composition: Composition = try await Self.compose(sketch.week, seconds: 1)
-        #expect(composition.setAside == [0, 1, 2])
-        #expect(composition.placement.places.prefix(5) == sketch.week.presentPlacement.places.prefix(5))
-        #expect(WeekCheck(sketch.week, composition.placement).brokenRules.flatMap(\.lessons).max() == 4)
+        expectEqual(composition.setAside, [0, 1, 2])
+        expectEqual(composition.placement.places.prefix(5), sketch.week.presentPlacement.places.prefix(5))
+        expectEqual(WeekCheck(sketch.week, composition.placement).brokenRules.flatMap(\.lessons).max(), 4)
     }
 
     @Test("any week can be written for FET and read back with its pins") func generatedWeeks() throws {
@@ -163,7 +163,7 @@ import Testing
         let placed: [Int] = try await BackgroundThread.run { [file] in
             try [true, false].map { proceeds in try program.solve(file, seed: 0, processorSeconds: 0.3) { _ in proceeds }.slots.count }
         }
-        #expect(placed == [1, 0])
+        expectEqual(placed, [1, 0])
 
         let week: SchoolWeek = try Self.intricateSchool().week
         let cancelled: Task<Composition, any Error> = Task {
@@ -171,7 +171,7 @@ import Testing
             return try await Self.compose(week)
         }
         try await expectEqual(cancelled.value.placement, week.presentPlacement)
-        #expect(FETProgram.installed(in: "/nowhere:.") == nil)
+        expectNil(FETProgram.installed(in: "/nowhere:."))
         await #expect(throws: FETProgram.Failure.self) {
             try await TimetableComposer(program: FETProgram(path: "/bin/false"), seed: 1).compose(week)
         }
@@ -182,6 +182,6 @@ import Testing
         let week: SchoolWeek = try await ComposerMeasurement.week(from: Data(ChildProcess.run("/usr/bin/python3", [script.path]).utf8))
         let loads: [Int] = week.lessons.grouped(by: \.teachers).map(\.count)
         let sizes: [Int?] = [week.classes.count, week.bundles.count, loads.count, loads.min(), loads.max()]
-        #expect(sizes == [30, 845, 41, 17, 30])
+        expectEqual(sizes, [30, 845, 41, 17, 30])
     }
 }

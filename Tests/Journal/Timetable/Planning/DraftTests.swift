@@ -44,9 +44,9 @@ import Testing
             try await expectEqual(own.page().draft?.isInForce, true)
             try await expectEqual(own.lines(on: DraftSchool.monday - 1).map(\.id), before.map(\.id))
             let lines: [TimetableLine] = try await own.lines()
-            #expect(lines.count { $0.group == home && $0.teachers == [own.namesake] && $0.rooms == ["21"] } == 5)
-            #expect(lines.filter { $0.subject == "История" }.map(\.group) == [shared, shared])
-            #expect(lines.filter { $0.group == closed }.map(\.teachers) == [[own.namesake]])
+            expectEqual(lines.count { $0.group == home && $0.teachers == [own.namesake] && $0.rooms == ["21"] }, 5)
+            expectEqual(lines.filter { $0.subject == "История" }.map(\.group), [shared, shared])
+            expectEqual(lines.filter { $0.group == closed }.map(\.teachers), [[own.namesake]])
             try await expect(school.database.read { try Directory.groups(ofSchool: school.school, in: $0) }.contains { $0.id == closed })
             let mother: Browser = try await school.reader(school.mother, own.deputy.sameClient, kids: [school.masha])
             var alternating: Set<[String]> = []
@@ -55,7 +55,7 @@ import Testing
                 #expect(diary.contains("Алгебра") && diary.contains("История"))
                 alternating.insert(["Музыка", "Труд"].filter { diary.contains($0) })
             }
-            #expect(alternating == [["Музыка"], ["Труд"]])
+            expectEqual(alternating, [["Музыка"], ["Труд"]])
         }
     }
 
@@ -72,7 +72,7 @@ import Testing
             try await own.send(wishes, ["teacher": school.classTeacher.text, "blocked": "1-1-1"])
             let refused: Browser.Seen = try await own.deputy.post(own.address, ["from": DraftSchool.monday.iso])
             let reasons: String = refused.body.components(separatedBy: "id=\"obstacles\"").dropFirst().joined().lowercased()
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             #expect(["понедельник, урок 1:", "громова"].allSatisfy { reasons.contains($0) } && !reasons.contains("ветрова"))
             try await expectEqual(own.round.round(), 0)
             try await own.compose(["anyway": "yes"])
@@ -98,7 +98,7 @@ import Testing
             let copied: DraftSchool.Page = try await own.page()
             let history: String = try #require(copied.cells.flatMap(\.lessons).first { $0.subject == "История" }).id
             let targets: [DraftSchool.Page.Target] = try await own.page("&lesson=\(history)").cells.compactMap(\.target)
-            #expect(targets.filter { $0.button == nil }.map(\.hour) == (1...5).map { "1/\($0)" })
+            expectEqual(targets.filter { $0.button == nil }.map(\.hour), (1...5).map { "1/\($0)" })
             func move(_ hour: String) async throws -> HTTPResponse.Status {
                 try await own.deputy.post(own.address + "/move", ["lesson": history, "hour": hour, "version": copied.draft?.version ?? ""])
                     .status

@@ -41,7 +41,7 @@ import Testing
             for hour in ["3/1", "2/2", "3/2"] {
                 try await own.send(own.address + "/move", ["lesson": sheet.ids[lesson].text, "hour": hour])
                 let preview: String = try await own.deputy.get(own.send(own.address + "/preview")).body
-                #expect(preview.contains("busy-substitutes") == (hour == "3/2"))
+                expectEqual(preview.contains("busy-substitutes"), hour == "3/2")
             }
         }
     }

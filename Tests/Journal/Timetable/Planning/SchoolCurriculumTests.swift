@@ -85,12 +85,12 @@ import Testing
                 }
             }
             let expected: [String] = lines.map { "\($0.group) \($0.weekday) \($0.number) \($0.subject) \($0.teachers) \($0.weeks.text)" }
-            #expect(found.sorted() == expected.sorted())
+            expectEqual(found.sorted(), expected.sorted())
             #expect(week.bundles.allSatisfy { Set($0.map { week.lessons[$0].present?.hour }).count == 1 })
             #expect(week.lessons.allSatisfy { $0.pinned == nil && ($0.tie != nil) == !["Алгебра", "Труд"].contains($0.subject) })
-            #expect(week.schoolClass(home)?.days.count == 6)
+            expectEqual(week.schoolClass(home)?.days.count, 6)
             for load in Workload.all(try await context(on: today)) {
-                #expect(load.total == 2 * Set(lines.filter { $0.teachers == [load.teacher] }.map { [$0.weekday, $0.number] }).count)
+                expectEqual(load.total, 2 * Set(lines.filter { $0.teachers == [load.teacher] }.map { [$0.weekday, $0.number] }).count)
             }
         }
     }
@@ -153,7 +153,7 @@ import Testing
             ]
             for wrong in mistakes {
                 let answer: Browser.Seen = try await deputy.post(root + "/curriculum/item", first.merging(wrong) { $1 })
-                #expect(answer.status == .unprocessableContent && answer.body.contains("value=\"труд\""), "\(wrong)")
+                expect(answer.status == .unprocessableContent && answer.body.contains("value=\"труд\""), "\(wrong)")
             }
             try await send("/curriculum/item", first.merging(["group": "2 гр."]) { $1 }, by: deputy)
             try await send("/curriculum/item", ["class": fifth[0].text, "subject": "Разговоры о важном", "hours": "1"], by: deputy)
@@ -172,12 +172,12 @@ import Testing
             try await send("/wishes", ["teacher": school.stranger.text, "blocked": "3-1-2"], by: deputy)
             try await send("/wishes?year=2027", ["teacher": school.stranger.text, "blocked": "1-0-0"], by: deputy)
             let made: CurriculumWeek = try await problem(from: today)
-            #expect(made.week.blocks == [.init(teacher: school.stranger, span: .init(weekday: 3, starts: 565, ends: 610))])
-            #expect(made.week.roomCapacities == ["12": 2] && made.week.schoolClass(fifth[1])?.days.map(\.weekday) == [6])
-            #expect(
+            expectEqual(made.week.blocks, [.init(teacher: school.stranger, span: .init(weekday: 3, starts: 565, ends: 610))])
+            expect(made.week.roomCapacities == ["12": 2] && made.week.schoolClass(fifth[1])?.days.map(\.weekday) == [6])
+            expect(
                 made.groups.new.count == 4
                     && Set(made.groups.new.map(\.id)) == Set(made.week.lessons.filter { $0.length == 2 }.map(\.group)))
-            #expect(made.week.lessons.filter { $0.pinned != nil }.map(\.classes) == Array(repeating: [school.schoolClass], count: 6))
+            expectEqual(made.week.lessons.filter { $0.pinned != nil }.map(\.classes), Array(repeating: [school.schoolClass], count: 6))
         }
     }
 
@@ -191,7 +191,7 @@ import Testing
             try await school.database.transaction { try WhenYearChanges.react(to: Received(event), at: School.noon, in: $0, school.outbox) }
             for year in [2026, 2027] { try await send("/curriculum/proposal?year=\(year)", by: deputy) }
             let next: CurriculumWeek = try await problem(from: today + 365)
-            #expect(next.isEmpty && next.week.lessons.isEmpty && next.context.unplannedClasses == "5А")
+            expect(next.isEmpty && next.week.lessons.isEmpty && next.context.unplannedClasses == "5А")
             try await expect(deputy.get(root + "/curriculum?year=2027").body.contains("без учеников"))
             try await expect(deputy.get(root + "/draft").body.contains("не составляется: 5Б."))
         }
@@ -268,7 +268,7 @@ import Testing
             _ = try await bring(file)
             var after: [CurriculumItem] = try await context(on: year.last).curriculum.items
             for (index, old) in zip(after.indices, before) { after[index].id = old.id }
-            #expect(after == before && before.count == 12)
+            expect(after == before && before.count == 12)
         }
     }
 }

@@ -26,7 +26,7 @@ import Web
                 let log = StatementLog()
                 let page = try await log.noting { try await deputy.get(address) }
                 #expect((1...25).contains(log.statements.count), "\(address)")
-                #expect(page.status == .ok && page.body.replacing("\u{A0}", with: " ").contains(text) == isSaid, "\(address): \(text)")
+                expect(page.status == .ok && page.body.replacing("\u{A0}", with: " ").contains(text) == isSaid, "\(address): \(text)")
             }
             try await expectEqual(deputy.post("\(root)/planning/curriculum/proposal", [:]).status, .seeOther)
             try await expect("\(root)/planning/check", says: "в учебном плане", false)
@@ -49,7 +49,7 @@ import Web
 
             let biology = NormsForms.ofGrade.points(of: "Биология", at: school.school).name
             let refused = try await deputy.post("\(norms)/grade", ["grade": "7", "daily": "0", biology: "19"])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"19\""))
+            expect(refused.status == .unprocessableContent && refused.body.contains("value=\"19\""))
             try await expectEqual(deputy.post("\(norms)/grade", ["grade": "7", "daily": "8", biology: "1"]).status, .seeOther)
             try await expectEqual(deputy.post(norms, ["light": "1", "latest": "7:00"]).status, .unprocessableContent)
             try await expectEqual(deputy.post(norms, ["light": "1", "latest": "10:00"]).status, .seeOther)

@@ -30,8 +30,8 @@ import Testing
         let expected = WeekObstacle(
             kind: .hourUnstaffed, classes: (0..<22).map(WeekSketch.id), weekday: 1, numbers: [1], needed: 22, available: 21,
             wishes: (0...7).map(WeekSketch.id))
-        #expect(school.obstacles == [expected])
-        #expect(eased.obstacles == [])
+        expectEqual(school.obstacles, [expected])
+        expectEqual(eased.obstacles, [])
     }
 
     @Test("Classes, days, teachers, rooms, ties and pins that cannot hold their lessons are counted")
@@ -47,8 +47,9 @@ import Testing
         school.add([11, 11], of: 5) { $0.pinned = $0.present }
         school.add(unplaced(24), of: 6, by: [6])
         school.add(unplaced(2), "Music", of: 6, by: [7])
-        #expect(
-            school.obstacles.map { "\($0.kind) \($0.needed) \($0.available) \($0.wishes.map(\.uuid.15))" } == [
+        expectEqual(
+            school.obstacles.map { "\($0.kind) \($0.needed) \($0.available) \($0.wishes.map(\.uuid.15))" },
+            [
                 "classOverfull 21 20 []", "dayUnfilled 2 1 [6]", "teacherOverfull 32 30 []", "roomsOverfull 32 30 []", "tooFewDays 5 4 [2]",
                 "noHour 0 0 [3]", "tiedClash 0 0 []", "pinned 0 0 []",
             ])
@@ -69,8 +70,8 @@ import Testing
                 )
             }
             let shortage = TeamMatching(classes).shortage ?? TeamMatching.Shortage(classes: [], served: 0)
-            #expect(shortage.classes.count - shortage.served == 5 - most(classes[...], busy: []))
-            #expect(most(shortage.classes.map { classes[$0] }[...], busy: []) == shortage.served)
+            expectEqual(shortage.classes.count - shortage.served, 5 - most(classes[...], busy: []))
+            expectEqual(most(shortage.classes.map { classes[$0] }[...], busy: []), shortage.served)
         }
     }
 
@@ -105,6 +106,6 @@ import Testing
             }
         }
         try #require(school.check.brokenRules.isEmpty && school.week.lessons.count > 15)
-        #expect(school.obstacles == [])
+        expectEqual(school.obstacles, [])
     }
 }

@@ -55,15 +55,15 @@ extension SchoolOfTests {
                 $0.supplierAct(of: second, month: month).shares.staff,
             ]
         }
-        #expect(acts == [.zero, .roubles(100)])
+        expectEqual(acts, [.zero, .roubles(100)])
 
         try await expectEqual(school.employ(teacher, at: [second], version: 4)?.schoolID, second)
         let closed: Account = try #require(try await school.employ(teacher, at: [], version: 5))
-        #expect(!closed.isOpen && closed.balance == .roubles(200) && closed.schoolID == second)
+        expect(!closed.isOpen && closed.balance == .roubles(200) && closed.schoolID == second)
         try await expectEqual(school.employ(teacher, at: [second], version: 4), closed)
         try await expectEqual(school.decide([school.charge(teacher, 10)]).first??.answer, .ended(.declined, .accountClosed))
         let back: Account = try #require(try await school.employ(teacher, at: [school.school], version: 6))
-        #expect(back.isOpen && back.balance == .roubles(200) && back.number == opened.number)
+        expect(back.isOpen && back.balance == .roubles(200) && back.number == opened.number)
         try await expect(school.firstDifference() == nil)
     }
 
@@ -82,7 +82,7 @@ extension SchoolOfTests {
             for (place, digit) in digits.enumerated() {
                 luhn += place.isMultiple(of: 2) ? digit * 2 / 10 + digit * 2 % 10 : digit
             }
-            #expect(digits.count == 10 && digits.first != 0 && luhn % 10 == 5)
+            expect(digits.count == 10 && digits.first != 0 && luhn % 10 == 5)
         }
     }
 
@@ -102,7 +102,7 @@ extension SchoolOfTests {
 
             let own: Browser = try await cabinet.reader(teacher, sections: ["my-account"])
             for page in try await [own.get("/ledger/my-account"), accountant.get(path)] {
-                #expect(page.status == .ok && page.body.contains("372<small>") && page.body.contains("Суп с клёцками"))
+                expect(page.status == .ok && page.body.contains("372<small>") && page.body.contains("Суп с клёцками"))
                 #expect(!page.body.contains("[[") && !page.body.contains("/canteen/children/"))
             }
             let topUp = "/ledger/children/\(teacher.text)/top-up"
@@ -171,7 +171,7 @@ extension SchoolOfTests {
             let paid: Browser.Seen = try await accountant.post(
                 "/ledger/schools/\(school.school.text)/leavers/payouts",
                 ["id": UUID.v7().text, "code": number, "amount": "250", "way": "cashDesk", "paper": "РКО-1"])
-            #expect(paid.status == .seeOther)
+            expectEqual(paid.status, .seeOther)
             try await expectEqual(school.account(teacher)?.balance, .zero)
             try await expect(!accountant.get("/ledger/desk").body.contains(waiting))
             try await expect(school.firstDifference() == nil)

@@ -32,7 +32,7 @@ import Testing
         try await expect(!copy().verifyIfDue(at: night - 1))
         try await expectEqual([one.verifyIfDue(at: night), other.verifyIfDue(at: night + 60)], [true, false])
         try await expect(copy().verifyIfDue(at: now + 3 * 86_400))
-        #expect(log.count(of: "the books are right") == 3)
+        expectEqual(log.count(of: "the books are right"), 3)
     }
 
     @Test("BY-02: a copy shows the last result from its start on, without verifying again")
@@ -55,7 +55,7 @@ import Testing
         try await expectEqual(shown(at: school.now), 1)
         try await shiftBalance(by: -1)
         try await expectEqual(shown(at: school.now + 60), 1)
-        #expect(log.count(of: "the books are wrong") == 1)
+        expectEqual(log.count(of: "the books are wrong"), 1)
         try await expectEqual(shown(at: school.now + 86_400), 0)
     }
 }

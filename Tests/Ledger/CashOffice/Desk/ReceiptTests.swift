@@ -63,7 +63,7 @@ import Testing
             let path = try await take(at: school.now - 86_400)
             try await school.decide([school.charge(school.masha, 80)])
             let spent = try await accountant.post("\(path)/reversal", [:])
-            #expect(spent.status == .unprocessableContent && spent.body.contains("осталось только 420\u{a0}₽"))
+            expect(spent.status == .unprocessableContent && spent.body.contains("осталось только 420\u{a0}₽"))
             try await school.topUp(school.masha, 80)
             _ = try await accountant.post("/ledger/desk/day/\(school.school.text)/\(school.today)", [:])
             try await expect(accountant.post("\(path)/reversal", [:]).body.contains("Сторнируйте чек завтра."))
@@ -82,8 +82,8 @@ import Testing
                 soldAt: school.now - 2 * 3600, offlineDay: school.today)
             try await school.decide([late])
             let page = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
-            #expect(page.matches(of: /<td class="t" role="cell">([0-9:]+)/).map { String($0.1) } == ["11:47", "10:47", "9:47"])
-            #expect(page.matches(of: /<\/span>([0-9]+),00<\/td>\s*<\/tr>/).map { String($0.1) } == ["520", "420", "500"])
+            expectEqual(page.matches(of: /<td class="t" role="cell">([0-9:]+)/).map { String($0.1) }, ["11:47", "10:47", "9:47"])
+            expectEqual(page.matches(of: /<\/span>([0-9]+),00<\/td>\s*<\/tr>/).map { String($0.1) }, ["520", "420", "500"])
         }
     }
 
@@ -96,7 +96,7 @@ import Testing
             try await school.decide([school.charge(school.masha, 60, .collective, till: school.till), confirmed])
             let child = "/ledger/children/\(school.masha.text)"
             let page = try await mother.get(child + "/statement").body
-            #expect(page.matches(of: /<td class="t" role="cell">([0-9:]*)/).map { String($0.1) } == ["", "12:47", "11:47"])
+            expectEqual(page.matches(of: /<td class="t" role="cell">([0-9:]*)/).map { String($0.1) }, ["", "12:47", "11:47"])
             try await expectEqual(mother.get(child + "/statement.json").body.matches(of: /"time":"12:47"/).count, 2)
             try await expect(mother.get(child + "/charges/\(confirmed.chargeID.text)/refund").body.contains("</b>, 20\u{a0}ноября, <b>"))
         }

@@ -46,8 +46,8 @@ import Testing
             let settlement: Settlement = try await school.database.read {
                 try $0.settlement(of: school.school, from: school.now - 60, until: school.now + 60)
             }
-            #expect(settlement.dueToSupplier == .roubles(80) && settlement.moved == .zero)
-            #expect(settlement.lines.filter { $0.side == "writeOffs" }.map(\.amount) == [.roubles(50)])
+            expect(settlement.dueToSupplier == .roubles(80) && settlement.moved == .zero)
+            expectEqual(settlement.lines.filter { $0.side == "writeOffs" }.map(\.amount), [.roubles(50)])
             let statement: Browser.Seen = try await cabinet.mother().get(
                 "/ledger/children/\(school.masha.text)/statement")
             #expect(statement.body.contains("Долг списан") && statement.body.contains("Приказ 5"))
@@ -86,7 +86,7 @@ import Testing
             try tx.keep(partner, at: now)
             guard let account = try tx.account(of: child, at: now) else { throw PartnerRefusal.accountNotFound }
             let writable: Money = try WriteOff(of: account, in: tx).total
-            #expect(writable == .zero)
+            expectEqual(writable, .zero)
         }
         func pay(_ kopecks: Int64) async throws {
             let payment = PartnerPay(

@@ -218,7 +218,7 @@ private struct ChangingSchool: Sendable {
         let ending: [[String]] = readings.map { reading in
             reading.services.filter { reading.comingEnd.changeEnds($0, by: SchoolZone.moscow.day(of: first)) }.map(\.title)
         }
-        #expect(ending == [["Услуга 1"], []])
+        expectEqual(ending, [["Услуга 1"], []])
         try await year.turn(version: 3, .applied, times: 1, at: first)
         try await expectEqual(round.round(at: first), 1)
         try await expectEqual(told(), expected)
@@ -248,7 +248,7 @@ private struct ChangingSchool: Sendable {
         let months: [String] = try await school.database.rows(
             "select distinct period from service_due where service_id = \(year.services[0]) order by 1",
             as: String.self)
-        #expect(months == ["2027-08", "2028-05", "2028-08"])
+        expectEqual(months, ["2027-08", "2028-05", "2028-08"])
     }
 
     @Test("MV-13: September waits for the change, and a graduate pays and gets nothing, also if it is undone for an hour")
@@ -368,7 +368,7 @@ private struct ChangingSchool: Sendable {
             #expect(accounts.contains("0270000002;I44F2EUE2;;открыт;\"0,00\";\"200,00\";\"200,00\";"))
             #expect(accounts.contains(";\(school.egor.text)\r\n") && zip.contains("accounts.xlsx"))
             #expect(zip.contains("subscriptions.csv") && zip.contains("supplier-payments.csv"))
-            #expect(entries.contains("выплата;;;РКО-1;\"-300,00\";\"0,00\"") && entries.split(whereSeparator: \.isNewline).count == 7)
+            expect(entries.contains("выплата;;;РКО-1;\"-300,00\";\"0,00\"") && entries.split(whereSeparator: \.isNewline).count == 7)
             try await expectEqual(school.said().filter { $0 == RecordExport.name }.count, 1)
             try await expect(accountant.get("/ledger/export").body.contains("export.zip?year=2026"))
             try await expectEqual(cabinet.reader(head).get(path + "/export.zip").status, .notFound)

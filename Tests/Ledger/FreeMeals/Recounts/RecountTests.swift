@@ -74,10 +74,10 @@ import Testing
                     tx.settlement(of: books.school, in: month, .moscow)
                 )
             }
-            #expect(report.total == .roubles(352) && BudgetReport.Figures(report.entries).childDays == 4)
-            #expect(act.rows.map(\.count) == [4] && act.total == .roubles(440))
-            #expect(act.rows.first?.shares.budget == .roubles(352) && act.rows.first?.shares.parents == .roubles(88))
-            #expect(settlement.dueToSupplier == .roubles(440) && settlement.moved == .zero && settlement.ofOtherMonths == .zero)
+            expect(report.total == .roubles(352) && BudgetReport.Figures(report.entries).childDays == 4)
+            expect(act.rows.map(\.count) == [4] && act.total == .roubles(440))
+            expect(act.rows.first?.shares.budget == .roubles(352) && act.rows.first?.shares.parents == .roubles(88))
+            expect(settlement.dueToSupplier == .roubles(440) && settlement.moved == .zero && settlement.ofOtherMonths == .zero)
             try await familyReads(in: cabinet)
             try await expect(books.firstDifference() == nil)
         }
@@ -136,10 +136,10 @@ import Testing
                 BudgetReport(of: books.school, month: october.next, in: tx)
             )
         }
-        #expect(closed.map(\.shares) == signed.map(\.shares))
-        #expect(open.map(\.key.corrected) == [october.first] && open.first?.count == 0)
-        #expect(open.first?.shares.amount == .zero && open.first?.shares.budget == .roubles(176))
-        #expect(report.corrections.map(\.childDays) == [1, 1] && report.own.isEmpty)
+        expectEqual(closed.map(\.shares), signed.map(\.shares))
+        expect(open.map(\.key.corrected) == [october.first] && open.first?.count == 0)
+        expect(open.first?.shares.amount == .zero && open.first?.shares.budget == .roubles(176))
+        expect(report.corrections.map(\.childDays) == [1, 1] && report.own.isEmpty)
         try await expect(books.firstDifference() == nil)
     }
 
@@ -152,7 +152,7 @@ import Testing
         let found: [Recount.Difference] = try await books.database.read {
             try Recount(of: books.school, [.school((today - 1)...today)], today: today, in: $0).differences
         }
-        #expect(found.map(\.charge.day) == [today] && found.map(\.cause) == [.withdrawn])
+        expect(found.map(\.charge.day) == [today] && found.map(\.cause) == [.withdrawn])
     }
 
     @Test("AC-12: a corrected charge that is refunded or taken back gives each payer what he has in it")
@@ -246,7 +246,7 @@ import Testing
             try await expectEqual(books.account(masha)?.spentToday, .roubles(30))
             try await expect(school.preview().differences.isEmpty)
             let act: SupplierAct = try await books.database.read { try $0.supplierAct(of: books.school, month: Month(of: today)) }
-            #expect(act.rows.map(\.key.subject) == [.buffet] && act.total == .roubles(30))
+            expect(act.rows.map(\.key.subject) == [.buffet] && act.total == .roubles(30))
             try await expect(books.firstDifference() == nil)
         }
     }

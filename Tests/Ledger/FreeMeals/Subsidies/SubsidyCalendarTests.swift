@@ -126,8 +126,8 @@ extension SchoolOfTests {
         var picture = MonthPicture(
             month: Month(of: school.today), statement: AccountStatement(opening: .roubles(200), lines: []), zone: .moscow,
             today: school.today, dailyCost: .roubles(100))
-        #expect(picture.lastsUntil == school.today + 4)
+        expectEqual(picture.lastsUntil, school.today + 4)
         picture.schoolDays = [school.today + 1: true, school.today + 3: false, school.today + 4: false]
-        #expect(picture.lastsUntil == school.today + 5)
+        expectEqual(picture.lastsUntil, school.today + 5)
     }
 }

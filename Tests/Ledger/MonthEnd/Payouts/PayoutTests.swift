@@ -42,7 +42,7 @@ import Testing
             try await expectEqual(accountant.get("\(path)/order.txt").status, .conflict)
             for (name, typed) in [("account", "40817810000000000000"), ("inn", "7707083893"), ("name", "")] {
                 let refused = try await accountant.post("\(path)/order", Self.order.merging([name: typed]) { $1 })
-                #expect(
+                expect(
                     refused.status == .unprocessableContent && refused.body.contains("id=\"\(name)-wrong\""), "\(name)")
             }
             for _ in 1...2 { try await expectEqual(accountant.post("\(path)/order", Self.order).status, .seeOther) }
@@ -156,7 +156,7 @@ import Testing
             }
             try await expectEqual(accountant.post("\(path)/unmarking", [:]).status, .notFound)
             let account: Account? = try await school.database.read { try $0.account(of: school.masha, at: school.now) }
-            #expect(account?.balance == .roubles(200) && account?.held == .zero)
+            expect(account?.balance == .roubles(200) && account?.held == .zero)
             try await expect(accountant.get("\(root)/supplier").body.contains(#"value="13""#))
             try await expect(school.firstDifference() == nil)
         }
@@ -169,7 +169,7 @@ import Testing
     }
 
     @Test("BY-04: a family's details are checked, and reach the order without retyping") func details() async throws {
-        #expect(BankParty(writtenAs: "счёт 40817 810 0 9991 0004312, БИК 044525225").account == "40817810099910004312")
+        expectEqual(BankParty(writtenAs: "счёт 40817 810 0 9991 0004312, БИК 044525225").account, "40817810099910004312")
         try await Cabinet.story(school) { cabinet in
             let school: SchoolOfTests = cabinet.school
             try await school.topUp(school.masha, 500)

@@ -85,7 +85,7 @@ extension SchoolOfTests {
             try await expectEqual(school.dues(), owed + ["2026-10 federal 106635"])
             let tooMuch = try await accountant.post(
                 "\(root)/supplier/payments", Self.payment("1066,36", from: "federal", number: 1))
-            #expect(tooMuch.status == .unprocessableContent && tooMuch.body.contains("из этого источника"))
+            expect(tooMuch.status == .unprocessableContent && tooMuch.body.contains("из этого источника"))
             let paid = try await accountant.post(
                 "\(root)/supplier/payments", Self.payment("1066,35", from: "federal", number: 1))
             let address = String(try #require(paid.location).prefix { $0 != "?" })
@@ -147,11 +147,11 @@ extension SchoolOfTests {
             }
             let account = SupplierAccount(acts: acts, payments: payments)
             let (open, ahead) = account.dues
-            #expect(open.map(\.left).total - Array(ahead.values).total == account.debt())
+            expectEqual(open.map(\.left).total - Array(ahead.values).total, account.debt())
             for fund in Fund.allCases where round % 2 == 1 {
                 let served: Money = acts.map { $0.shares.part(of: fund) }.total
                 let paid: Money = payments.filter { $0.fund == fund }.map(\.amount).total
-                #expect(open.filter { $0.fund == fund }.map(\.left).total == max(.zero, served - paid))
+                expectEqual(open.filter { $0.fund == fund }.map(\.left).total, max(.zero, served - paid))
             }
         }
     }
@@ -172,7 +172,7 @@ extension SchoolOfTests {
             ])
         let parts: [[Int64]] = line.parts(in: month).map { row in Fund.allCases.map { row.shares.part(of: $0).kopecks }
         }
-        #expect(parts == [[7_100, 0, 0, 400, 0], [0, 11_000, 0, 0, 0]])
+        expectEqual(parts, [[7_100, 0, 0, 400, 0], [0, 11_000, 0, 0, 0]])
     }
 
     @Test("EX-8: a payee at the Treasury gets its fields, and a long purpose is cut to what banks take")
@@ -184,7 +184,7 @@ extension SchoolOfTests {
         let order = PaymentOrder(
             number: 1, day: school.today, amount: .roubles(1), payer: payee, payee: payee,
             subject: String(repeating: "я", count: 300), expenseCode: Self.federalCode)
-        #expect(order.purpose.count == 210 && order.purpose.hasSuffix("я. Без НДС."))
+        expect(order.purpose.count == 210 && order.purpose.hasSuffix("я. Без НДС."))
         let program = """
             import sys
             from client_bank_exchange_1c import Document
@@ -193,7 +193,7 @@ extension SchoolOfTests {
             print(order.tax.originator_status, order.tax.kbk, order.tax.okato, end="")
             """
         let read: String = try await SchoolOfTests.read(order.bytes(madeOn: school.today), ending: "txt", by: program)
-        #expect(read == "08 00000000000000000130 45382000")
+        expectEqual(read, "08 00000000000000000130 45382000")
     }
 
     @Test("SM-6: a month's account has its opening balance and what was transferred") func openingBalances()

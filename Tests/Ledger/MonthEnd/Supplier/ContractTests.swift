@@ -139,9 +139,9 @@ private let beforeContracts: [Migrations] = LedgerService.migrations.map { serie
         let contracts: [String] = all.terms.contracts.map {
             "\($0.supplier?.details.name ?? "") \($0.startsOn?.iso ?? "first") \(all.account(of: $0.id).debt().kopecks)"
         }
-        #expect(contracts == ["A first 1300", "B 2026-09-01 980", "A 2026-10-01 1000", "C 2026-11-01 -10"])
-        #expect(all.account(of: nil).debt().kopecks == 3_270)
-        #expect(all.account(of: nil).payments.map(\.payee?.details.name) == ["A", "B", "C"])
+        expectEqual(contracts, ["A first 1300", "B 2026-09-01 980", "A 2026-10-01 1000", "C 2026-11-01 -10"])
+        expectEqual(all.account(of: nil).debt().kopecks, 3_270)
+        expectEqual(all.account(of: nil).payments.map(\.payee?.details.name), ["A", "B", "C"])
         try await expect(school.firstDifference() == nil)
     }
 }

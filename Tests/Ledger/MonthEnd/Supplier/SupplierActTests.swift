@@ -73,7 +73,7 @@ extension SchoolOfTests {
         try file.write(to: path)
         defer { try? FileManager.default.removeItem(at: path) }
         let (end, said) = try await ChildProcess.outcome(try TestServers.python, ["-X", "utf8", "-W", "ignore", "-c", program, path.path])
-        #expect(end == .exited(0), "\(said)")
+        expectEqual(end, .exited(0), "\(said)")
         return said
     }
 
@@ -122,10 +122,10 @@ extension SchoolOfTests {
         let act: Shown = try await json(path)
         for figure in [act.total] + act.shares + act.rows.flatMap({ [$0.sum] + $0.shares }) where figure.amount != .zero {
             let days: Lines = try await json(try #require(figure.address))
-            #expect(days.total == figure.amount && days.rows.map(\.amount).total == figure.amount)
+            expect(days.total == figure.amount && days.rows.map(\.amount).total == figure.amount)
             let day = try #require(days.rows.first)
             let movements: Lines = try await json(try #require(day.address))
-            #expect(movements.rows.map(\.amount).total == day.amount)
+            expectEqual(movements.rows.map(\.amount).total, day.amount)
         }
     }
 
@@ -134,7 +134,7 @@ extension SchoolOfTests {
             let school = cabinet.school
             try await school.feedTheExample()
             let act = try await school.database.read { try $0.supplierAct(of: school.school, month: school.october) }
-            #expect(act.total.kopecks == 579_303 && act.budget.kopecks == 474_303 && act.parents.kopecks == 105_000)
+            expect(act.total.kopecks == 579_303 && act.budget.kopecks == 474_303 && act.parents.kopecks == 105_000)
             let accountant = try await cabinet.bookkeeper()
             let path = "/ledger/schools/\(school.school.text)/act"
             let page = try await accountant.get("\(path)?month=2026-10")
@@ -142,8 +142,8 @@ extension SchoolOfTests {
             let json = try await accountant.get("\(path)?month=2026-10", accept: "application/json").body
             let shown = try JSONDecoder().decode(Shown.self, from: Data(json.utf8))
             let row = try #require(shown.rows.first { $0.title == "Обед, ОВЗ" })
-            #expect(shown.rows.count == 3 && row.count == 17 && row.price == "168,04")
-            #expect(row.shares.map(\.amount.kopecks) == [285_668, 0] && row.shares.last?.address == nil)
+            expect(shown.rows.count == 3 && row.count == 17 && row.price == "168,04")
+            expect(row.shares.map(\.amount.kopecks) == [285_668, 0] && row.shares.last?.address == nil)
             try await expect(accountant.get("/ledger/settlement.json?month=2026-10").body.contains(#""dueToSupplier":579303"#))
             let printed = try await SchoolOfTests.words(ofPDF: accountant.bytes("\(path).pdf?month=2026-10"))
             for text in [
@@ -166,7 +166,7 @@ extension SchoolOfTests {
                 let (act, settlement) = try await school.database.read {
                     try ($0.supplierAct(of: school.school, month: month), $0.settlement(of: school.school, in: month, .moscow))
                 }
-                #expect(act.total == settlement.dueToSupplier && settlement.moved == .zero)
+                expect(act.total == settlement.dueToSupplier && settlement.moved == .zero)
                 return act
             }
             for child in school.children { try await school.topUp(child, 1_000, at: SchoolZone.moscow.start(of: last - 5)) }
@@ -177,8 +177,8 @@ extension SchoolOfTests {
             try await school.withdraw([mistaken])
             try await school.giveBack(500, of: withTea)
             let closed = try await month(school.october)
-            #expect(closed.rows.map(\.count) == [2, 1, 1] && closed.rows.map(\.shares.amount.kopecks) == [22_000, 1_500, -500])
-            #expect(closed.budget.kopecks == 8_200)
+            expect(closed.rows.map(\.count) == [2, 1, 1] && closed.rows.map(\.shares.amount.kopecks) == [22_000, 1_500, -500])
+            expectEqual(closed.budget.kopecks, 8_200)
             try await school.database.execute(
                 "insert into closed_month (school_id, month, closed_at) values (\(school.school), \(school.october.first), \(school.now))")
             try await school.giveBack(11_000, of: late)
@@ -186,8 +186,8 @@ extension SchoolOfTests {
             try await school.decide([school.charge(school.masha, 45), school.charge(school.egor, 128, .collective)])
             try await expectEqual(month(school.october), closed)
             let november = try await month(school.october.next)
-            #expect(november.rows.map(\.shares.amount.kopecks) == [12_800, 4_500, 16_804, -11_000])
-            #expect(november.rows.map { $0.key.corrected != nil } == [false, false, true, true])
+            expectEqual(november.rows.map(\.shares.amount.kopecks), [12_800, 4_500, 16_804, -11_000])
+            expectEqual(november.rows.map { $0.key.corrected != nil }, [false, false, true, true])
             let accountant = try await cabinet.bookkeeper()
             for month in [school.october, school.october.next] {
                 try await Self.eachFigureOpensItsLines(ActPage.address(school.school, month), accountant)
@@ -221,8 +221,8 @@ extension SchoolOfTests {
                     budgetOfMeals: .random(using: &random) ? ["lunch": shares.budget] : [:], count: .random(in: 1...3, using: &random))
             }
             let act = SupplierAct(lines, month: month)
-            #expect(act.shares == lines.reduce(Shares()) { $0 + $1.shares * $1.count })
-            for row in act.rows { #expect(row.key.subject.price.map { $0 * row.count } ?? row.shares.amount == row.shares.amount) }
+            expectEqual(act.shares, lines.reduce(Shares()) { $0 + $1.shares * $1.count })
+            for row in act.rows { expectEqual(row.key.subject.price.map { $0 * row.count } ?? row.shares.amount, row.shares.amount) }
         }
     }
 
@@ -232,7 +232,7 @@ extension SchoolOfTests {
             (-1_212, "Минус двенадцать рублей 12 копеек"), (200_200_022, "Два миллиона две тысячи рублей 22 копейки"),
             (11_141_400, "Сто одиннадцать тысяч четыреста четырнадцать рублей 00 копеек"),
         ]
-        for (kopecks, words) in spelt { #expect(Money(kopecks: kopecks).inRussianWords == words) }
+        for (kopecks, words) in spelt { expectEqual(Money(kopecks: kopecks).inRussianWords, words) }
         #expect(!Money(kopecks: .min).inRussianWords.isEmpty)
     }
 
@@ -266,7 +266,7 @@ extension SchoolOfTests {
                     month: .random(using: &random) ? months.randomElement(using: &random) : nil, reverses: nil, reason: "")
             }
             let account = SupplierAccount(acts: acts, payments: payments)
-            #expect(account.unpaid.map(\.left).total == max(.zero, account.debt()))
+            expectEqual(account.unpaid.map(\.left).total, max(.zero, account.debt()))
             #expect(account.unpaid.allSatisfy { $0.left >= .zero && $0.left <= max(.zero, $0.act.total) })
         }
     }

@@ -41,7 +41,7 @@ import Testing
                 return try await group.reduce(into: Set<String?>()) { $0.insert($1) }
             }
             let wrong = String(try #require(sent.first ?? nil).prefix { $0 != "?" })
-            #expect(sent.count == 1)
+            expectEqual(sent.count, 1)
             for refused in [form.merging(["amount": "100"]) { $1 }, Self.payment("100", number: 7), Self.payment("400,01", number: 8)] {
                 try await expectEqual(accountant.post("\(path)/payments", refused).status, .unprocessableContent)
             }
@@ -63,7 +63,7 @@ import Testing
             #expect(settlement.contains(#""paidToSupplier":100000"#) && settlement.contains(#""owedToSupplier":25000"#))
             for page in [path, "\(path)/statement", "\(path)/details?side=payer"] {
                 let seen = try await accountant.get(page)
-                #expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"))
+                expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"))
             }
             let printed = try await SchoolOfTests.words(ofPDF: accountant.bytes("\(path)/statement.pdf?first=2026-11"))
             for text in [
@@ -92,8 +92,8 @@ import Testing
             ]
             for (name, typed) in slips {
                 let page = try await accountant.post(path, Self.supplier.merging([name: typed]) { $1 })
-                #expect(page.status == .unprocessableContent && page.body.contains("id=\"\(name)-wrong\""), "\(name) \(typed)")
-                #expect(page.body.contains("Пирогов") && page.body.components(separatedBy: "field--wrong").count == 2, "\(name) \(typed)")
+                expect(page.status == .unprocessableContent && page.body.contains("id=\"\(name)-wrong\""), "\(name) \(typed)")
+                expect(page.body.contains("Пирогов") && page.body.components(separatedBy: "field--wrong").count == 2, "\(name) \(typed)")
             }
             try await expectEqual(accountant.post(path, Self.supplier).status, .seeOther)
             try await school.database.transaction { tx in
@@ -125,7 +125,7 @@ import Testing
                 "leavers/transfers", "payouts/\(some)/order", "payouts/\(some)/payment",
             ] {
                 let question = try await stale.post(root + act, form)
-                #expect(question.status == .forbidden && question.body.contains("Подтвердите, что это вы"), "\(act)")
+                expect(question.status == .forbidden && question.body.contains("Подтвердите, что это вы"), "\(act)")
             }
             try await expectEqual(school.database.rows("select count(*) from supply_party", as: Int.self), [0])
             _ = try await cabinet.reader(school.accountant, provedUntil: .distantFuture).post(root + "supplier/details", form)
@@ -141,7 +141,7 @@ import Testing
             for (change, count) in [([:], 1), (["signer": "Блинов Б. Б."], 1), (otherBank, 2)] {
                 let saved = try await accountant.post(
                     "/ledger/schools/\(school.school.text)/supplier/details", Self.supplier.merging(change) { $1 })
-                #expect(saved.status == .seeOther)
+                expectEqual(saved.status, .seeOther)
                 try await expectEqual(school.said().filter { $0 == SupplyAccountChanged.name }.count, count)
             }
         }
@@ -182,7 +182,7 @@ import Testing
                 "0 770701001 Оплата за питание обучающихся по акту № 2026-10 от 31.10.2026, договор № 12 от 28.08.2026. "
                     + "В том числе НДС 22% - 1044.64 руб.",
             ]
-            #expect(read.split(separator: "\n").map(String.init) == expected)
+            expectEqual(read.split(separator: "\n").map(String.init), expected)
         }
     }
 }

@@ -28,7 +28,7 @@ import Testing
             let head = try await cabinet.reader(person)
             let address = "/ledger/schools/\(school.school.text)/today"
             let quiet = try await head.get(address + "/line")
-            #expect(quiet.status == .ok && quiet.body.contains(" hidden>"))
+            expect(quiet.status == .ok && quiet.body.contains(" hidden>"))
             for child in [school.masha, school.egor] { try await school.topUp(child, 200) }
             try await school.decide([school.charge(school.masha, 50, .collective), school.charge(school.egor, 110, .collective)])
             let line = try await head.get(address + "/line").body

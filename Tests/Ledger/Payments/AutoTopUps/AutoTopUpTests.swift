@@ -36,7 +36,7 @@ import Testing
         let zone: SchoolZone = try #require(SchoolZone("Asia/Kamchatka"))
         func at(_ minutes: Int) -> Date { zone.start(of: school.today) + Double(minutes) * 60 }
         for (announced, due) in [(0, 600), (419, 600), (420, 600), (1259, 1439), (1260, 2040)] {
-            #expect(AutoTopUpRules.due(announcedAt: at(announced), in: zone) == at(due))
+            expectEqual(AutoTopUpRules.due(announcedAt: at(announced), in: zone), at(due))
         }
     }
 
@@ -231,7 +231,7 @@ import Testing
             for _ in 1...2 { try await expectEqual(mother.post(path, form).location, path + "/bank?go=1") }
             try await expect(mother.get(path + "/bank?go=1").body.contains("Банк ещё не подтвердил привязку"))
             let bank: [String] = try await school.database.rows("select link_at from auto_top_up", as: String.self)
-            #expect(bank.count == 1)
+            expectEqual(bank.count, 1)
             try await emulator.payer(try #require(bank.first), says: "pay")
             let linked: String = try await mother.get(path + "/bank").body
             #expect(

@@ -94,7 +94,7 @@ private struct DebitStorm {
             childOfMethod[method] = child
         }
         try await wait(whileAny: "auto_top_up where state <> 'active'")
-        #expect(childOfMethod.count == payers.count)
+        expectEqual(childOfMethod.count, payers.count)
         try await emulator.control(
             "notify", #"{"address": "http://127.0.0.1:\#(site.port(0))/ledger/acquiring/notifications"}"#)
         try await emulator.trouble(
@@ -147,12 +147,12 @@ private struct DebitStorm {
         let all: [Payment] = try await payments()
         for child in children {
             let account: Account? = try await site.ledger.read { try $0.account(of: child, at: Date()) }
-            #expect(account?.balance == balance(of: child, by: all))
+            expectEqual(account?.balance, balance(of: child, by: all))
         }
         let orders: [String] = all.map { $0.metadata["order"] ?? "" }
-        #expect(Set(orders).count == orders.count, "a debit was sent twice")
+        expectEqual(Set(orders).count, orders.count, "a debit was sent twice")
         for payment in all where payment.isPaid {
-            #expect(wasLow[payment.metadata["order"] ?? ""] == true, "debited unwarned, or for a balance that was paid")
+            expectEqual(wasLow[payment.metadata["order"] ?? ""], true, "debited unwarned, or for a balance that was paid")
         }
         // The test may run into a new month.
         let months: [Int] = try await site.ledger.rows("select count(distinct month) from auto_debit", as: Int.self)
@@ -190,7 +190,7 @@ private struct DebitStorm {
             where d.state = 'announced'
             """, as: UUID.self, UUID.self)
         for (id, child) in announced { wasLow[id.text] = balance(of: child, by: all) < Self.below }
-        #expect(Set(announced.map(\.1)).count == announced.count, "two parents are to pay for one child")
+        expectEqual(Set(announced.map(\.1)).count, announced.count, "two parents are to pay for one child")
         let ids: [UUID] = announced.map(\.0)
         try await site.ledger.transaction { tx in
             try AutoDebit.noteWarned(ids, in: tx)

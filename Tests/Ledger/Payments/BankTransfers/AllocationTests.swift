@@ -78,7 +78,7 @@ private struct BankDesk: Sendable {
             let early: [String: String] = try #require(try await desk.confirmation(1, wish))
             try await school.decide([school.charge(school.masha, 80)])
             let warned: Browser.Seen = try await desk.send(1, early)
-            #expect(warned.status == .unprocessableContent)
+            expectEqual(warned.status, .unprocessableContent)
             for text in ["будет долг 80", "I44F2EUE3", "/account-owner", "Это Агеев"] { #expect(warned.body.contains(text), "\(text)") }
             let sure: [String: String] = try #require(try await desk.confirmation(1, wish))
             let slips: [[String: String]] = [
@@ -104,7 +104,7 @@ private struct BankDesk: Sendable {
             #expect(next.contains(#"value="0270000003""#) && !next.contains(#"value="0270000001""#) && next.contains("Другие платежи"))
             try await desk.load(BankDesk.statement(3, purpose: "л/с 0270000002 и л/с 0270000001"))
             let division: String = try await desk.browser.get("\(desk.address(3))/allocation?partner=\(desk.bank)").body
-            #expect(division.components(separatedBy: #"value="027000000"#).dropFirst().map(\.first) == ["2", "1"])
+            expectEqual(division.components(separatedBy: #"value="027000000"#).dropFirst().map(\.first), ["2", "1"])
         }
     }
 
@@ -266,7 +266,7 @@ private struct BankDesk: Sendable {
                 let debts: [HolderDebt] = try await school.database.read {
                     try HolderDebt.all(under: SupplyTerms(of: school.school, in: $0), on: school.today, in: $0)
                 }
-                #expect(debts.map { $0.debtor.name == "Школа" ? $0.unpaid : -$0.unpaid }.total == .roubles(owed.values.reduce(0, +)))
+                expectEqual(debts.map { $0.debtor.name == "Школа" ? $0.unpaid : -$0.unpaid }.total, .roubles(owed.values.reduce(0, +)))
             }
             try await expectEqual(school.firstDifference(), nil)
         }

@@ -42,7 +42,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             ("л/с 0270 000 001 за ноябрь", "0270000001"), ("за обеды 0270000001, тел. 9160000001", "0270000001"),
             ("л/с 0270000001 и 0270000002", ""), ("по договору № 0270000001", ""), ("счёт 40817810000000000002", ""), ("питание", ""),
         ])
-    func purposes(_ text: String, _ account: String) { #expect(BankStatement.account(in: text) ?? "" == account) }
+    func purposes(_ text: String, _ account: String) { expectEqual(BankStatement.account(in: text) ?? "", account) }
 
     @Test("a register is read as spreadsheets spell it, but a sum that may be another is refused") func spellings() throws {
         let rows: [String] = [
@@ -51,8 +51,8 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         ]
         let register: PartnerRegister = try PartnerRegister.read(Data(rows.joined(separator: "\n").utf8), name: "register.csv")
         let lines: [String] = register.lines.map { "\($0.number) \($0.day.iso) \($0.account) \($0.amount)" }
-        #expect(lines == ["100234 2026-11-20 0270000001 1250.25"])
-        #expect(register.faults.map(\.line) == [3, 4])
+        expectEqual(lines, ["100234 2026-11-20 0270000001 1250.25"])
+        expectEqual(register.faults.map(\.line), [3, 4])
     }
 
     @Test("EX-8, EX-9: outgoing payments are named and are no lines; a statement that is cut off, or has nothing incoming, is refused")
@@ -60,7 +60,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         let paid = document(1, "300.00", "л/с 0270000001")
         let refund = document(2, "50.00", "Возврат, л/с 0270000001", isOutgoing: true)
         let register = try PartnerRegister.read(statement(paid, refund, document(3, "7.50", "питание")), name: "kl_to_1c.txt")
-        #expect(register.faults.isEmpty && register.lines.map { "\($0.account) \($0.amount.kopecks)" } == ["0270000001 30000", " 750"])
+        expect(register.faults.isEmpty && register.lines.map { "\($0.account) \($0.amount.kopecks)" } == ["0270000001 30000", " 750"])
         let said = register.account.lines.joined(separator: "\n")
         for words in ["Payment 2 of 20.11.2026, 50,00 ₽ (…): It is an outgoing", "7,50 ₽: its", "ПлательщикСчет"] {
             #expect(said.contains(words), "\(words)")
@@ -88,8 +88,8 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         let table = try Table(try #require(try BankStatement.table(of: file)), as: [LedgerLists.register])
         for read in [table, try Table(try TableFile(text: table.bare), as: [LedgerLists.register])] {
             let register = PartnerRegister(read)
-            #expect(register.faults.isEmpty && register.lines.map(\.number.last) == ["1", "2"])
-            #expect(register.lines.map(\.payee.account) == [ours, ours])
+            expect(register.faults.isEmpty && register.lines.map(\.number.last) == ["1", "2"])
+            expectEqual(register.lines.map(\.payee.account), [ours, ours])
         }
     }
 
@@ -100,7 +100,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             let register = try PartnerRegister.read(xlsx, name: "list.xlsx")
             return (register.account.lines + register.faults.map { "row \($0.line)" }).joined(separator: "\n")
         }
-        #expect(vanished == [])
+        expectEqual(vanished, [])
         for (kind, sample) in [
             (LedgerLists.subsidies, "Лицевой счёт;Дотация;Справка;Сумма\n0270000001;Обеды;17;80"),
             (LedgerLists.calendar, "Дата;Учимся как;Название\n04.11.2026;выходной;Праздник"),
@@ -110,7 +110,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
                 let list = try NamedRows(xlsx, name: "list.xlsx", as: kind)
                 return (list.account.lines + (list.rows.map(\.line) + list.damage.map(\.line)).map { "row \($0)" }).joined(separator: "\n")
             }
-            #expect(vanished == [], "\(kind.name)")
+            expectEqual(vanished, [], "\(kind.name)")
         }
     }
 }
@@ -147,7 +147,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             try await expectEqual(credit(statement(later, first, online, first, second, unclear)), 1)
             try await expectEqual(credit(statement(second, unclear, first, first, later, online)), 0)
             let sums = try await school.database.read { try $0.rows("select amount from partner_payment order by 1", as: Money.self) }
-            #expect(sums == [5, 200, 300, 300, 300].map { Money.roubles($0) })
+            expectEqual(sums, [5, 200, 300, 300, 300].map { Money.roubles($0) })
         }
     }
 
@@ -167,7 +167,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
                 try new.bring(of: partner, file: "", by: bringer, in: tx, at: school.now)
                 return try [school.school, other].map { try ListedPayment.waiting(at: $0, in: tx).map(\.amount) }
             }
-            #expect(sums == [[.roubles(300)], [.roubles(9)]])
+            expectEqual(sums, [[.roubles(300)], [.roubles(9)]])
         }
     }
 
@@ -201,7 +201,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             let kept = try await school.database.read {
                 try $0.rows("select convert_from(content, 'UTF8') || to_jsonb(b)::text from brought_list b", as: String.self)
             }
-            #expect(kept.count == 3 && !kept.joined().contains("40817810000000000002"))
+            expect(kept.count == 3 && !kept.joined().contains("40817810000000000002"))
         }
     }
 }

@@ -127,7 +127,7 @@ extension SchoolOfTests {
             }
             for count in [2, 0] {
                 let answer: Browser.Seen = try await accountant.post(root + "/register-credits")
-                #expect(answer.location == "/ledger/desk/registers?credited=\(count)")
+                expectEqual(answer.location, "/ledger/desk/registers?credited=\(count)")
             }
             try await expectEqual(school.roubles(), [300, 0, 50])
             try await expect(accountant.get("/ledger/desk/registers").body.contains("за учеников другой школы"))
@@ -206,7 +206,7 @@ extension SchoolOfTests {
         let file: Data = statement([Paid(roubles: 1, purpose: "л/с 0270000007"), Paid(roubles: 2, purpose: "Питание")])
         try await school.load(file)
         let first: PaymentQueue = try await school.queue()
-        #expect(first.ready.isEmpty && first.unclear.map(\.doubt) == [.unknownAccount, .noAccount])
+        expect(first.ready.isEmpty && first.unclear.map(\.doubt) == [.unknownAccount, .noAccount])
         try await expect(!school.settle(first.unclear[1].payment, .assign("0270000007")))
         try await expect(school.queue(at: other).ready.isEmpty)
         try await school.load(file, at: other)
@@ -257,7 +257,7 @@ extension SchoolOfTests {
         ]
         try await school.load(statement(payments))
         let queue: PaymentQueue = try await school.queue()
-        #expect(queue.ready.map(\.amount) == [.roubles(80)] && queue.unclear.map(\.doubt) == [.closedAccount])
+        expect(queue.ready.map(\.amount) == [.roubles(80)] && queue.unclear.map(\.doubt) == [.closedAccount])
         try await school.credit(queue.ready[0])
         try await school.credit(queue.unclear[0].payment)
         try await expectEqual(school.roubles(), [0, 0, 0])
@@ -282,13 +282,13 @@ extension SchoolOfTests {
                 .post(reason: "Приказ 5", by: school.accountant, in: tx, school.outbox, at: school.now)
             return waiting.count
         }
-        #expect(warned == 2)
+        expectEqual(warned, 2)
         var balances: [Int64] = []
         for payment in try await school.queue().unclear.map(\.payment) {
             for _ in 1...2 { try await school.settle(payment, .assign("0270000001")) }
             balances.append(try await school.roubles()[0])
         }
-        #expect(balances == [0, 50])
+        expectEqual(balances, [0, 50])
         try await expect(school.firstDifference() == nil)
     }
 
@@ -303,7 +303,7 @@ extension SchoolOfTests {
         for payment in try await school.queue().ready { try await school.credit(payment) }
         try await expectEqual(school.roubles(), [40, 0, 0])
         let queue: PaymentQueue = try await school.queue()
-        #expect(queue.unclear.map(\.doubt) == [.maybeCredited])
+        expectEqual(queue.unclear.map(\.doubt), [.maybeCredited])
         try await school.settle(try #require(queue.unclear.first).payment, .assign("0270000001"))
         try await expectEqual(school.roubles(), [80, 0, 0])
         try await expectEqual(school.database.read { try $0.registerDays(schools: [school.school]) }.count, 2)
@@ -380,6 +380,6 @@ extension SchoolOfTests {
             ("0270391482", false), ("0270391428", true), ("0270391599", false), ("", false), ("2070391428", false),
         ])
     func slips(_ written: String, _ isSlip: Bool) {
-        #expect(LikelyAccounts.isOneSlip(written, from: "0270391482") == isSlip)
+        expectEqual(LikelyAccounts.isOneSlip(written, from: "0270391482"), isSlip)
     }
 }

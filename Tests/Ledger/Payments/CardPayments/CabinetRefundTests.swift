@@ -23,7 +23,7 @@ import Testing
         try await shop.compare(afterDays: 1)
         try await expectEqual(shop.balances(), [-300, 0])
         let told: Int = try await school.said().count { $0 == MoneyMoved.name }
-        #expect(told == 1)
+        expectEqual(told, 1)
         try await expectEqual(shop.kinds(), [.cabinetRefund])
         try await shop.decide(.close, try #require(try await shop.differences().first))
         try await shop.compare(afterDays: 2)
@@ -97,7 +97,7 @@ import Testing
             let sum = Money(kopecks: .random(in: 0...whole.kopecks, using: &dice))
             let shares: [RefundShare] = RefundShare.divide(sum, among: left)
             let divided: Money = shares.map(\.total).total
-            #expect(divided == sum)
+            expectEqual(divided, sum)
             for (share, most) in zip(shares, left) {
                 #expect(share.amount >= .zero && share.amount <= most.amount && share.fee <= most.fee)
             }

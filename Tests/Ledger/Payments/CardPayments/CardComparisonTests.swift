@@ -42,7 +42,7 @@ import Testing
         await shop.acquirer.refundInCabinet(.roubles(20), of: order)
         try await shop.compare(afterDays: 1)
         let difference: CardDifference = try #require(try await shop.differences().first)
-        #expect(difference.kind == .notCredited && difference.accountID == Account.id(of: school.egor))
+        expect(difference.kind == .notCredited && difference.accountID == Account.id(of: school.egor))
         await #expect(throws: DecideDifference.Refused.noAccount) {
             try await shop.decide(.credit, difference, account: "1")
         }
@@ -89,7 +89,7 @@ import Testing
         try await lostPayment("")
         for days in [1, 1.01] {
             let failed = await #expect(throws: ItemsFailed.self) { try await shop.compare(afterDays: days) }
-            #expect(failed?.errors.count == 1 && failed?.errors["shop 1"] != nil)
+            expect(failed?.errors.count == 1 && failed?.errors["shop 1"] != nil)
         }
         try await expectEqual(shop.kinds(), [.notCredited])
     }
@@ -106,7 +106,7 @@ import Testing
         try await shop.compare(afterDays: 1)
         try await expectEqual(shop.kinds(), [.notCredited])
         let ofOther: Int = try await school.database.read { try $0.countOfCardDifferences(at: other) }
-        #expect(ofOther == 0)
+        expectEqual(ofOther, 0)
     }
 
     @Test("AC-02: the accountant asks for a comparison, finds the difference on her first page, and ends it")

@@ -48,7 +48,7 @@ import Testing
         for minutes in [0.0, 20] { try await round(at: second(ofMonth: 1) + minutes * 60) }
         await expectEqual(offsets(), [70])
         let receipt: CardReceipt? = await shop.acquirer.offsets.first?.receipt
-        #expect(receipt?.line == "Питание за 11.2026, лицевой счёт 0270000001" && receipt?.vat == 11)
+        expect(receipt?.line == "Питание за 11.2026, лицевой счёт 0270000001" && receipt?.vat == 11)
         try await expectEqual(addresses(), 1)
         try await eat(30, inMonth: 1)
         try await round(at: second(ofMonth: 2))
@@ -110,7 +110,7 @@ import Testing
         }
         let made: [Int64] = await offsets()
         let sum: Int64 = made.reduce(0, +)
-        #expect(made.count == 29 && sum == 330)
+        expect(made.count == 29 && sum == 330)
         try await expectEqual(shop.kinds(), [])
     }
 
@@ -160,7 +160,7 @@ import Testing
         }
         let use = AdvanceUse(opening: .roubles(10), lines: lines)
         let given: [[Money]] = [first, second].map { use.given(for: $0).map(\.amount) }
-        #expect(given == [[.roubles(30), .roubles(40)], [.roubles(30)]])
-        #expect(use.left(of: first) == .zero && use.left(of: second) == .roubles(15))
+        expectEqual(given, [[.roubles(30), .roubles(40)], [.roubles(30)]])
+        expect(use.left(of: first) == .zero && use.left(of: second) == .roubles(15))
     }
 }

@@ -73,7 +73,7 @@ import Testing
             let early = try await scene.begin(["amount": "100"])
             let shop = try await scene.connectShop()
             let late = try await scene.begin(["amount": "200"])
-            #expect(early.shop == Emulator.shop && late.shop == shop["shop"] && early.isTest && !late.isTest)
+            expect(early.shop == Emulator.shop && late.shop == shop["shop"] && early.isTest && !late.isTest)
             try await expectEqual(scene.pay(early)?.state, .credited)
             try await expectEqual(accountant.post(scene.root + "/shop/removal", [:]).status, .seeOther)
             try await expectEqual(scene.pay(late)?.state, .credited)
@@ -104,7 +104,7 @@ import Testing
                 try tx.save(StoredShop(number: Emulator.shop, sealedSecret: sealed, changedAt: school.now))
                 return try shops.shop(of: .unknown, in: tx).number
             }
-            #expect(found == Emulator.shop)
+            expectEqual(found, Emulator.shop)
         }
     }
 
@@ -119,12 +119,12 @@ import Testing
             try await expectEqual(scene.changesTold(), 1)
             for path in ["/shop", "/shop.json", "/terms", "/details"] {
                 let page = try await accountant.get(scene.root + path)
-                #expect(page.status == .ok && !page.body.contains(secret) && !page.body.contains("{{"), "\(path)")
+                expect(page.status == .ok && !page.body.contains(secret) && !page.body.contains("{{"), "\(path)")
             }
             let all: [StoredShop] = try await scene.school.database.read { try $0.storedShops() }
             let stored: StoredShop = try #require(all.first)
-            #expect(stored.sealedSecret.range(of: Data(secret.utf8)) == nil)
-            #expect(ShopSecrets(key: "a key").open(stored.sealedSecret, of: "1") == nil)
+            expectNil(stored.sealedSecret.range(of: Data(secret.utf8)))
+            expectNil(ShopSecrets(key: "a key").open(stored.sealedSecret, of: "1"))
             let rotated = ShopSecrets(key: "new", previousKey: "a key")
             let unreadable: [String] = try await scene.school.database.transaction { try $0.resealShops(with: rotated) }
             let resealed: StoredShop? = try await scene.school.database.read { try $0.storedShop(stored.number) }
@@ -132,7 +132,7 @@ import Testing
             expectEqual(ShopSecrets(key: "new").open(try #require(resealed).sealedSecret, of: stored.number), secret)
             // This copy still has the old key alone: the money must not go to the installation's shop.
             let refused = try await scene.cabinet.mother().post(scene.topUp, ["amount": "100", "fee": "0"])
-            #expect(refused.status == .notFound)
+            expectEqual(refused.status, .notFound)
             try await expectEqual(scene.watch.refresh(at: scene.school.now), [stored.number])
         }
     }
@@ -188,7 +188,7 @@ import Testing
         try await story(isTrial: false) { scene in
             let mother = try await scene.cabinet.mother()
             let refused = try await scene.begin(["amount": "100"])
-            #expect(refused.state == .refused && refused.payAt == nil)
+            expect(refused.state == .refused && refused.payAt == nil)
             try await expect(mother.get(refused.path).body.contains("тестовый магазин"))
             // One that was opened before test shops were refused.
             var shops: CardShops = scene.settle.shops
@@ -207,7 +207,7 @@ import Testing
             try await expect(mother.get(scene.topUp).body.contains("сейчас не пополнить"))
             let another = try await scene.emulator.control("shops", #"{"test": true}"#)
             let entered = try await scene.cabinet.accountant().post(scene.root + "/shop", another)
-            #expect(entered.status == .unprocessableContent && entered.body.contains("Это тестовый магазин"))
+            expect(entered.status == .unprocessableContent && entered.body.contains("Это тестовый магазин"))
         }
     }
 
@@ -230,7 +230,7 @@ import Testing
             let changed = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "secret": "live_new"}"#)
             try await expectEqual(scene.watch.refresh(at: now), [number])
             let faults: [String] = try await scene.watch.report().faults
-            #expect(faults == ["shop \(number) has a secret that the acquirer does not accept"])
+            expectEqual(faults, ["shop \(number) has a secret that the acquirer does not accept"])
             let accountant = try await scene.cabinet.accountant()
             try await expect(accountant.get("/ledger/desk/paying-in").body.contains("больше не действует"))
             try await expectEqual(accountant.post(scene.root + "/shop", changed).status, .seeOther)
@@ -273,7 +273,7 @@ import Testing
             terms["tax-system"] = "2"
             try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .seeOther)
             let stored: CardTerms = try await school.database.read { try $0.cardTerms(of: school.school) }
-            #expect(stored == CardTerms(fee: 150, receipts: true, taxSystem: 2))
+            expectEqual(stored, CardTerms(fee: 150, receipts: true, taxSystem: 2))
             var details = [
                 "name": "ООО «Школьное питание»", "inn": "7707083893", "kpp": "770701001", "bank": "ПАО Сбербанк",
                 "account": "40702810200000000002", "bic": "044525225", "correspondent": "30101810400000000225",
@@ -295,7 +295,7 @@ import Testing
             try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .seeOther)
             _ = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "register": "own"}"#)
             let faults: [String] = try await scene.watch.report().faults
-            #expect(faults == ["shop \(number) refuses the receipts' payment mode of 1 of its schools"])
+            expectEqual(faults, ["shop \(number) refuses the receipts' payment mode of 1 of its schools"])
             // No round has asked the acquirer since: the form does.
             try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .unprocessableContent)
             try await expect(accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
@@ -353,7 +353,7 @@ import Testing
             let offer = try await mother.get(scene.topUp + "?amount=100&for-\(school.egor.text)=250").body
             #expect(offer.contains("Оплатить 350\u{a0}₽ картой") && !offer.contains(school.timur.text))
             let foreign = try await mother.post(scene.topUp, ["amount": "100", "for-\(school.timur.text)": "50"])
-            #expect(foreign.status == .unprocessableContent)
+            expectEqual(foreign.status, .unprocessableContent)
             let payment = try await scene.begin(["amount": "100", "for-\(school.egor.text)": "250"])
             try await scene.pay(payment)
             let shared: SharedPayment? = try await school.database.read { try $0.sharedPayment(of: payment.id) }
@@ -377,7 +377,7 @@ import Testing
             try await expectEqual(scene.pay(payment)?.state, .returning)
             try await expectEqual(scene.settle.run(payment.id, at: school.now)?.state, .returned)
             let told = try await scene.emulator.client().payment(try #require(payment.acquirerID))
-            #expect(told.refunded == .roubles(100))
+            expectEqual(told.refunded, .roubles(100))
             try await expectEqual(school.account(school.egor)?.balance, .roubles(250))
             try await expect(school.firstDifference() == nil)
         }

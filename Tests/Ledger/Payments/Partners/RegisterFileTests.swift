@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Kernel
 import Tables
+import Support
 import Testing
 
 @testable import Ledger
@@ -13,7 +14,7 @@ import Testing
         defer { try? FileManager.default.removeItem(at: file) }
         try Data(String(repeating: line, count: TableLimits.bytes / line.utf8.count + 1).utf8).write(to: file)
         let refused = await #expect(throws: FileRefused.self) { try await ImportRegisterCommand.parse(["bank", file.path]).run() }
-        #expect(refused?.isTooLarge == true)
+        expectEqual(refused?.isTooLarge, true)
     }
 
     @Test("An empty file is the register of a day without payments")
@@ -27,6 +28,6 @@ import Testing
     @Test("A pasted register is read like a file: with Russian headings, tabs and a total")
     func pasted() {
         let register = PartnerRegister("Номер платежа\tДата\tЛицевой счёт\tСумма\n7\t20.11.2026\t0270000001\t1 250,00\nИтого\t\t\t1250\n")
-        #expect(register.faults.isEmpty && register.lines.map(\.amount) == [Money(kopecks: 125_000)])
+        expect(register.faults.isEmpty && register.lines.map(\.amount) == [Money(kopecks: 125_000)])
     }
 }

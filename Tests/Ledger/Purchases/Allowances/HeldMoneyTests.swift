@@ -44,7 +44,7 @@ import Testing
             let grant = GrantAllowances(schoolID: school.school, day: school.today, amount: .roubles(40))
             try await expectEqual(school.database.transaction { try grant.run(in: $0, school.outbox) }, 1)
             let account = try #require(try await school.account(school.masha))
-            #expect(account.free == .roubles(50) && account.available == .roubles(10))
+            expect(account.free == .roubles(50) && account.available == .roubles(10))
             let page = try await cabinet.mother().get("/ledger/money")
             #expect(page.body.contains("40\u{a0}₽ из них отложено на обед, если в столовой пропадёт связь"))
         }
@@ -56,14 +56,14 @@ import Testing
         try await askForMoney()
         try await expectEqual(school.account(school.masha)?.state.free, .roubles(50))
         let bought = try await school.decide([school.charge(school.masha, 10), school.charge(school.masha, 45)])
-        #expect(bought.map { $0?.account?.free } == [.roubles(40), .roubles(40)])
-        #expect(bought.map { $0?.state } == [.posted, .declined])
+        expectEqual(bought.map { $0?.account?.free }, [.roubles(40), .roubles(40)])
+        expectEqual(bought.map { $0?.state }, [.posted, .declined])
         let account = Account.id(of: school.masha)
         let request = try #require(try await school.database.read { try $0.cashOuts(.account(account)).first })
         let end = EndCashOut(id: request.id, end: .paid(paper: "РКО-1"), by: school.accountant, school: school.school)
         try await school.database.transaction { [school] in try end.run(in: $0, school.outbox, at: school.now) }
         let after = try #require(try await school.account(school.masha))
-        #expect(after.state.held == .zero && after.state.free == after.balance && after.balance == .roubles(40))
+        expect(after.state.held == .zero && after.state.free == after.balance && after.balance == .roubles(40))
         try await expectEqual(school.said().suffix(2), [MoneyMoved.name, AccountChanged.name])
         try await expect(school.firstDifference() == nil)
     }

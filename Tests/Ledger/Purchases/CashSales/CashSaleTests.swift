@@ -73,14 +73,14 @@ extension SchoolOfTests {
         for message in messages.dropFirst(20) { try await school.book(message) }
         let open: SupplierAct = try await school.act(school.october.next)
         try await expectEqual(school.act(school.october), signed, "seed \(seed)")
-        #expect(signed.shares.cash + open.shares.cash == standing && signed.total + open.total == standing)
-        #expect(open.due == .zero && open.parents == .zero && open.budget == .zero)
+        expect(signed.shares.cash + open.shares.cash == standing && signed.total + open.total == standing)
+        expect(open.due == .zero && open.parents == .zero && open.budget == .zero)
         let account: SupplierAccount = try await school.database.read { [school] in
             try $0.supplierAccount(of: school.school)
         }
-        #expect(account.debt() == .zero && account.dues.open.isEmpty && account.dues.ahead.isEmpty)
+        expect(account.debt() == .zero && account.dues.open.isEmpty && account.dues.ahead.isEmpty)
         let cash: [Money] = account.acts.map(\.shares.cash)
-        #expect(cash.total == standing, "seed \(seed)")
+        expectEqual(cash.total, standing, "seed \(seed)")
         try await expect(school.firstDifference() == nil)
     }
 
@@ -118,7 +118,7 @@ extension SchoolOfTests {
         try await expectEqual(school.account(school.masha)?.balance, .zero)
         for month in [school.october, school.october.next] {
             let act: SupplierAct = try await school.act(month)
-            #expect(act.shares == Shares(amount: .roubles(190), budget: .roubles(150), cash: .roubles(40)), "seed \(seed)")
+            expectEqual(act.shares, Shares(amount: .roubles(190), budget: .roubles(150), cash: .roubles(40)), "seed \(seed)")
             #expect(act.rows.allSatisfy { $0.shares.parents == .zero && $0.count == 2 })
         }
         try await expectEqual(school.database.read { try $0.supplierAccount(of: school.school).debt() }, .roubles(300))
@@ -145,7 +145,7 @@ extension SchoolOfTests {
         let told: [DayBooked] = try await school.database.read {
             try PublishBookedDays.told(KeysetPage(limit: 9), in: $0)
         }
-        #expect(told.count == 1 && told.first?.cash == .roubles(65) && told.first?.amount == .zero)
+        expect(told.count == 1 && told.first?.cash == .roubles(65) && told.first?.amount == .zero)
     }
 
     @Test("SM-11, EX-3: staff and cash have columns in the act, and the supplier is due all but the cash")
@@ -162,9 +162,9 @@ extension SchoolOfTests {
             try await school.book(school.inCash(125, on: school.today), school.inCash(30, on: school.october.first))
             let month: Month = school.october.next
             let act: SupplierAct = try await school.act(month)
-            #expect(act.rows.first?.count == 3 && act.rows.last?.key.corrected == school.october.first)
-            #expect(act.shares == Shares(amount: .roubles(375), staff: .roubles(110), cash: .roubles(155)))
-            #expect(act.parents == .roubles(110) && act.due == .roubles(220))
+            expect(act.rows.first?.count == 3 && act.rows.last?.key.corrected == school.october.first)
+            expectEqual(act.shares, Shares(amount: .roubles(375), staff: .roubles(110), cash: .roubles(155)))
+            expect(act.parents == .roubles(110) && act.due == .roubles(220))
 
             let accountant: Browser = try await cabinet.bookkeeper()
             let root = "/ledger/schools/\(school.school.text)"
@@ -183,7 +183,7 @@ extension SchoolOfTests {
             let sheets: [MealMonthAccount] = try await school.database.read { tx in
                 try MonthBooks.of(school.school, in: tx)?.accounts(in: month, tx) ?? []
             }
-            #expect(Set(sheets.map(\.personID)) == Set(school.children))
+            expectEqual(Set(sheets.map(\.personID)), Set(school.children))
 
             let zip = try #require(Archive(try await accountant.bytes("\(root)/export.zip")))
             let cash = String(decoding: try zip.content(of: "cash.csv") ?? Data(), as: UTF8.self)

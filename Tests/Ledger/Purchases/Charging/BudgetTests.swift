@@ -58,7 +58,7 @@ extension SchoolOfTests {
         try await expectEqual(paid(school.meals(school.masha, [("lunch", 11_000, [poor])], on: school.today - 1)), 8_200)
         let byCategory = try await school.database.rows(
             "select sum(amount)::bigint from budget_part group by category_id order by 1", as: Int64.self)
-        #expect(byCategory == [7_000, 8_200, 16_804])
+        expectEqual(byCategory, [7_000, 8_200, 16_804])
         try await expectEqual(school.account(school.masha)?.balance, Money(kopecks: 100_000 - 7_000 - 3_000 - 3_196 - 2_800))
         try await expect(school.firstDifference() == nil)
     }
@@ -70,7 +70,7 @@ extension SchoolOfTests {
         try await expect(paid(school.meals(school.masha, [("lunch", 7_109, [primary])], goods: 1)) == nil)
         try await expectEqual(paid(school.meals(school.masha, [("lunch", 7_109, [primary])])), 7_109)
         let account = try await school.account(school.masha)
-        #expect(account?.balance == .roubles(-50) && account?.spentToday == .roubles(50))
+        expect(account?.balance == .roubles(-50) && account?.spentToday == .roubles(50))
         try await expect(school.firstDifference() == nil)
     }
 
@@ -89,13 +89,13 @@ extension SchoolOfTests {
         }
         for _ in 1...2 {
             let back = try await school.withdraw([early]).first??.booking
-            #expect(back?.month == november && back?.budget == [BudgetPart(categoryID: poor.categoryID, meal: "lunch", amount: poor.rate)])
+            expect(back?.month == november && back?.budget == [BudgetPart(categoryID: poor.categoryID, meal: "lunch", amount: poor.rate)])
         }
         let supplier = OrganisationAccount.supplier.id(of: school.school)
         let lines = try await school.database.rows(
             "select sum(budget)::bigint, sum(own)::bigint from meal_line where supplier_id = \(supplier) group by month order by month",
             as: Int64.self, Int64.self)
-        #expect(lines.map(\.0) == [8_200, 0] && lines.map(\.1) == [2_800, 11_000])
+        expect(lines.map(\.0) == [8_200, 0] && lines.map(\.1) == [2_800, 11_000])
         try await expect(school.firstDifference() == nil)
     }
 
@@ -118,8 +118,9 @@ extension SchoolOfTests {
             case (0, let charge?):
                 let outcome = try await school.withdraw([charge]).first ?? nil
                 let budget = naive.known[charge.chargeID]?.parts.amount
-                #expect(outcome?.answer == naive.withdraw(school.withdrawal(of: charge), today: school.today), "seed \(seed), step \(step)")
-                #expect(outcome?.booking.budget?.amount ?? .zero == budget, "seed \(seed), step \(step)")
+                expectEqual(
+                    outcome?.answer, naive.withdraw(school.withdrawal(of: charge), today: school.today), "seed \(seed), step \(step)")
+                expectEqual(outcome?.booking.budget?.amount ?? .zero, budget, "seed \(seed), step \(step)")
             case (1, let charge?):
                 let part =
                     dice.chance(40) ? naive.left(of: charge) : Money(kopecks: 1 + Int64(dice.below(Int(naive.left(of: charge).kopecks))))
@@ -128,19 +129,19 @@ extension SchoolOfTests {
             default:
                 let batch = (0...dice.below(4)).map { _ in random(using: &dice) }
                 for (charge, outcome) in zip(batch, try await school.decide(batch)) {
-                    #expect(outcome?.answer == naive.charge(charge, at: school.now, today: school.today), "seed \(seed), step \(step)")
-                    #expect(outcome?.booking.budget ?? [] == naive.known[charge.chargeID]?.parts, "seed \(seed), step \(step)")
+                    expectEqual(outcome?.answer, naive.charge(charge, at: school.now, today: school.today), "seed \(seed), step \(step)")
+                    expectEqual(outcome?.booking.budget ?? [], naive.known[charge.chargeID]?.parts, "seed \(seed), step \(step)")
                 }
                 asked += batch
             }
             for child in school.children {
                 let account = try #require(try await school.account(child))
-                #expect(account.balance == naive.purses[child]?.balance, "seed \(seed), step \(step)")
-                #expect(account.spentToday == naive.purses[child]?.spent[school.today] ?? .zero, "seed \(seed), step \(step)")
+                expectEqual(account.balance, naive.purses[child]?.balance, "seed \(seed), step \(step)")
+                expectEqual(account.spentToday, naive.purses[child]?.spent[school.today] ?? .zero, "seed \(seed), step \(step)")
             }
         }
         let claimed = try await school.database.rows("select sum(amount)::bigint from budget_part", as: Money.self).first
-        #expect(claimed == naive.known.values.filter { $0.state == .posted }.map(\.parts.amount).total && claimed != .zero, "seed \(seed)")
+        expect(claimed == naive.known.values.filter { $0.state == .posted }.map(\.parts.amount).total && claimed != .zero, "seed \(seed)")
         try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
@@ -187,7 +188,7 @@ extension SchoolOfTests {
             ])
             let mother = try await cabinet.mother()
             let money = try await mother.get("/ledger/money").body
-            #expect(money.components(separatedBy: "Малоимущие &lt;семьи&gt;").count == 2)
+            expectEqual(money.components(separatedBy: "Малоимущие &lt;семьи&gt;").count, 2)
             for words in ["до 82", "обед", "по 30", "нужен новый документ"] { #expect(money.contains(words), "\(words)") }
             let path = "/ledger/children/\(school.masha.text)/statement"
             let statement = try await mother.get(path).body.replacing("\u{A0}", with: " ")
@@ -226,7 +227,7 @@ extension SchoolOfTests {
         for (reader, expected) in readers {
             var read = ""
             for path in paths + paths.map({ $0 + ".json" }) { read += try await reader.get(path).body.replacing("\u{A0}", with: " ") }
-            #expect((grounds + atHome).filter { read.contains($0) } == expected)
+            expectEqual((grounds + atHome).filter { read.contains($0) }, expected)
             for sum in ["до 82 ₽", "из бюджета 82 ₽", "150 ₽"] { #expect(read.contains(sum), "\(sum)") }
         }
     }

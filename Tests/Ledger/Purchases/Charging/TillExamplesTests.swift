@@ -40,7 +40,7 @@ import Testing
             try await expectEqual(school.decide([charge]).first??.booking.budget?.amount, expected, "\(row)")
             let sale = BudgetDay.Sale(
                 id: .v7(), soldAt: school.now, portions: portions, left: charge.amount, refunded: [])
-            #expect(BudgetDay(sales: [sale], categories: categories).totals.values.total == expected, "\(row)")
+            expectEqual(BudgetDay(sales: [sale], categories: categories).totals.values.total, expected, "\(row)")
         }
     }
 }

@@ -59,16 +59,16 @@ extension StormTests {
         // Each sale once, under its own day, at its day's price; so the sums of every child, till and day are equal too.
         let kept = try await canteen.kept()
         let charged = try await canteen.charged()
-        #expect(kept.count == expected.count && Set(kept) == Set(expected))
-        #expect(charged.count == expected.count && Set(charged) == Set(expected))
-        #expect(charged.map(\.amount).total == expected.map(\.amount).total)
+        expect(kept.count == expected.count && Set(kept) == Set(expected))
+        expect(charged.count == expected.count && Set(charged) == Set(expected))
+        expectEqual(charged.map(\.amount).total, expected.map(\.amount).total)
         // Nobody had a kopeck: what was eaten is a debt.
         let balances = try await canteen.ask(site.ledger) {
             try $0.rows("select person_id, balance from meals_account", as: UUID.self, Money.self)
         }
         for (child, balance) in balances {
             let eaten = expected.filter { $0.child == child }.map(\.amount).total
-            #expect(balance == -eaten, "child \(child.text)")
+            expectEqual(balance, -eaten, "child \(child.text)")
         }
         for copy in 0...3 { try await eventually(within: StormSite.patience, "copy \(copy) serves") { await site.isServing(copy) } }
         let ends = try await site.stop()

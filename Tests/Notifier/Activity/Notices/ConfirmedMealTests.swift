@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 import Web
 
@@ -18,18 +19,18 @@ import Web
 
     @Test("is told without a time, which one from a till keeps") func words() {
         let words = Words(catalogue: Catalogue(), language: .russian, zone: .moscow)
-        #expect(words.time(of: lunch(hoursAfterMidnight: 17)) == nil)
-        #expect(words.time(of: lunch(hoursAfterMidnight: 12.5, till: "Касса 1")) == "12:30")
+        expectNil(words.time(of: lunch(hoursAfterMidnight: 17)))
+        expectEqual(words.time(of: lunch(hoursAfterMidnight: 12.5, till: "Касса 1")), "12:30")
     }
 
     @Test("AC-08: costs the family what budget and subsidies did not pay, and a refund to the budget is no news") func budget() {
         let sale = SaleCompleted.example
         let notice = WhenSomethingHappens.notice(of: sale, version: 1)
         let words = Words(catalogue: Catalogue(), language: .english, zone: .moscow)
-        #expect(
+        expect(
             notice.listedAmount == Money(kopecks: 7_450) && words.line(notice, isWoman: true, showsMoney: true).contains("budget paid 20"))
         let refund = RefundPosted.example
-        #expect(WhenSomethingHappens.notice(of: refund, day: day, version: 1).listedAmount == Money(kopecks: 1_500))
+        expectEqual(WhenSomethingHappens.notice(of: refund, day: day, version: 1).listedAmount, Money(kopecks: 1_500))
         let budgets = RefundPosted(
             refundID: .v7(), chargeID: .v7(), saleID: .v7(), personID: .v7(), amount: Money(kopecks: 2_000), kind: .collective,
             what: "Обед",
@@ -41,7 +42,7 @@ import Web
         "is on the line of the day only when confirmed in the hours of that meal",
         arguments: [(9.1, false), (12.5, true), (17, false), (36.5, false)])
     func line(hours: Double, isDrawn: Bool) {
-        #expect(lunch(hoursAfterMidnight: hours).isTimely(in: .moscow) == isDrawn)
+        expectEqual(lunch(hoursAfterMidnight: hours).isTimely(in: .moscow), isDrawn)
         #expect(lunch(hoursAfterMidnight: hours, till: "Касса 1").isTimely(in: .moscow))
     }
 }

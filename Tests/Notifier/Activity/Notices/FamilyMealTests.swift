@@ -40,13 +40,13 @@ import Testing
     }
 
     @Test("a sum is the family's share, without the budget's part and subsidies") func share() {
-        #expect(
-            WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1).listedAmount == Money(kopecks: 7_450))
+        expectEqual(
+            WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1).listedAmount, Money(kopecks: 7_450))
         guard case .refusal(let bill, _, _, _) = WhenSomethingHappens.notice(of: SaleRefused.example, version: 1).facts
         else {
             Issue.record("a refused sale is no refusal")
             return
         }
-        #expect(bill.amount == Money(kopecks: 8_450))
+        expectEqual(bill.amount, Money(kopecks: 8_450))
     }
 }

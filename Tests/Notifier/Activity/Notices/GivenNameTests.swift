@@ -24,10 +24,10 @@ import Testing
             for name in pattern.all {
                 let given = GivenName(name, pattern.gender)
                 let stem = String(name.dropLast(pattern.dropped))
-                #expect(given.genitive == pattern.genitive.map { stem + $0 } && given.dative == pattern.dative.map { stem + $0 }, "\(name)")
+                expect(given.genitive == pattern.genitive.map { stem + $0 } && given.dative == pattern.dative.map { stem + $0 }, "\(name)")
             }
         }
-        for (name, cases) in Self.irregular { #expect([GivenName(name, .male).genitive, GivenName(name, .male).dative] == cases) }
+        for (name, cases) in Self.irregular { expectEqual([GivenName(name, .male).genitive, GivenName(name, .male).dative], cases) }
     }
 
     @Test("no pupil of the demo has a name outside these lists") func demo() throws {
@@ -36,18 +36,18 @@ import Testing
             .split(whereSeparator: \.isNewline).map { $0.components(separatedBy: ",") }
         let column = try #require(rows.first?.firstIndex(of: "given_name"))
         let names = Set(rows.dropFirst().map { $0[column] })
-        #expect(names.count > 30 && names.subtracting(Self.patterns.flatMap(\.all)).subtracting(Self.irregular.keys) == [])
+        expect(names.count > 30 && names.subtracting(Self.patterns.flatMap(\.all)).subtracting(Self.irregular.keys) == [])
     }
 
     @Test("short forms are declined like full ones") func shortForms() {
         let expected = ["Маша": ["Маши", "Маше"], "Саша": ["Саши", "Саше"], "Серёжа": ["Серёжи", "Серёже"], "Петя": ["Пети", "Пете"]]
-        for (name, cases) in expected { #expect([GivenName(name, nil).genitive, GivenName(name, nil).dative] == cases) }
+        for (name, cases) in expected { expectEqual([GivenName(name, nil).genitive, GivenName(name, nil).dative], cases) }
     }
 
     @Test("what the spelling does not settle is left alone") func unsure() {
         let names = ["", "А", "Анна-Мария", "Мухаммад Али", "Anna", "МАША", "Франсуа", "Отто", "Али", "Санёк", "Айбек", "0000000001"]
-        for name in names { #expect(GivenName(name, .male).genitive == nil && GivenName(name, .male).dative == nil, "\(name)") }
-        #expect(GivenName("Егор", nil).genitive == nil && GivenName("Мишель", nil).dative == nil)
+        for name in names { expect(GivenName(name, .male).genitive == nil && GivenName(name, .male).dative == nil, "\(name)") }
+        expect(GivenName("Егор", nil).genitive == nil && GivenName("Мишель", nil).dative == nil)
     }
 
     /// The Russian first names of mimesis (MIT, deploy/demo/data/names-LICENSE-mimesis). The patterns are model-labelled.

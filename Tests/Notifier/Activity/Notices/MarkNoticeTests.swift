@@ -22,7 +22,7 @@ import Testing
             Issue.record("It is no mark")
             return
         }
-        #expect(mark.value == "5-" && mark.previousValue == "4+")
+        expect(mark.value == "5-" && mark.previousValue == "4+")
     }
 
     @Test("JR-12: the deputy head reads a request until it is answered, and then its teacher reads the answer") func request() async throws

@@ -32,14 +32,14 @@ import Web
     }
 
     @Test("every kind has a sample") func kinds() {
-        #expect(Set(StoredNoticeSample.all.map(\.kind)) == Set(Notice.Kind.allCases.map(\.rawValue)))
+        expectEqual(Set(StoredNoticeSample.all.map(\.kind)), Set(Notice.Kind.allCases.map(\.rawValue)))
     }
 
     @Test("what released versions stored is read") func reading() async throws {
         for sample in StoredNoticeSample.all + StoredNoticeSample.signed {
             let id = try await insert(sample.kind, sample.json)
             let read = try await school.database.read { try Notice.these([id], in: $0) }
-            #expect(read.map(\.facts) == [sample.facts], "\(sample.json)")
+            expectEqual(read.map(\.facts), [sample.facts], "\(sample.json)")
         }
     }
 
@@ -49,7 +49,7 @@ import Web
             try await school.database.transaction { try Notice.tell([written], in: $0) }
             let same = try await school.database.rows(
                 "select kind = \(sample.kind) and facts = \(sample.json)::text::jsonb from notice where id = \(written.id)", as: Bool.self)
-            #expect(same == [true], "\(sample.json)")
+            expectEqual(same, [true], "\(sample.json)")
         }
     }
 
@@ -65,7 +65,7 @@ import Web
         ]
         for (condition, isMeant) in conditions {
             let found = try await school.database.rows("select id from notice where \(condition)", as: UUID.self)
-            #expect(found.count == 1 && found == notices.filter { isMeant($0.facts) }.map(\.id))
+            expect(found.count == 1 && found == notices.filter { isMeant($0.facts) }.map(\.id))
         }
     }
 
@@ -80,7 +80,7 @@ import Web
             "Left school early at 12:30, before lesson 6",
             "Has not arrived at school, and there is no absence note",
         ]
-        #expect(lines == expected)
+        expectEqual(lines, expected)
     }
 
     @Test("a notice that is damaged or unknown is left out; the home page and the letter tell the rest") func damaged() async throws {
@@ -103,10 +103,10 @@ import Web
 
         let school = school
         let (status, body) = try await school.withClient { try await school.get($0, "/notifier/home", school.mother) }
-        #expect(status == .ok && body.contains("Алгебра, контрольная"))
+        expect(status == .ok && body.contains("Алгебра, контрольная"))
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
         let letters = try await school.database.transaction { try digests.build(at: school.evening, in: $0) }.letters
-        #expect(letters.map { $0.text.contains("Алгебра, контрольная") } == [true])
+        expectEqual(letters.map { $0.text.contains("Алгебра, контрольная") }, [true])
     }
 
     @Test("the price of a day's meals counts the amounts that can be read") func priceOfMeals() async throws {
@@ -114,6 +114,6 @@ import Web
             try await insert("purchase", #"{"items": [], "place": "", "amount": \#(amount), "purchaseKind": "collective"}"#)
         }
         let total = try await school.database.rows("select sum(\(StoredFacts.purchaseKopecks))::bigint from notice", as: Money.self)
-        #expect(total == [Money(kopecks: 17_453)])
+        expectEqual(total, [Money(kopecks: 17_453)])
     }
 }

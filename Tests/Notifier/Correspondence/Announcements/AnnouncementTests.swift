@@ -26,13 +26,13 @@ import Web
             let other = try await browsers.of(school.mother(2))
             let published = try await director.post(
                 "/notifier/announcements", form("Школа закрыта", [("people", "guardians"), ("confirm", "yes")]))
-            #expect(published.status == .seeOther)
+            expectEqual(published.status, .seeOther)
             let address = String(published.location.prefix { $0 != "?" })
             try await expect(mother.get("/notifier/home").body.contains("Школа закрыта"))
             try await expect(mother.get("/notifier/home").body.contains(/data-unread="announcements"[^>]*>1</))
             try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
             let read = try await mother.get(address)
-            #expect(read.status == .ok && read.body.contains("отключили воду") && read.body.contains(">Прочитала<"))
+            expect(read.status == .ok && read.body.contains("отключили воду") && read.body.contains(">Прочитала<"))
             // MS-11: its day and time; midnight may just have passed.
             #expect(read.body.contains(/(сегодня|вчера), \d?\d:\d\d/))
             // Opened is not confirmed: it still waits.
@@ -42,7 +42,7 @@ import Web
             try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0"))
             try await expect(!mother.get("/notifier/home").body.contains("Школа закрыта"))
             let readers = try await director.json("\(address)/readers")
-            #expect(readers["read"] as? Int == 1 && (readers["all"] as? Int ?? 0) >= 6)
+            expect(readers["read"] as? Int == 1 && (readers["all"] as? Int ?? 0) >= 6)
             // Another school's family finds nothing, and neither does a pupil of this one.
             try await expectEqual(other.get(address).status, .notFound)
             try await expectEqual(browsers.of(school.pupil(0)).get(address).status, .notFound)
@@ -61,10 +61,10 @@ import Web
             let teacher = try await browsers.of(school.person(.classTeacher))
             let own = school.person(.classTeacher).roles[0].classID
             let page = try await teacher.get("/notifier/announcements/new")
-            #expect(page.status == .ok && page.body.contains("7\u{a0}«А»") && !page.body.contains("name=\"class\""))
+            expect(page.status == .ok && page.body.contains("7\u{a0}«А»") && !page.body.contains("name=\"class\""))
             let refused = try await teacher.post(
                 "/notifier/announcements", [("headline", ""), ("text", "Собрание в среду"), ("until", "2020-01-01")])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Собрание в среду"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Собрание в среду"))
             for words in ["о чём объявление", "кому это объявление", "не раньше сегодняшнего"] {
                 #expect(refused.body.contains(words), "\(words)")
             }
@@ -78,7 +78,7 @@ import Web
                         school.people.first { $0.id == child.id }?.home?.schoolClass
                     }
                 let status = try await browsers.of(person).get(address).status
-                #expect(status == (homes.contains { $0 == own } ? .ok : .notFound), "\(person.name.full)")
+                expectEqual(status, homes.contains { $0 == own } ? .ok : .notFound, "\(person.name.full)")
             }
             // Nobody speaks to a class that is not his, or to the whole school.
             let foreign = form("Чужой класс", [("people", "guardians"), ("class", school.classes[1].id.text)])
@@ -120,9 +120,9 @@ import Web
                     $0.schoolID == school.schools[0] && [.director, .deputyHead, .secretary].contains($0.role)
                 }
                 let seen = try await browsers.of(person).get(address)
-                #expect(seen.status == (isTold || mayManage ? .ok : .notFound), "seed \(seed): \(person.name.given)")
+                expectEqual(seen.status, isTold || mayManage ? .ok : .notFound, "seed \(seed): \(person.name.given)")
                 let counted = try await browsers.of(person).get("/notifier/announcements")
-                #expect(counted.body.contains("Новость") == (isTold || mayManage), "seed \(seed): \(person.name.given)")
+                expectEqual(counted.body.contains("Новость"), isTold || mayManage, "seed \(seed): \(person.name.given)")
             }
         }
     }

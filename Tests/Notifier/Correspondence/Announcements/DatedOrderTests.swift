@@ -154,7 +154,7 @@ import Testing
             let teacher: Browser = try await browsers.of(school.person(.classTeacher, of: 1))
             let address: String = String(try await teacher.post("/notifier/trips", TripClass.form()).location.prefix { $0 != "?" })
             let page = try await teacher.get(address)
-            #expect(page.status == .ok && !page.body.contains(school.pupil(0).name.listed))
+            expect(page.status == .ok && !page.body.contains(school.pupil(0).name.listed))
             try await expectEqual(browsers.of(school.mother(0)).get(address).status, .notFound)
         }
     }
@@ -323,7 +323,7 @@ import Testing
             }
             try await expectEqual(vacancies(), 0)
             let place: TripPlaceChanged? = try await trip.places()[school.pupil(0).id]
-            #expect(place?.leaderID == heir.id && place?.owed == Money(roubles: 450))
+            expect(place?.leaderID == heir.id && place?.owed == Money(roubles: 450))
         }
     }
 }

@@ -96,7 +96,7 @@ import Testing
             // The other parent of the second child sees that child's meeting, and cannot move it onto the sibling's.
             try await expectEqual(values("time", "booked", father, second), ["18:40"])
             let clash = try await father.post("\(second)/move", [wanted[2], ("time", "18:30")])
-            #expect(clash.status == .unprocessableContent)
+            expectEqual(clash.status, .unprocessableContent)
             try await father.post("\(second)/move", [wanted[2], ("time", "19:00")])
             let changes: String = try await mother.get(FamilyChanges.address).body
             #expect(changes.contains("перенесена с 18:40 на 19:00 (\(algebra[1].name.surname)") && !changes.contains("назначена"))
@@ -247,7 +247,7 @@ import Testing
             let mother: Browser = try await browsers.of(school.mother(1))
             let first: String = try await announce(by: head, school, [("class", school.classes[0].id.text)])
             let twice = try await head.post("/notifier/evenings", [("day", (school.today + 7).iso)])
-            #expect(twice.status == .unprocessableContent && twice.body.contains("уже объявлены"))
+            expect(twice.status == .unprocessableContent && twice.body.contains("уже объявлены"))
 
             let hours: Fields = [("room", "каб. 21"), ("slot", "19:00"), ("slot", "19:10")]
             try await teacher.post("\(first)/offer", hours)
@@ -263,7 +263,7 @@ import Testing
             // Saving the longer slots as they stand does not widen the break among the shorter ones.
             try await teacher.post("\(second)/offer", [("slot", "19:00")])
             let slots: [[String: Any]] = try await teacher.json("\(first)/list")["slots"] as? [[String: Any]] ?? []
-            #expect(slots.count { $0["isOffered"] as? Bool == true } == 2)
+            expectEqual(slots.count { $0["isOffered"] as? Bool == true }, 2)
             try await teacher.post("\(first)/offer", hours + [("away", "yes")])
             try await expect(values("time", "booked", mother, second).isEmpty)
             try await expectEqual(subjects(school, to: school.mother(1)), ["Ваша встреча с учителем отменена"])
@@ -298,7 +298,7 @@ import Testing
                 """)
             try await expectEqual(SettleEvenings(school.parts()).round(at: Date()), 1)
             let letters: [String] = try await school.database.rows("select body_text from letter", as: String.self)
-            #expect(letters.count { $0.contains("в другом классе") } == 1)
+            expectEqual(letters.count { $0.contains("в другом классе") }, 1)
             try await expect(mother.get(page).body.contains("запись к учителям не действует"))
             #expect(!letters.contains { $0.contains("в другом классе") && $0.contains(page) })
             try await expectEqual(subjects(school, to: school.mother(0)), ["Ваша запись к учителю приостановлена"])

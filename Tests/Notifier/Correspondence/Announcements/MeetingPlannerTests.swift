@@ -13,9 +13,9 @@ import Testing
         let slots: [Range<Date>] = MeetingPlanner.slots(from: start, until: start + 7200, minutes: 10)
         let wishes: [MeetingPlanner.Wish] = (1...3).map { _ in MeetingPlanner.Wish(teacher: UUID(), slots: slots) }
         let round: [Date?] = MeetingPlanner(walk: 600).propose(wishes).map { $0?.lowerBound }
-        #expect(slots.count == 12)
-        #expect(round == [start, start + 1200, start + 2400])
-        #expect(MeetingPlanner.slots(from: start, until: start + 1500, minutes: 10).count == 2)
+        expectEqual(slots.count, 12)
+        expectEqual(round, [start, start + 1200, start + 2400])
+        expectEqual(MeetingPlanner.slots(from: start, until: start + 1500, minutes: 10).count, 2)
         #expect(MeetingPlanner(walk: 600).propose([]).isEmpty)
     }
 
@@ -37,7 +37,7 @@ import Testing
             let most: Int = possible.map(count).max() ?? 0
             let soonest: Date? = possible.filter { count($0) == most }.compactMap(end).min()
             #expect(possible.contains(round), "seed \(seed)")
-            #expect(count(round) == most && end(round) == soonest, "seed \(seed)")
+            expect(count(round) == most && end(round) == soonest, "seed \(seed)")
         }
     }
 

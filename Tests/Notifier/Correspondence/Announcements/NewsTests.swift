@@ -27,7 +27,7 @@ import Web
             let pupil = try await browsers.of(school.pupil(2))
             try await expect(mother.get("/notifier/news").body.contains("Новостей пока нет"))
             let published = try await first.post("/notifier/news", Self.story("Мы открыли <музей>"))
-            #expect(published.status == .seeOther)
+            expectEqual(published.status, .seeOther)
             let address = String(published.location.prefix { $0 != "?" })
             try await expectEqual(second.post("/notifier/news", Self.story("Победа в олимпиаде")).status, .seeOther)
             // Nobody was written to, and everybody finds both, of whichever school he is.
@@ -62,7 +62,7 @@ import Web
             try await expectEqual(director.post("/notifier/news", Self.story("Сертификаты", forRegion)).status, .badRequest)
             try await expect(!director.get("/notifier/news/new").body.contains("Региональный оператор"))
             let refused = try await keeper.post("/notifier/news", Self.story("", [("from", "authority"), ("authority", " ")]))
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             for words in ["Напишите заголовок", "Напишите название органа", "Вторая строка"] {
                 #expect(refused.body.contains(words), "\(words)")
             }
@@ -70,8 +70,8 @@ import Web
             try await expectEqual(director.post("/notifier/news", Self.story("Ёлка")).status, .seeOther)
             let page = try await browsers.of(school.mother(0)).json("/notifier/news")
             let rows = try #require(page["rows"] as? [[String: Any]])
-            #expect(rows.compactMap { $0["title"] as? String } == ["Ёлка", "Сертификаты"])
-            #expect((rows.last?["note"] as? String)?.hasPrefix("Центр «Детство» · ") == true)
+            expectEqual(rows.compactMap { $0["title"] as? String }, ["Ёлка", "Сертификаты"])
+            expectEqual((rows.last?["note"] as? String)?.hasPrefix("Центр «Детство» · "), true)
         }
     }
 
@@ -94,10 +94,10 @@ import Web
             // Of the other school.
             let mother = try await browsers.of(school.mother(2))
             let refused = try await director.post("/notifier/events", late)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("будущие первоклассники"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("будущие первоклассники"))
             for words in ["позже начала", "где это будет"] { #expect(refused.body.contains(words), "\(words)") }
             let held = try await director.post("/notifier/events", good)
-            #expect(held.status == .seeOther)
+            expectEqual(held.status, .seeOther)
             let address = String(held.location.prefix { $0 != "?" })
             let list = try await mother.get("/notifier/events").body
             for words in ["День открытых дверей", "18:30–20:00", "Актовый зал", "будущие первоклассники", "Школа 1"] {

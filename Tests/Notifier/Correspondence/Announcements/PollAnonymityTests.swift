@@ -43,7 +43,7 @@ import Tracing
         try await school.database.execute("truncate \(unescaped: empty.joined(separator: ", ")) restart identity")
         let second: [String] = try await traces(of: [5, 4, 3, 2, 1], ending)
         let differences: [String] = second.difference(from: first).map { "\($0)" }
-        #expect(differences == [])
+        expectEqual(differences, [])
         for expected in ["url.path", "Напоминание не дойдёт", "digest: ", "letter: ", "@example.org · "] {
             let isObserved: Bool = first.contains { $0.contains(expected) }
             #expect(isObserved, "\(expected)")
@@ -136,7 +136,7 @@ import Tracing
             }
         }
         let lines: [String] = log.lines.withLock { $0 }
-        #expect(lines.filter { $0.contains("/polls") } == [])
+        expectEqual(lines.filter { $0.contains("/polls") }, [])
         let rows: [String] = try await tables().flatMap { table in table.rows.split(separator: "<row ").map { "\(table.name): \($0)" } }
         let counters: [String] = try await school.database.rows(
             "select concat(sequencename, ' ', last_value) from pg_sequences where schemaname = current_schema()", as: String.self)

@@ -143,7 +143,7 @@ import Testing
             try await expectEqual(waiting(mother).first?.hasPrefix("Маша · "), true)
             for option in ["0", "0", "1"] { try await mother.post(first, [("option", option)]) }
             let forms: String = try await mother.get(path(poll)).body
-            #expect(forms.ranges(of: "<legend>Маша: ").count == 2 && forms.contains("action=\"\(first)\""))
+            expect(forms.ranges(of: "<legend>Маша: ").count == 2 && forms.contains("action=\"\(first)\""))
             #expect(forms.contains("Ответ семьи: Зоопарк") && forms.contains(">Театр<"))
             try await expectEqual(waiting(mother), [])
             try await expectEqual(subjects(to: people.mother), [], "a reminder that has not gone is withdrawn")
@@ -184,7 +184,7 @@ import Testing
             #expect(told.contains("Парк") != isAnonymous && told.contains(people.other.name.surname) != isAnonymous)
 
             let late = try await teacher.post(edit, later + [("options", "Лес\nОзеро")])
-            #expect(late.status == .unprocessableContent && late.body.contains("Озеро") && late.body.contains("Автобус"))
+            expect(late.status == .unprocessableContent && late.body.contains("Озеро") && late.body.contains("Автобус"))
             try await expect(teacher.post(edit, later).location.hasSuffix("done=changed"))
             try await expectEqual(number("count(*) from question where closes_at = \(SchoolZone.moscow.start(of: school.today + 10))"), [1])
             try await expect(other.get(path(poll)).body.contains("Автобус бесплатный"))
@@ -216,7 +216,7 @@ import Testing
             try await expectEqual(subjects(to: people.other), ["Школа 1: Изменения: Куда поедем"])
             let early: [UUID] = try await school.database.rows(
                 "select id from letter where state = 'waiting' and try_after < \(night + 3600)", as: UUID.self)
-            #expect(early == [])
+            expectEqual(early, [])
             for _ in 1...2 { try await school.database.transaction { try asking.cancel(poll, at: night, in: $0) } }
             try await expectEqual(subjects(to: people.other), ["Школа 1: Отменено: Куда поедем"])
             try await expectEqual(waiting(other), [])
@@ -235,7 +235,7 @@ import Testing
                 ("headline", "Куда"), ("options", options), ("until", (school.today + 1).iso),
             ]
             let sent = try await browsers.of(school.person(.classTeacher)).post("/notifier/polls", form)
-            #expect(sent.status == .unprocessableContent && sent.body.contains("value=\"Куда\""))
+            expect(sent.status == .unprocessableContent && sent.body.contains("value=\"Куда\""))
         }
     }
 
@@ -307,7 +307,7 @@ import Testing
                     let address: String = ballot(poll, child)
                     let sent: [(String, String)] = chosen.map { ("option", $0) }
                     let refused = try await browser.post(address, sent + [("option", "7")])
-                    #expect(refused.status == .unprocessableContent && !refused.body.contains(" checked"))
+                    expect(refused.status == .unprocessableContent && !refused.body.contains(" checked"))
                     async let one = browser.post(address, sent).location
                     async let two = browser.post(address, sent).location
                     trace += try await [one, two].sorted()
@@ -318,10 +318,10 @@ import Testing
                 let own: [String] = try await school.database.rows("select poll::text from poll", as: String.self)
                 traces.append(trace + own)
             }
-            #expect(traces[0] == traces[1])
+            expectEqual(traces[0], traces[1])
             let file = try await browsers.of(mothers[0]).get(
                 "/notifier/children/\(mothers[0].children[0].id.text)/kept")
-            #expect(file.status == .ok && !file.body.contains(/Планетарий|Зоопарк|Театр|chosen|totals/))
+            expect(file.status == .ok && !file.body.contains(/Планетарий|Зоопарк|Театр|chosen|totals/))
             let lines: [String] = log.lines.withLock { $0 }
             #expect(!lines.joined().contains(/option|totals/))
             try await expectEqual(counts(poll, head), [], "five answers, but it is open")

@@ -30,11 +30,11 @@ import Testing
             try await expectEqual(trip.counts(), [22, 2, 4])
             let places: [TripPlaceChanged] = try await trip.published()
             let owed: Money = places.map(\.owed).total
-            #expect(places.count == 22 && owed == Money(roubles: 9_900))
+            expect(places.count == 22 && owed == Money(roubles: 9_900))
             let first: TripPlaceChanged = try #require(places.first)
-            #expect(
+            expect(
                 first.from == trip.school.today + 10 && first.until == first.from && first.cancelsMeals && !first.ended)
-            #expect(first.leaderID == trip.school.person(.classTeacher).id && places.last?.answeredBy == first.leaderID)
+            expect(first.leaderID == trip.school.person(.classTeacher).id && places.last?.answeredBy == first.leaderID)
             let paid = TripPaymentChanged(
                 placeID: first.placeID, version: 1, personID: first.personID, paid: Self.price, unpaid: .zero,
                 at: Date())
@@ -46,12 +46,12 @@ import Testing
                 #expect(page.contains(words), "\(words)")
             }
             // Ledger has not answered about the other twenty.
-            #expect(page.ranges(of: "не оплачено 450").count == 1 && page.ranges(of: ">списывается 450").count == 20)
+            expect(page.ranges(of: "не оплачено 450").count == 1 && page.ranges(of: ">списывается 450").count == 20)
             for file in ["consents.pdf", "list.pdf"] {
                 let cookie = "\(SessionToken.cookie)=\(trip.teacher.token)"
                 let answer = try await browsers.client.execute(
                     uri: "\(trip.address)/\(file)", method: .get, headers: [.cookie: cookie])
-                #expect(answer.status == .ok && answer.headers[.contentType] == "application/pdf")
+                expect(answer.status == .ok && answer.headers[.contentType] == "application/pdf")
             }
             try await expect(trip.teacher.post("\(trip.address)/reminder").location.hasSuffix("done=reminded"))
             try await expect(trip.teacher.get(trip.address).body.contains("Напоминание не дойдёт"))
@@ -59,7 +59,7 @@ import Testing
                 try TripPlaces.page(KeysetPage(limit: 100), in: $0)
             }
             let sent: [UUID] = places.map(\.placeID).sorted()
-            #expect(again.map(\.placeID).sorted() == sent)
+            expectEqual(again.map(\.placeID).sorted(), sent)
         }
     }
 
@@ -107,7 +107,7 @@ import Testing
             try await expect(mother.browser.get(trip.address).body.contains("name=\"warned\""))
             try await mother.say(false, isWarned: true)
             let late: TripPlaceChanged = try #require(try await trip.places()[child])
-            #expect(late.ended && late.owed == Self.price && late.answeredBy == mother.id)
+            expect(late.ended && late.owed == Self.price && late.answeredBy == mother.id)
             // Withdrawing the announcement cancels the trip.
             try await trip.teacher.post("/notifier/announcements/\(trip.id.text)/end")
             try await expectEqual(trip.places()[child]?.owed, .zero)
@@ -153,7 +153,7 @@ import Testing
             let outbox: Outbox = try await school.parts().outbox
             try await school.database.transaction { try WhatIsKept.forget(pupils[1], in: $0, outbox) }
             let erased: TripPlaceChanged = try #require(try await trip.places()[pupils[1]])
-            #expect(erased.ended && erased.owed == .zero)
+            expect(erased.ended && erased.owed == .zero)
             // A move after the start changes nothing.
             try await trip.place(pupils[2], inClass: 1, version: 2)
             try await expectEqual(trip.follow(at: Date() + 11 * 86_400), 0)
@@ -211,7 +211,7 @@ import Testing
             for (reader, words) in [(mother, "отказ"), (father, "согласие")] {
                 let rows: [[String: Any]] = try await reader.browser.json(FamilyChanges.address)["rows"] as? [[String: Any]] ?? []
                 let texts: [String] = rows.compactMap { $0["text"] as? String }
-                #expect(texts.map { $0.contains("на бумаге") } == [true, true, false] && texts.last?.contains(words) == true)
+                expect(texts.map { $0.contains("на бумаге") } == [true, true, false] && texts.last?.contains(words) == true)
             }
             try await father.say(true)
             try await trip.teacher.post(trip.address, TripClass.form(["price": "500"]))
@@ -274,7 +274,7 @@ import Testing
                     let status = try await parents[child][voice].say(isYes, terms: seen, isWarned: isLate)
                     let mayAgree: Bool = seen == terms && (!isLate || models[child].said[voice] == true)
                     let isTaken: Bool = models[child].isInClass && (!isYes || mayAgree)
-                    #expect((status == .seeOther) == isTaken, "step \(step)")
+                    expectEqual(status == .seeOther, isTaken, "step \(step)")
                     if isTaken { models[child].hear(isYes, from: voice, isLate: isLate) }
                 case 12..<14:
                     let isByRefuser: Bool = dice.chance(50)
@@ -311,8 +311,8 @@ import Testing
                 let places: [UUID: TripPlaceChanged] = try await trip.places()
                 for (pupil, model) in zip(pupils, models) {
                     let owes: Bool = model.isInClass && (model.isAgreed || model.isWithdrawnLate)
-                    #expect((places[pupil]?.ended == false) == (model.isInClass && model.isAgreed), "step \(step)")
-                    #expect((places[pupil]?.owed ?? .zero) == Money(roubles: owes ? roubles : 0), "step \(step)")
+                    expectEqual(places[pupil]?.ended == false, model.isInClass && model.isAgreed, "step \(step)")
+                    expectEqual(places[pupil]?.owed ?? .zero, Money(roubles: owes ? roubles : 0), "step \(step)")
                 }
             }
             try await trip.teacher.post("\(trip.address)/end")
@@ -320,8 +320,8 @@ import Testing
             for pupil in pupils {
                 let own: [TripPlaceChanged] = all.filter { $0.personID == pupil }
                 let counted: [Int64] = own.indices.map { Int64($0) + 1 }
-                #expect(own.map(\.version) == counted && own.first?.ended != true)
-                #expect(own.last?.ended != false && (own.last?.owed ?? .zero) == .zero)
+                expect(own.map(\.version) == counted && own.first?.ended != true)
+                expect(own.last?.ended != false && (own.last?.owed ?? .zero) == .zero)
             }
         }
     }

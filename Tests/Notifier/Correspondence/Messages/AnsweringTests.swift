@@ -41,7 +41,7 @@ import Web
             let address = String(sent.location.prefix { $0 != "?" })
             let id = String(try #require(address.split(separator: "/").last))
             let first = try await other.post("/notifier/messages", [("answers", id), ("text", "Пока своя")])
-            #expect(first.status == .seeOther)
+            expectEqual(first.status, .seeOther)
             try await expect(!mother.get("/notifier/messages").body.contains("Пока своя"))
 
             try await give([own.id], version: 3)
@@ -50,14 +50,14 @@ import Web
             let form = try await other.get("/notifier/messages/new?answers=\(id)")
             #expect(isClassmate ? form.body.contains("прочитают и его родители") : form.status == .notFound)
             let second = try await other.post("/notifier/messages", [("answers", id), ("text", "Не говори маме")])
-            #expect(second.status == (isClassmate ? .seeOther : .notFound))
+            expectEqual(second.status, isClassmate ? .seeOther : .notFound)
             for reader in [pupil, mother] {
                 try await expectEqual(reader.get("/notifier/messages").body.contains("Не говори маме"), isClassmate)
             }
             // The child is told that his parents have a message only where they have it.
             for (answer, isCopied) in [(first, false)] + (isClassmate ? [(second, true)] : []) {
                 let silence = try await pupil.json(String(answer.location.prefix { $0 != "?" }))["silence"] as? String
-                #expect(silence?.contains("родител") == isCopied)
+                expectEqual(silence?.contains("родител"), isCopied)
             }
         }
     }
@@ -71,7 +71,7 @@ import Web
                 var form = [("to", Recipient(Audience(.pupils, school.classes[0].id), child.id).key)]
                 for turn in 0..<3 {
                     let sent = try await writers[turn % 2].post("/notifier/messages", form + [("text", "Слово \(turn)")])
-                    #expect(sent.status == .seeOther, "\(role), turn \(turn)")
+                    expectEqual(sent.status, .seeOther, "\(role), turn \(turn)")
                     form = [("answers", String(sent.location.prefix { $0 != "?" }.split(separator: "/").last ?? ""))]
                 }
             }

@@ -23,7 +23,7 @@ import Web
                 let answer = try await browsers.client.execute(
                     uri: "/notifier/rules", method: .get, headers: [.accept: "text/html", .acceptLanguage: language])
                 let page = String(buffer: answer.body)
-                #expect(answer.status == .ok && !page.contains("[["))
+                expect(answer.status == .ok && !page.contains("[["))
                 for word in words { #expect(page.contains(word), "\(word)") }
             }
             try await expect(browsers.of(school.mother(0)).get("/notifier/appeals").body.contains("href=\"/notifier/rules\""))
@@ -40,7 +40,7 @@ import Web
         let people: Correspondents = try await school.database.transaction {
             try Correspondents(of: [school.mother], at: [school.school], on: school.day, in: $0)
         }
-        #expect(people.childrenInOrder(of: school.mother).map(\.id) == [school.egor, school.masha])
+        expectEqual(people.childrenInOrder(of: school.mother).map(\.id), [school.egor, school.masha])
     }
 
     @Test("MS-12, MS-13: a mother asks, the school takes it up and answers, she reads it at home; nobody else finds it")
@@ -50,7 +50,7 @@ import Web
         try await school.story { browsers in
             let asker = try await browsers.of(mother)
             let empty = try await asker.post("/notifier/appeals", [("addressee", "school"), ("subject", "Холодно"), ("text", " ")])
-            #expect(empty.status == .unprocessableContent && empty.body.contains("value=\"Холодно\""))
+            expect(empty.status == .unprocessableContent && empty.body.contains("value=\"Холодно\""))
             let form = [("addressee", "school"), ("subject", "Холодно в раздевалке"), ("text", "Можно ли это исправить?")]
             let address = String(try await asker.post("/notifier/appeals", form).location.prefix { $0 != "?" })
             #expect(address.hasPrefix("/notifier/appeals/"))
@@ -65,7 +65,7 @@ import Web
             for other in others {
                 let browser = try await browsers.of(other)
                 let found = try await browser.get(address)
-                #expect(found.status == .notFound, "\(other.roles.map(\.role))")
+                expectEqual(found.status, .notFound, "\(other.roles.map(\.role))")
                 try await expectEqual(browser.post(address, [("text", "Чужое")]).status, .notFound)
             }
 

@@ -33,16 +33,16 @@ import Web
             let mother = try await browsers.of(school.mother(0))
             let asked = try await browsers.of(teacher)
             let page = try await mother.get("/notifier/messages/new")
-            #expect(page.status == .ok && page.body.contains(teacher.name.full) && page.body.contains("Алгебра"))
+            expect(page.status == .ok && page.body.contains(teacher.name.full) && page.body.contains("Алгебра"))
             // Contact data of nobody are on it.
-            #expect(!page.body.contains("@") && page.body.firstMatch(of: /\+7\d{10}/) == nil)
+            expect(!page.body.contains("@") && page.body.firstMatch(of: /\+7\d{10}/) == nil)
             let question = try await mother.post(
                 "/notifier/messages",
                 [
                     key(.teachers, school.classes[0].id, teacher.id), ("subject", "Контрольная"),
                     ("text", "Когда будет контрольная?\nСпасибо"),
                 ])
-            #expect(question.status == .seeOther)
+            expectEqual(question.status, .seeOther)
             try await expect(
                 asked.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1,\"section\":\"messages\""))
             let received = try await asked.json("/notifier/messages")
@@ -54,13 +54,13 @@ import Web
             let answer = Self.form(
                 [("answers", id), ("subject", "Контрольная"), ("text", "В пятницу, темы в файле.")], [("Ёлочные_задачи.docx", "темы")])
             let sent = try await asked.send("/notifier/messages", type: "multipart/form-data; boundary=zvonok", answer)
-            #expect(sent.status == .seeOther)
+            expectEqual(sent.status, .seeOther)
             for (words, isFound) in [
                 ("елочная", true), ("ЗАДАЧА", true), ("пятниц", true), (teacher.name.surname, true), ("суббота", false),
             ] {
                 let encoded = words.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
                 let found = try await mother.json("/notifier/messages?words=\(encoded)")
-                #expect((found["rows"] as? [Any])?.count == (isFound ? 1 : 0), "\(words)")
+                expectEqual((found["rows"] as? [Any])?.count, isFound ? 1 : 0, "\(words)")
             }
             let address = String(sent.location.prefix { $0 != "?" })
             let read = try await mother.get(address)
@@ -94,7 +94,7 @@ import Web
             for mark in ["unread", "read", "delete"] {
                 try await expectEqual(mother.post("/notifier/messages/marked", [("message", id), ("act", mark)]).status, .seeOther)
                 let rows = try await mother.json("/notifier/messages")["rows"] as? [[String: Any]]
-                #expect(rows?.first?["isNew"] as? Bool == (mark == "delete" ? nil : mark == "unread"))
+                expectEqual(rows?.first?["isNew"] as? Bool, mark == "delete" ? nil : mark == "unread")
             }
             // Others still have theirs.
             try await expectEqual(writer.get(address).status, .ok)
@@ -102,9 +102,9 @@ import Web
                 _ = try await browsers.of(person).post("/notifier/messages/marked", [("message", id), ("act", "delete")])
             }
             let left = try await school.database.rows("select body || subject from message", as: String.self)
-            #expect(left == [""])
+            expectEqual(left, [""])
             let log = try await browsers.of(school.person(.director)).get("/notifier/messages/log")
-            #expect(log.status == .ok && log.body.contains(teacher.name.full) && log.body.contains("Родители, 7\u{a0}«А»"))
+            expect(log.status == .ok && log.body.contains(teacher.name.full) && log.body.contains("Родители, 7\u{a0}«А»"))
             #expect(!log.body.contains("Секретное"))
             try await expect(!browsers.of(school.person(.director, of: 1)).get("/notifier/messages/log").body.contains(teacher.name.full))
             try await expectEqual(writer.get("/notifier/messages/log").status, .notFound)
@@ -116,12 +116,12 @@ import Web
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))
             let nobody = try await mother.post("/notifier/messages", [("subject", "Вопрос"), ("text", "Не теряется")])
-            #expect(
+            expect(
                 nobody.status == .unprocessableContent && nobody.body.contains("Выберите, кому вы пишете.")
                     && nobody.body.contains("Не теряется"))
             let chosen = key(.administration, school.schools[0], school.person(.director).id)
             let empty = try await mother.post("/notifier/messages", [chosen, ("subject", "Вопрос"), ("text", " ")])
-            #expect(
+            expect(
                 empty.status == .unprocessableContent && empty.body.contains("Напишите что-нибудь")
                     && empty.body.contains("value=\"Вопрос\""))
             #expect(empty.body.contains("value=\"\(chosen.1)\" checked"))
@@ -152,7 +152,7 @@ import Web
             try await expectEqual(mother.post("/notifier/messages", [chosen, ("link", "https://example.org/")]).status, .seeOther)
             for wrong in ["javascript:alert(1)", "ftp://example.org/", "просто слова", "https://example.org@example.net/"] {
                 let refused = try await mother.post("/notifier/messages", [chosen, ("text", "Вот"), ("link", wrong)])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"link-wrong\""), "\(wrong)")
+                expect(refused.status == .unprocessableContent && refused.body.contains("id=\"link-wrong\""), "\(wrong)")
                 #expect(refused.body.contains("value=\"\(wrong)\""), "\(wrong)")
             }
         }
@@ -167,8 +167,8 @@ import Web
             ("https://bank.ru@other.ru/", []),
         ] as [(String, [String])] {
             let pieces = TextPiece.all(of: text)
-            #expect(pieces.map(\.text).joined() == text)
-            #expect(pieces.compactMap(\.address) == addresses, "\(text)")
+            expectEqual(pieces.map(\.text).joined(), text)
+            expectEqual(pieces.compactMap(\.address), addresses, "\(text)")
         }
     }
 
@@ -190,7 +190,7 @@ import Web
                 ("read", ["Второе", "Третье", "Первое"]),
             ] {
                 let rows = try await mother.json("/notifier/messages?box=sent&order=\(order)")["rows"] as? [[String: Any]]
-                #expect(rows?.compactMap { $0["subject"] as? String } == subjects, "\(order)")
+                expectEqual(rows?.compactMap { $0["subject"] as? String }, subjects, "\(order)")
             }
             let page = try await mother.get("/notifier/messages?box=sent").body
             #expect(page.contains("сначала непросмотренные") && page.contains("прочитали: 1 из 1") && page.contains("прочитали: 0 из 1"))
@@ -221,7 +221,7 @@ import Web
             for order in Mailbox.Order.allCases {
                 let first = try await page("/notifier/messages?order=\(order.rawValue)")
                 let second = try await page(first.next).ids
-                #expect(first.ids.count == 50 && second.count > 5 && Set(first.ids).isDisjoint(with: second), "\(order)")
+                expect(first.ids.count == 50 && second.count > 5 && Set(first.ids).isDisjoint(with: second), "\(order)")
                 _ = try await reader.json("/notifier/messages/\(first.ids[0])")
                 _ = try await reader.post("/notifier/messages/marked", [("box", "received"), ("act", "delete"), ("message", first.ids[1])])
                 try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
@@ -231,7 +231,7 @@ import Web
                 _ = try await reader.json("/notifier/messages/\(second[0])")
                 try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 let back = try await delete([second[0]], at: first.next)
-                #expect(back == first.next)
+                expectEqual(back, first.next)
                 try await expect(page(back).ids.starts(with: second.dropFirst().prefix(4)), "\(order)")
             }
             let first = try await page("/notifier/messages")
@@ -317,8 +317,8 @@ import Web
                 }
             }
             for other in school.people where other.id != writer.id {
-                #expect(
-                    reached.contains(other.id) == may(writer, other, in: school),
+                expectEqual(
+                    reached.contains(other.id), may(writer, other, in: school),
                     "seed \(seed): \(writer.name.full) \(writer.roles.map(\.role)) to \(other.name.full) \(other.roles.map(\.role))")
             }
         }
@@ -368,7 +368,7 @@ import Web
                 for message in dice.some(of: known, percent: 30) {
                     let isHis = message.people.contains(person.id)
                     let page = try await browser.get(message.address)
-                    #expect(
+                    expect(
                         page.status == (isHis ? .ok : .notFound) && page.body.contains(message.word) == isHis,
                         "seed \(seed): \(person.name.full)")
                     let boxes = ["/notifier/messages?", "/notifier/messages?box=sent&"].map { $0 + "words=\(message.word)" }
@@ -377,7 +377,7 @@ import Web
                         let encoded = box.addingPercentEncoding(withAllowedCharacters: .urlQueryAllowed) ?? box
                         found += (try await browser.json(encoded)["rows"] as? [Any])?.count ?? 0
                     }
-                    #expect(found == (isHis ? 1 : 0), "seed \(seed): \(person.name.full) looks for \(message.word)")
+                    expectEqual(found, isHis ? 1 : 0, "seed \(seed): \(person.name.full) looks for \(message.word)")
                 }
             }
         }

@@ -66,7 +66,7 @@ import Web
                 let own: Set<Int> = Set(sent.indices.filter { sent[$0].from == person || sent[$0].to.contains(person) })
                 let mail: [String] = try await school.database.rows(
                     "select body_text from letter where person_id = \(person)", as: String.self)
-                #expect(numbers(in: mail.joined()) == own.filter { sent[$0].from != person })
+                expectEqual(numbers(in: mail.joined()), own.filter { sent[$0].from != person })
                 for path in ["messages", "messages?words=secret", "messages?box=received", "messages/log", "home", "kept"] {
                     try await expect(numbers(in: session.get("/notifier/" + path).body).isSubset(of: own), "\(path)")
                 }
@@ -74,13 +74,13 @@ import Web
                     let page = try await session.get(message.address)
                     guard own.contains(number) else {
                         let reply = try await session.post(message.address + "/replies", [("text", "Чужой")])
-                        #expect(page.status == .notFound && reply.status == .notFound && numbers(in: page.body + reply.body).isEmpty)
+                        expect(page.status == .notFound && reply.status == .notFound && numbers(in: page.body + reply.body).isEmpty)
                         try await expectEqual(session.get(message.address + "/live").status, .notFound)
                         continue
                     }
                     let pair: Set<UUID> = message.from == person ? message.to.union([person]) : [message.from, person]
                     let between: Set<Int> = own.filter { pair.contains(sent[$0].from) && !pair.isDisjoint(with: sent[$0].to) }
-                    #expect(numbers(in: page.body) == (pair.count > 2 ? [number] : between), "seed \(seed), message \(number)")
+                    expectEqual(numbers(in: page.body), pair.count > 2 ? [number] : between, "seed \(seed), message \(number)")
                 }
             }
         }
@@ -113,13 +113,13 @@ import Web
             var address: String = ""
             for (unread, shown, link) in [(32, 31...32, "Более поздние"), (30, 1...30, "Более ранние")] {
                 let listed: [String: Any] = try await row()
-                #expect(listed["unread"] as? Int == unread && listed["line"] as? String == "secret1z")
+                expect(listed["unread"] as? Int == unread && listed["line"] as? String == "secret1z")
                 address = listed["address"] as? String ?? ""
                 let page: String = try await mother.get(address).body
-                #expect(numbers(in: page) == Set(shown) && page.contains(link))
+                expect(numbers(in: page) == Set(shown) && page.contains(link))
             }
             let refused = try await mother.post(address + "/replies", [("text", "Не теряется"), ("link", "просто слова")])
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Не теряется") && refused.body.contains("secret1z"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Не теряется") && refused.body.contains("secret1z"))
             try await send("Спасибо", by: mother, under: address)
             try await expectEqual(row()["line"] as? String, "Вы: Спасибо")
             for place in ["?page=2", "?box=received&order=files&page=1"] {
@@ -224,8 +224,8 @@ import Web
             let ends: TimeOfDay = try #require(TimeOfDay("19:00"))
             let weekly: MessageHours = MessageHours(weekdays: [school.today.weekday], begins: begins, ends: ends, zone: .moscow)
             let closing: Date = weekly.zone.date(school.today, ends)
-            #expect(weekly.next(after: closing - 1) == closing - 1)
-            #expect(weekly.next(after: closing) == weekly.zone.date(school.today + 7, begins))
+            expectEqual(weekly.next(after: closing - 1), closing - 1)
+            expectEqual(weekly.next(after: closing), weekly.zone.date(school.today + 7, begins))
         }
     }
 }

@@ -19,7 +19,7 @@ import Web
                 group.addTask {
                     let answer = try await writer.post(path, form)
                     let isKept = answer.status == .tooManyRequests && answer.body.contains("Не теряется")
-                    #expect(answer.status == .seeOther || isKept && answer.body.contains("Вы много написали"))
+                    expect(answer.status == .seeOther || isKept && answer.body.contains("Вы много написали"))
                     return answer.status == .seeOther
                 }
             }
@@ -79,7 +79,7 @@ import Web
                 """)
             let page = try await browsers.of(school.person(.director)).json("/notifier/appeals")
             let titles = (page["waiting"] as? [[String: Any]] ?? []).compactMap { $0["title"] as? String }
-            #expect(Array(titles.prefix(321)) == (1...320).map { "asked \($0)" } + ["closed 320"])
+            expectEqual(Array(titles.prefix(321)), (1...320).map { "asked \($0)" } + ["closed 320"])
             try await expectEqual(school.database.read { try Appeal.waiting(for: school.person(.director).id, in: $0) }, 320)
         }
     }

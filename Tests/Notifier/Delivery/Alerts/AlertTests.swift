@@ -60,7 +60,7 @@ import Testing
             for id in ids { try await tell([absence(id: id, at: now)], at: now) }
         }
         let sent = try await letters()
-        #expect(sent.map(\.person) == [school.mother])
+        expectEqual(sent.map(\.person), [school.mother])
         #expect(sent.first?.subject.wholeMatch(of: /Маша: пропуск \d+\s\w+( \(алгебра\))?/) != nil)
     }
 
@@ -115,7 +115,7 @@ import Testing
             let told = QuietHours.usual.next(after: moment, in: zone)
             #expect(!QuietHours.usual.contains(zone.timeOfDay(of: told)))
             #expect(moment <= told && told.timeIntervalSince(moment) <= 9 * 3600)
-            if !QuietHours.usual.contains(zone.timeOfDay(of: moment)) { #expect(told == moment) }
+            if !QuietHours.usual.contains(zone.timeOfDay(of: moment)) { expectEqual(told, moment) }
         }
     }
 
@@ -171,13 +171,13 @@ import Testing
             let browser = try await browsers.of(mother)
             let wanted = SubscriptionPage.value(child.id, kind, .email)
             let saved = try await browser.post("/notifier/subscription", [("on", wanted), ("from", "22"), ("until", "7")])
-            #expect(saved.status == .seeOther)
+            expectEqual(saved.status, .seeOther)
             let page = try await browser.get("/notifier/subscription")
             let ticked = page.body.matches(of: /name="on" value="([^"]+)" checked/).map { String($0.output.1) }
-            #expect(ticked == [wanted])
+            expectEqual(ticked, [wanted])
             let choices = try await school.database.read { try AlertChoices(of: [mother.id], in: $0) }
             for other in AlertKind.ofChildren {
-                #expect(choices.isOn(other, by: .email, for: mother.id, about: child.id) == (other == kind))
+                expectEqual(choices.isOn(other, by: .email, for: mother.id, about: child.id), other == kind)
             }
         }
     }
@@ -197,7 +197,7 @@ import Testing
                 try await expectEqual(offered(), AlertPreset.allCases.map(\.rawValue).filter { $0 != preset })
                 let page: String = try await browser.get("/notifier/subscription").body
                 let ticks: [Bool] = page.matches(of: /name="on" value="[^"]+"( checked)?/).map { $0.output.1 != nil }
-                #expect(Set(ticks) == ["everything": [true], "quiet": [false], "important": [true, false]][preset])
+                expectEqual(Set(ticks), ["everything": [true], "quiet": [false], "important": [true, false]][preset])
             }
             _ = try await browser.post("/notifier/subscription", [("on", "none"), ("from", "22"), ("until", "7")])
             try await expectEqual(offered(), ["important", "everything"])
@@ -238,7 +238,7 @@ import Testing
             #expect(copy.contains("Секретная тема") && copy.contains(teacher.name.full))
             let due = try await school.database.rows(
                 "select try_after > now() + interval '5 minutes' from letter where kind = 'message'", as: Bool.self)
-            #expect(due == [true])
+            expectEqual(due, [true])
             try await expectEqual(browser.get(String(sent.location.prefix { $0 != "?" })).status, .ok)
             try await expect(waiting().isEmpty)
         }
@@ -254,11 +254,11 @@ import Testing
             let box = SubscriptionPage.value(pupil.id, .messages, .email)
             for isOn in [true, false] {
                 let saved = try await browser.post(copies, isOn ? [("copies", "on")] : [])
-                #expect(saved.status == .seeOther && saved.location == "/identity/profile?done=copies")
+                expect(saved.status == .seeOther && saved.location == "/identity/profile?done=copies")
                 let form = try await browser.get(copies)
-                #expect(form.status == .ok && form.body.contains("копии сообщений") && form.body.contains(" checked") == isOn)
+                expect(form.status == .ok && form.body.contains("копии сообщений") && form.body.contains(" checked") == isOn)
                 let page = try await browser.get("/notifier/subscription")
-                #expect(page.status == .ok && page.body.contains("value=\"\(box)\" checked") == isOn)
+                expect(page.status == .ok && page.body.contains("value=\"\(box)\" checked") == isOn)
             }
         }
     }

@@ -39,14 +39,14 @@ import Web
             if try await reminded(after: day, at: 10) == 1 { days.append(day) }
             try await expectEqual(reminded(after: day, at: 15), 0)
         }
-        #expect(days == CountDownProlongations.steps)
+        expectEqual(days, CountDownProlongations.steps)
         let mother = school.mother
         let alerts = try await school.database.rows(
             "select channel from alert where person_id = \(mother) and kind = \(AlertKind.contracts.rawValue)", as: String.self)
-        #expect(alerts == ["email", "email", "email"])
+        expectEqual(alerts, ["email", "email", "email"])
         let told = try await school.database.rows(
             "select day from notice where kind = 'enrolment' and not ended order by day", as: Day.self)
-        #expect(told == [0, 1, 4, 6].map { school.day + $0 })
+        expectEqual(told, [0, 1, 4, 6].map { school.day + $0 })
     }
 
     @Test("BY-20: a day on which nothing ran is made up for; whoever has refused hears no more of it") func refused() async throws {
@@ -81,12 +81,13 @@ import Web
                 if try await countdown.round(at: now) == 1 { days.append(day) }
             }
         }
-        #expect(days == [24, 27, 29])
+        expectEqual(days, [24, 27, 29])
         let masha = school.masha
         let told = try await school.database.read { try Notice.of([masha], on: Day("2026-11-24") ?? Day(daysSince1970: 0), in: $0) }
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
-        #expect(
-            told.map { words.line($0, isWoman: true, showsMoney: true).replacing("\u{a0}", with: " ") } == [
+        expectEqual(
+            told.map { words.line($0, isWoman: true, showsMoney: true).replacing("\u{a0}", with: " ") },
+            [
                 "До 30 ноября включительно сертификат может оплатить 2000 ₽, потом 1000 ₽: программа ещё не выбрана"
             ])
         // No letter of its own: it is in the evening's.
@@ -103,7 +104,7 @@ import Web
         ]
         for (iso, last) in months {
             let day = try #require(Day(iso))
-            #expect(CountDownNominals.lastDay(ofMonthWith: day).iso == last)
+            expectEqual(CountDownNominals.lastDay(ofMonthWith: day).iso, last)
         }
     }
 

@@ -40,7 +40,7 @@ import Testing
         try await school.open()
         try await tell(news(.paused, to: school.mother, cause: .accountClosed))
         let (_, subject, text) = try #require(try await letters().first)
-        #expect(subject == "Маша: автопополнение приостановлено" && text.contains("Если школа отменит приказ"))
+        expect(subject == "Маша: автопополнение приостановлено" && text.contains("Если школа отменит приказ"))
     }
 
     @Test("a pause after a cash-out says so, and not that records were restored") func intervention() async throws {
@@ -66,7 +66,7 @@ import Testing
         for _ in 1...2 { try await tell(warning) }
         let sent: [(UUID, String, String)] = try await letters()
         let (reader, subject, text) = try #require(sent.first)
-        #expect(sent.count == 1 && reader == school.mother && subject == "Маша: автопополнение спишет 500\u{a0}₽")
+        expect(sent.count == 1 && reader == school.mother && subject == "Маша: автопополнение спишет 500\u{a0}₽")
         #expect(text.contains("с карты ···· 4477") && text.contains("15:00"))
         #expect(text.contains("https://school.test/ledger/children/\(school.masha.text)/auto-top-up"))
         try await expect(answers().contains(DebitWarningQueued.name))
@@ -88,7 +88,7 @@ import Testing
         }
         try await tell(news(.ended, to: school.mother, cause: .guardianshipEnded))
         let (_, subject, text) = try #require(try await letters().first)
-        #expect(subject == "Автопополнение отключено" && !text.contains("Маша") && !text.contains(school.masha.text))
+        expect(subject == "Автопополнение отключено" && !text.contains("Маша") && !text.contains(school.masha.text))
     }
 
     @Test(
@@ -99,6 +99,6 @@ import Testing
         let lunch = MoneyForecast.Purchase(day: school.day - 1, share: Money(roubles: daily), isClassMeal: true)
         let forecast = MoneyForecast(free: Money(roubles: free), purchases: [lunch], today: school.day)
         let offer = TopUpOffer(child: school.masha, free: Money(roubles: free), forecast: forecast)
-        #expect(offer.sum == Money(roubles: sum) && offer.path.hasSuffix("/top-up?amount=\(sum)"))
+        expect(offer.sum == Money(roubles: sum) && offer.path.hasSuffix("/top-up?amount=\(sum)"))
     }
 }

@@ -84,7 +84,7 @@ import Testing
         let alerts = try await school.database.rows(
             "select child_id from alert where person_id = \(school.mother) and channel = 'email' and kind = 'money' order by child_id",
             as: UUID.self)
-        #expect(alerts == [school.masha, school.egor].sorted())
+        expectEqual(alerts, [school.masha, school.egor].sorted())
         try await expectEqual(tellErrands(), 2)
         try await expectEqual(letters(), [teacher])
         try await refuse(.v7(), of: school.egor)
@@ -112,7 +112,7 @@ import Testing
         for child in [school.masha, school.egor] { try await refuse(.v7(), of: child) }
         try await expectEqual(tellErrands(), 2)
         let texts = try await school.database.rows("select body_text from letter where kind = 'announcement'", as: String.self)
-        #expect(texts.count == 1 && texts.allSatisfy { $0.contains("Ким Егор") && !$0.contains("Маша") })
+        expect(texts.count == 1 && texts.allSatisfy { $0.contains("Ким Егор") && !$0.contains("Маша") })
         try await expect(announcements(teacher).contains("Ким Егор; Ким Маша"))
     }
 

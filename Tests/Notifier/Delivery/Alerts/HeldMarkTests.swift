@@ -67,7 +67,7 @@ import Web
         try await open()
         try await tell(mark("2", version: 1), at: 0)
         let shown = try await school.database.rows("select id from notice where not ended", as: UUID.self)
-        #expect(shown == [id], "the cabinet has it at once")
+        expectEqual(shown, [id], "the cabinet has it at once")
         try await expectEqual(sent(at: 179), [])
         try await tell(mark("2", version: 2, isEnded: true), at: 179)
         try await expectEqual(sent(at: 181), [])
@@ -76,7 +76,7 @@ import Web
         try await tell(mark("5", version: 3), at: 900)
         try await expectEqual(sent(at: 1079), [])
         let told = try await sent(at: 1081)
-        #expect(told.count == 2 && told.allSatisfy { $0.contains("5") })
+        expect(told.count == 2 && told.allSatisfy { $0.contains("5") })
     }
 
     @Test("BY-13: a corrected mark alerts once, with its last value alone", arguments: [false, true])
@@ -93,7 +93,7 @@ import Web
         try await tell(second, first, at: 250)
         try await expectEqual(sent(at: 279), [])
         let told = try await sent(at: 281)
-        #expect(told.count == 2 && told.allSatisfy { $0.contains("4") && !$0.contains("3") })
+        expect(told.count == 2 && told.allSatisfy { $0.contains("4") && !$0.contains("3") })
         try await tell(second, at: 300)
         try await expectEqual(sent(at: 2000), told)
     }
@@ -107,7 +107,7 @@ import Web
         try await tell(mark("3", version: 4, previous: "4"), at: 300)
         try await tell(mark("5", version: 5, previous: "3"), at: 310)
         let told = try await sent(at: 500)
-        #expect(told.count == 2 && told.allSatisfy { $0.contains("с 4 на 5") })
+        expect(told.count == 2 && told.allSatisfy { $0.contains("с 4 на 5") })
     }
 
     @Test("BY-13: a mark that can still be undone does not go along with the letter of an absence") func notAlong() async throws {
@@ -115,7 +115,7 @@ import Web
         let absence = Notice.Facts.attendance(Notice.Attendance(subject: "Химия", lessonNumber: 1, state: .absent))
         try await tell(notice(.v7(), absence, .attendance, version: 1), mark("2", version: 1), at: 0)
         let told = try await sent(at: 61)
-        #expect(told.count == 2 && told.allSatisfy { $0.lowercased().contains("химия") && !$0.lowercased().contains("алгебра") })
+        expect(told.count == 2 && told.allSatisfy { $0.lowercased().contains("химия") && !$0.lowercased().contains("алгебра") })
         try await expectEqual(sent(at: 700).count { $0.contains("Алгебра") }, 2)
     }
 }

@@ -132,7 +132,7 @@ import Web
         let live: [String] = try await school.database.rows(
             "select n.kind from alert a join notice n on n.id = a.notice_id where a.child_id = \(school.masha) and not n.ended",
             as: String.self)
-        #expect(live == ["unusualDay"])
+        expectEqual(live, ["unusualDay"])
     }
 
     @Test("HM-5: a pupil who is ordered into the class hears of his days there") func newcomer() async throws {
@@ -177,7 +177,7 @@ import Web
             values (\(UUID.v7()), \(school.schoolClass), \(school.day), 1, 'Алгебра', '№ 231', 1)
             """)
         let eve: String = try await page(at: school.at(19))
-        #expect(eve.contains("№ 231") == (kind != .holidays && kind != .suspended))
+        expectEqual(eve.contains("№ 231"), kind != .holidays && kind != .suspended)
         #expect(eve.contains(line) && !eve.contains("роки с 8:30") && !eve.contains("meals-in-short"))
         for rhythm in ["daily", "weekly"] {
             try await school.database.execute("update notice set changed_at = \(max(Date(), school.at(19)) - 60)")
@@ -198,7 +198,7 @@ import Web
         let report: ChildReport = ChildReport(
             [notice], ChildReport.Background(childID: school.masha, isWoman: true, today: school.day),
             plans: [Matter.calendar(near, leads: true, words)], words)
-        #expect(report.headlines == [words.headline(near), words.headline(far)])
+        expectEqual(report.headlines, [words.headline(near), words.headline(far)])
 
         let early: Notice = Notice(
             id: .v7(), childID: school.masha, schoolID: nil, day: school.day, at: school.at(9), audience: .guardians, topic: .diary,
@@ -206,7 +206,7 @@ import Web
         let joined: ChildReport = ChildReport(
             [early], ChildReport.Background(childID: school.masha, isWoman: true, today: school.day),
             plans: [Matter.calendar(near, leads: false, words)], words)
-        #expect(joined.matters.map(\.line) == ["The period is shortened. \(words.line(near))"] && joined.headlines.count == 1)
+        expect(joined.matters.map(\.line) == ["The period is shortened. \(words.line(near))"] && joined.headlines.count == 1)
     }
 
     @Test("HM-10: a lesson that a period has set aside gives no homework, and one that was held does", arguments: [false, true])
@@ -222,7 +222,7 @@ import Web
                 """)
         }
         let eve: String = try await page(at: at(monday, 19))
-        #expect(eve.contains("№ 777") == wasHeld && eve.contains("№ 231") != wasHeld)
+        expect(eve.contains("№ 777") == wasHeld && eve.contains("№ 231") != wasHeld)
         let letter: String = try await page("/notifier/letters/next?rhythm=weekly", at: school.at(19))
         #expect(wasHeld || !letter.contains("№ 777"))
     }
@@ -267,7 +267,7 @@ import Web
                 return "\(child.id == school.masha ? "home" : "school") \(homework) \(material.clubs(of: child, on: monday).count)"
             }
         }
-        #expect(seen.sorted() == ["home § 1 0", "school § 2 1"])
+        expectEqual(seen.sorted(), ["home § 1 0", "school § 2 1"])
     }
 
     @Test("HM-5: one pupil's period reaches only his family, and the public page names only classes") func privacy() async throws {
@@ -281,7 +281,7 @@ import Web
         let all: [ClassesAtHome] = try await school.database.read { [school] in
             try ClassesAtHome.all(at: school.school, from: school.day, in: $0)
         }
-        #expect(all.map(\.days.kind) == [.suspended])
+        expectEqual(all.map(\.days.kind), [.suspended])
     }
 
     @Test("A late note says nothing of paying for a free meal") func freeMeal() async throws {
@@ -295,7 +295,7 @@ import Web
                 facts: .mealsCancelled(inTime: [], tooLate: late), version: 1)
             return words.line(notice, isWoman: true, showsMoney: true).replacing("\u{A0}", with: " ")
         }
-        #expect(line([0]) == "Cooking had already started (23 November: breakfast)")
+        expectEqual(line([0]), "Cooking had already started (23 November: breakfast)")
         #expect(line([0, 90]).hasPrefix("Cooking had already started (23 November: lunch), but you pay only"))
     }
 }

@@ -111,7 +111,7 @@ import Testing
         try await publish(today + 1, 7, cancelled: [1, 2])
         try await expectEqual(told(), [], "she knows that already")
         let byMail = try await school.database.rows("select distinct person_id from alert where channel = 'email'", as: UUID.self)
-        #expect(byMail == [school.mother])
+        expectEqual(byMail, [school.mother])
     }
 
     @Test("BY-13: a pupil who is in no subgroup yet is told of the lessons of all subgroups") func unplaced() async throws {
@@ -132,7 +132,7 @@ import Testing
                 let comes: WhatComes = WhatComes(child, for: Sharing(guardianWith: [.diary]), ConnectedModules([]), from: material)
                 return comes.changes.map(\.subject) + week.cancelled(of: child, on: today + 1).map(\.subject)
             }
-            #expect(subjects == [expected, expected])
+            expectEqual(subjects, [expected, expected])
         }
     }
 
@@ -152,8 +152,8 @@ import Testing
         let sent: [Notice] = try await school.database.read { try Notice.these(ids, in: $0) }
         let ofEgor: [String] = sent.filter { $0.childID == school.egor }.compactMap(\.lesson?.subject).sorted()
         let ofMasha: [String] = sent.filter { $0.childID == school.masha }.compactMap(\.lesson?.subject).sorted()
-        #expect(ofEgor == ["Алгебра", "Английский, 1 группа", "Английский, 2 группа"])
-        #expect(ofMasha == ["Алгебра", "Английский"])
+        expectEqual(ofEgor, ["Алгебра", "Английский, 1 группа", "Английский, 2 группа"])
+        expectEqual(ofMasha, ["Алгебра", "Английский"])
     }
 
     @Test("BY-13: nothing is told that was taken back in time, is over, was republished or came with the first import")
@@ -193,6 +193,6 @@ import Testing
         try await publish(today + 1, 1, move: move(today + 10, to: today + 1, 1), isFree: true)
         try await expectEqual(told(), ["Маша: 2-й урок 4 декабря перенесён на 25 ноября, 1-й урок: Английский"])
         let standing = try await school.database.read { [school, today] in try Notice.of([school.masha], on: today, in: $0) }
-        #expect(standing.count == 2, "one for each lesson")
+        expectEqual(standing.count, 2, "one for each lesson")
     }
 }

@@ -48,13 +48,13 @@ import Testing
         try await open()
         for _ in 1...2 { try await tell() }
         let sent: [(UUID, String, String)] = try await letters()
-        #expect(sent.map(\.0) == [school.mother] && sent.first?.1 == "Маша: доступ другого родителя")
-        #expect(sent.first?.2.contains("Доступ другого родителя к данным ребёнка закрыт с 23") == true)
-        #expect(sent.first?.2.contains("не действует: проверьте") == true)
+        expect(sent.map(\.0) == [school.mother] && sent.first?.1 == "Маша: доступ другого родителя")
+        expectEqual(sent.first?.2.contains("Доступ другого родителя к данным ребёнка закрыт с 23"), true)
+        expectEqual(sent.first?.2.contains("не действует: проверьте"), true)
         try await school.withClient { [school, father] client in
             for reader in [school.mother, father, school.aunt, school.masha] {
                 let home: String = try await school.get(client, "/notifier/home", reader).1
-                #expect(home.contains("к данным ребёнка закрыт") == (reader == school.mother))
+                expectEqual(home.contains("к данным ребёнка закрыт"), reader == school.mother)
             }
             try await tell(isCancelled: true)
             try await tell()
@@ -86,13 +86,13 @@ import Testing
         let job: SendFamilyChanges = try await SendFamilyChanges(school.parts)
         for (hour, served) in [(11, 0), (12, 1), (13, 0)] { try await expectEqual(job.round(at: school.at(hour)), served) }
         let sent: [(UUID, String, String)] = try await letters()
-        #expect(sent.map(\.0) == [school.mother])
+        expectEqual(sent.map(\.0), [school.mother])
         #expect(sent.allSatisfy { $0.2.contains("Ким Олег: отменён обед на 23–27") && !$0.2.contains("Форма") })
         try await school.withClient { [school, father] client in
             for reader in [father, school.aunt, school.masha, school.mother] {
                 for path in ["/notifier/home", FamilyChanges.address] {
                     let page: String = try await school.get(client, path, reader).1
-                    #expect(page.contains("Маша: отменён обед на 23–27") == (reader == school.mother), "\(path)")
+                    expectEqual(page.contains("Маша: отменён обед на 23–27"), reader == school.mother, "\(path)")
                 }
             }
             try await expect(!school.get(client, "/notifier/home", school.mother).1.contains("отменён обед"))
@@ -146,7 +146,7 @@ import Testing
                 let read: FamilyChanges = try await school.database.read { try FamilyChanges.of(reader, on: today, where: "true", in: $0) }
                 let days: [Day] = read.entries.flatMap { entry -> [Day] in if case .meal(_, let days, _) = entry.deed { days } else { [] } }
                 let others: [Day] = orders.filter { $0.by != reader }.map(\.day)
-                #expect(days.sorted() == others.filter { reader == school.mother || reader == father && max($0, today) <= last })
+                expectEqual(days.sorted(), others.filter { reader == school.mother || reader == father && max($0, today) <= last })
             }
         }
     }
@@ -167,8 +167,8 @@ import Testing
                 at: school.at(isCancelled ? 12 : 11))
             try await school.database.transaction { try WhenParentRightsEnd.tell(Received(ended), in: $0) }
             let page: String = try await school.withClient { [school] in try await school.get($0, "/notifier/waiting", teacher).1 }
-            #expect(page.ranges(of: "Ким Маша: права родителя (Ким Олег) прекращены с 23").count == (isCancelled ? 0 : 1))
-            #expect(page.contains("прекращение прав родителя (Ким Олег) отменено") == isCancelled)
+            expectEqual(page.ranges(of: "Ким Маша: права родителя (Ким Олег) прекращены с 23").count, isCancelled ? 0 : 1)
+            expectEqual(page.contains("прекращение прав родителя (Ким Олег) отменено"), isCancelled)
         }
     }
 

@@ -60,10 +60,10 @@ import Testing
                 isClub: number > 1)
         }
         let numbers: [Int?] = [16, 17].map { slots.running(at: time($0), pickups: [PickupNews(time: time(15))])?.number }
-        #expect(numbers == [nil, 16])
-        #expect(slots.running(at: time(13), pickups: [])?.number == 1)
+        expectEqual(numbers, [nil, 16])
+        expectEqual(slots.running(at: time(13), pickups: [])?.number, 1)
         let undone: [PickupNews] = [PickupNews(time: time(15), hasReturned: true), PickupNews(time: time(15), isCorrection: true)]
-        #expect(slots.running(at: time(16), pickups: undone)?.number == 15)
+        expectEqual(slots.running(at: time(16), pickups: undone)?.number, 15)
     }
 
     @Test("AF-6: only the other legal guardian is told of a change to the list, once") func list() async throws {

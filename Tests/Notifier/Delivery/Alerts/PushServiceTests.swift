@@ -73,18 +73,18 @@ import Testing
             let sender = SendPings(try await school.parts(settings))
             try await expectEqual(sender.round(at: Date()), 2 * PingQueue.perService + 1)
             let begun = try await school.database.rows("select attempts from ping where kind = 'absences'", as: Int.self)
-            #expect(begun == [1], "an absence goes before what was queued earlier")
+            expectEqual(begun, [1], "an absence goes before what was queued earlier")
             try await eventually("the healthy service and the gateway have theirs") {
                 _ = try await sender.round(at: Date())
                 return try healthy.told.count >= 200 && !gateway.lines.isEmpty
             }
             let untouched = try await school.database.rows("select distinct service from ping where attempts = 0", as: String.self)
-            #expect(untouched == [stalled.settings["push.hosts"]])
+            expectEqual(untouched, [stalled.settings["push.hosts"]])
             let told = try healthy.told
-            #expect(Set(told.map(\.content.id)).count == 200)
-            #expect(told.count { $0.urgency == "high" } == 1)
+            expectEqual(Set(told.map(\.content.id)).count, 200)
+            expectEqual(told.count { $0.urgency == "high" }, 1)
             #expect(told.allSatisfy { $0.topic == nil && $0.isSigned })
-            #expect(Set(told.map(\.authorization)).count == 1, "signed once")
+            expectEqual(Set(told.map(\.authorization)).count, 1, "signed once")
             stalled.stop()
             await sender.finish()
         }
@@ -101,7 +101,7 @@ import Testing
             }
             let open = ["windows.com": PingQueue.perService - 1, "googleapis.com": PingQueue.perService]
             let claimed = try await school.database.transaction { try PingQueue.claim(at: Date(), open: open, in: $0) }
-            #expect(claimed.map(\.service).sorted() == ["google.com", "windows.com"])
+            expectEqual(claimed.map(\.service).sorted(), ["google.com", "windows.com"])
         }
     }
 
@@ -125,7 +125,7 @@ import Testing
 
             let badge = try await browsers.client.execute(uri: try #require(try service.told.last).content.badge, method: .get)
             // The PNG's width, height and colour type 4: grey with alpha.
-            #expect(
+            expect(
                 badge.status == .ok && Array(badge.body.readableBytesView.dropFirst(16).prefix(10)) == [0, 0, 0, 96, 0, 0, 0, 96, 8, 4])
 
             try await service.switchOn(Way.refusing, by: browser)
@@ -173,7 +173,7 @@ import Testing
             try await queue(2, to: phone)
             try await expectEqual(send(sender), 3)
             let written = try await letters()
-            #expect(written.count == 1)
+            expectEqual(written.count, 1)
             #expect(written.allSatisfy { $0.contains(sentence) && $0.contains("https://school.test/notifier/subscription") })
             try await expect(isSaid())
             let reached = try await school.database.read { [mother] tx in try PushDevice.of([mother], in: tx) }
@@ -221,7 +221,7 @@ import Testing
         for (settings, isRight) in cases {
             let checks = NotifierService.checks(try await school.parts(settings)).filter { $0.name == "push.contact" }
             let readiness = await Readiness.examine(checks, limit: .seconds(60))
-            #expect(readiness.ready && readiness.checks.map(\.ok) == [isRight], "\(settings)")
+            expect(readiness.ready && readiness.checks.map(\.ok) == [isRight], "\(settings)")
         }
     }
 }
@@ -245,6 +245,6 @@ import Testing
             ("120", 120), ("Wed, 25 Nov 2026 06:05:00 GMT", 300), ("Wed, 25 Nov 2026 05:00:00 GMT", 0), ("-5", 0),
             ("1e300", RetryAfter.longest), ("inf", RetryAfter.longest), ("nan", nil), ("soon", nil), (nil, nil),
         ]
-        for (field, seconds) in cases { #expect(RetryAfter.seconds(field, at: now) == seconds, "\(field ?? "none")") }
+        for (field, seconds) in cases { expectEqual(RetryAfter.seconds(field, at: now), seconds, "\(field ?? "none")") }
     }
 }

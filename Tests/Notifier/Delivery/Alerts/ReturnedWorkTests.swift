@@ -50,7 +50,7 @@ import Testing
         for (person, expected) in [(school.mother, [1]), (school.masha, [1]), (school.aunt, [])] {
             let letters: [String] = try await school.database.rows(
                 "select body_text from letter where person_id = \(person) and state = 'waiting'", as: String.self)
-            #expect(letters.map { $0.ranges(of: "/assignments/\(task.text)").count } == expected)
+            expectEqual(letters.map { $0.ranges(of: "/assignments/\(task.text)").count }, expected)
             #expect(letters.allSatisfy { $0.contains("Учитель вернул работу (история)") }, "\(letters)")
         }
     }

@@ -18,7 +18,7 @@ extension PushServer {
     func switchOn(_ number: Int, by browser: Browser) async throws {
         let one = subscriptions[number]
         let done = try await browser.post("/notifier/devices", [("address", one.address), ("key", one.key), ("secret", one.secret)])
-        #expect(done.status == .seeOther)
+        expectEqual(done.status, .seeOther)
     }
 }
 
@@ -102,15 +102,15 @@ extension PushServer {
             #expect(waits.sorted()[2] < 2, "\(waits)")
             let last = try #require(try service.told.last)
             #expect(last.isSigned)
-            #expect(last.claims.aud == service.origin)
-            #expect(last.claims.sub == "https://school.test")
+            expectEqual(last.claims.aud, service.origin)
+            expectEqual(last.claims.sub, "https://school.test")
             let life = last.claims.exp - Int(last.at)
             #expect(life > 0 && life <= 86_400)
             #expect(last.ttl > 0 && last.ttl <= 3600)
-            #expect(last.urgency == "high")
-            #expect(last.content.title == "Маша")
+            expectEqual(last.urgency, "high")
+            expectEqual(last.content.title, "Маша")
             #expect(last.content.text.hasPrefix("Вошла в школу (главный вход), "))
-            #expect(last.content.path == "/notifier/children/\(child.id.text)/day")
+            expectEqual(last.content.path, "/notifier/children/\(child.id.text)/day")
             try await expectEqual(browser.get(last.content.path).status, .ok)
         }
     }
@@ -136,8 +136,8 @@ extension PushServer {
             await sender.finish()
             try await expectEqual(ways(), ["busy sent", "moved refused", "taken sent"])
             let busy = try service.told.filter { $0.path == "/busy/3" }
-            #expect(busy.count == 2)
-            #expect(Set(busy.map(\.content.id)).count == 1)
+            expectEqual(busy.count, 2)
+            expectEqual(Set(busy.map(\.content.id)).count, 1)
             #expect(busy.allSatisfy { $0.topic == nil })
             try expect(service.told.allSatisfy { $0.path != "/taken/0" })
         }
@@ -158,7 +158,7 @@ extension PushServer {
             await sender.finish()
             let page = try await browser.get("/notifier/subscription").body
             let ways = page.matches(of: /\/notifier\/devices\/[0-9a-f-]+\/end/).map { String($0.output) }
-            #expect(ways.count == 2)
+            expectEqual(ways.count, 2)
             // Nobody else can end it.
             try await expectEqual(browsers.of(school.mother(1)).post(ways[0]).status, .notFound)
             try await expectEqual(browser.post(ways[0]).status, .seeOther)
@@ -211,7 +211,7 @@ extension PushServer {
                 await sender.finish()
             }
             let told = try service.told
-            #expect(told.count { $0.path == "/taken/0" } == 1, "the pupil was told once that it works")
+            expectEqual(told.count { $0.path == "/taken/0" }, 1, "the pupil was told once that it works")
             #expect(told.count { $0.path == "/taken/1" } > 10)
             for one in told {
                 #expect(!one.content.text.contains("Тайна remark"))
@@ -254,12 +254,12 @@ extension PushServer {
                 await sender.finish()
             }
             let all = try told()
-            #expect(all.map(\.status) == [503, 202])
-            #expect(Set(all.map(\.id)).count == 1)
+            expectEqual(all.map(\.status), [503, 202])
+            expectEqual(Set(all.map(\.id)).count, 1)
             for one in all {
-                #expect(one.phone == "+79990000714")
-                #expect(one.kind == "passages")
-                #expect(one.text?.hasPrefix("Маша: Вошла в школу (главный вход)") == true)
+                expectEqual(one.phone, "+79990000714")
+                expectEqual(one.kind, "passages")
+                expectEqual(one.text?.hasPrefix("Маша: Вошла в школу (главный вход)"), true)
             }
         }
     }
@@ -274,9 +274,9 @@ extension PushServer {
             Data("When I grow up, I want to be a watermelon".utf8), for: keys,
             own: P256.KeyAgreement.PrivateKey(rawRepresentation: try data("yfWPiYE-n46HLnH0KqZOF1fJJU3MYrct3AELtAQ-oRw")),
             salt: try data("DGv6ra1nlYgDCS1FRnbzlw"))
-        #expect(
-            message.base64URL
-                == "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_"
+        expectEqual(
+            message.base64URL,
+            "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_"
                 + "yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN")
     }
 
@@ -284,7 +284,7 @@ extension PushServer {
         let hosts = PushHosts("push.example, *.below.example,localhost:8443")
         let ours = ["https://push.example/1", "https://push.example:443/1?a=%2f", "https://a.b.below.example/", "https://localhost:8443/x"]
         for address in ours {
-            #expect(PushAddress(address, among: hosts)?.text == address)
+            expectEqual(PushAddress(address, among: hosts)?.text, address)
         }
         let others = [
             "", "push.example/1", "http://push.example/1", "https://push.example", "https://push.example:8443/1", "https://below.example/1",
@@ -293,7 +293,7 @@ extension PushServer {
             "https://localhost/x", "https://push.example/a b", "https://push.example/\n", " https://push.example/1",
             "https://push.example/" + String(repeating: "a", count: 2000),
         ]
-        for address in others { #expect(PushAddress(address, among: hosts) == nil, "\(address)") }
+        for address in others { expectNil(PushAddress(address, among: hosts), "\(address)") }
         let school = TalkingSchool(seed: 13)
         try await school.story(["push.hosts": "push.example"]) { browsers in
             let browser = try await browsers.of(school.mother(0))
@@ -302,9 +302,9 @@ extension PushServer {
                 ("secret", "BTBZMqHH6r4Tts7J_aSIgg"),
             ]
             let refused = try await browser.post("/notifier/devices", [("address", "https://other.example/1")] + keys)
-            #expect(refused.status == .unprocessableContent)
+            expectEqual(refused.status, .unprocessableContent)
             let broken = try await browser.post("/notifier/devices", [("address", "https://push.example/1"), ("key", "BCV")])
-            #expect(broken.status == .badRequest)
+            expectEqual(broken.status, .badRequest)
             try await expect(school.database.rows("select id from push_device", as: UUID.self).isEmpty)
         }
     }

@@ -111,7 +111,7 @@ import Testing
         for text in others + others { try await expect(!take(text)) }
         try await expectEqual(school.stoppedAddresses(), ["a@one.test", "b@two.test", "ivan@пример.рф"])
         let kept = try await school.database.read { try UnclearReturn.latest(10, in: $0) }
-        #expect(kept.map(\.why).sorted() == [UnclearReturn.Why.unknownLetter, .noBounce, .unknownReason].map(\.rawValue).sorted())
+        expectEqual(kept.map(\.why).sorted(), [UnclearReturn.Why.unknownLetter, .noBounce, .unknownReason].map(\.rawValue).sorted())
         #expect(kept.contains { $0.excerpt.contains("550 Not today") } && kept.contains { $0.excerpt.contains("Спасибо!") })
         #expect(!kept.contains { $0.excerpt.contains("Секрет") || $0.excerpt.contains("secret") })
         let person = letters[4].personID
@@ -130,10 +130,11 @@ import Testing
             DeliveryReport(ReceivedLetter(Data("From: postmaster@relay.test\r\n\(head)\r\n\r\n\(body)".utf8)))
         }
         let words = Data(try #require(Windows1251.encode("Не доставлено: пользователь не найден"))).base64EncodedString()
-        #expect(read("Content-Type: text/plain; charset=windows-1251\r\nContent-Transfer-Encoding: base64", words)?.diagnosis == .noMailbox)
-        #expect(read("Content-Transfer-Encoding: quoted-printable", "Failed: 552 mail=\r\nbox=20full=")?.diagnosis == .troubledMailbox)
-        #expect(read("Subject: Warning: message delayed", "451 try later")?.hasFailed == false)
-        #expect(read("Subject: Welcome", "Your mailbox is ready.") == nil)
+        expectEqual(
+            read("Content-Type: text/plain; charset=windows-1251\r\nContent-Transfer-Encoding: base64", words)?.diagnosis, .noMailbox)
+        expectEqual(read("Content-Transfer-Encoding: quoted-printable", "Failed: 552 mail=\r\nbox=20full=")?.diagnosis, .troubledMailbox)
+        expectEqual(read("Subject: Warning: message delayed", "451 try later")?.hasFailed, false)
+        expectNil(read("Subject: Welcome", "Your mailbox is ready."))
     }
 
     @Test("the operator reads an encoded sender and subject as words") func encodedFields() {
@@ -142,7 +143,7 @@ import Testing
             "Subject: Re: =?UTF-8?B?0JLQvtC/?=\r\n =?utf-8?b?0YDQvtGB?= =?UTF-8?Q?=1B=0A?= 2 =?broken",
         ]
         let excerpt = UnclearReturn.excerpt(of: ReceivedLetter(Data((head + ["", "?"]).joined(separator: "\r\n").utf8)))
-        #expect(excerpt == "from: Ольга K <olga@example.org>\nsubject: Re: Вопрос  2 =?broken\n\n?")
+        expectEqual(excerpt, "from: Ольга K <olga@example.org>\nsubject: Re: Вопрос  2 =?broken\n\n?")
     }
 
     @Test("nobody is stopped while most of his domain bounces, not even the first; one dead address among many is") func wave() async throws

@@ -39,9 +39,9 @@ import Testing
             try await work.measure(at: now + 3600)
         }
         for outcome in ["sent", "refused", "deferred"] {
-            #expect(metrics.sum("notifier_letter_attempts_total{kind=alert,outcome=\(outcome)}") == 1)
+            expectEqual(metrics.sum("notifier_letter_attempts_total{kind=alert,outcome=\(outcome)}"), 1)
         }
-        #expect(metrics.values("notifier_letters_waiting") == [2, 1])
-        #expect(metrics.values("notifier_letter_delay_seconds") == [20, 0])
+        expectEqual(metrics.values("notifier_letters_waiting"), [2, 1])
+        expectEqual(metrics.values("notifier_letter_delay_seconds"), [20, 0])
     }
 }

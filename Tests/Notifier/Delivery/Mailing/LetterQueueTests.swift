@@ -61,7 +61,7 @@ private final class TestClock: Sendable {
         let start = clock.now
         try await queue((0..<12).map { _ in letter() }, at: start)
         let claimed = try await claim(at: start, by: mine)
-        #expect(claimed.count == 12)
+        expectEqual(claimed.count, 12)
         let sent = Mutex<[UUID]>([])
         let database = database
         let claim = claim
@@ -76,7 +76,7 @@ private final class TestClock: Sendable {
             return .sent
         }
         await expectEqual(round.run(claimed, claimedUntil: start.addingTimeInterval(LetterQueue.term)), .init(sent: 12))
-        #expect(Set(sent.withLock { $0 }).count == 12)
+        expectEqual(Set(sent.withLock { $0 }).count, 12)
         try await expectEqual(states(), ["sent": 12])
     }
 
@@ -126,7 +126,7 @@ private final class TestClock: Sendable {
         }
         // The claim is nearly over: it is renewed first, and the stolen letter is not among those that are still ours.
         await expectEqual(Task { await round.run(claimed, claimedUntil: start.addingTimeInterval(10)) }.value.sent, 2)
-        #expect(sent.withLock { $0 } == claimed.dropFirst().map(\.id))
+        expectEqual(sent.withLock { $0 }, claimed.dropFirst().map(\.id))
         try await queue((0..<3).map { _ in letter() }, at: start)
         let more = try await claim(at: start, by: mine)
         let ending = Task { () -> LetterRound.Result in
@@ -155,7 +155,7 @@ private final class TestClock: Sendable {
         let refusing = try await MailServer(mode)
         let now = Date()
         let result = try await school.delivery(refusing).sendWaiting { now }
-        #expect(result.isShut && result.sent == 0)
+        expect(result.isShut && result.sent == 0)
         try await expectEqual(states(), ["waiting": 41])
         let tried = try await database.rows("select count(*) from letter where attempts > 0", as: Int.self)[0]
         #expect((3...8).contains(tried))
@@ -210,9 +210,9 @@ private final class TestClock: Sendable {
         let server = try await MailServer("plain")
         try await expectEqual(school.delivery(server).sendWaiting { now }.sent, 2)
         let taken = try await server.taken(2).sorted { $0.id < $1.id }
-        #expect(taken.map(\.id) == ["<access.\(access.text)@school.test>", "<digest.2026-11-20.daily.\(person.text)@school.test>"])
-        #expect(taken[0].parts["text/plain"]?.contains("https://school.test/way") == true)
-        #expect(taken[1].unsubscribe == "<https://school.test/notifier/unsubscribe/\(token.text)>")
+        expectEqual(taken.map(\.id), ["<access.\(access.text)@school.test>", "<digest.2026-11-20.daily.\(person.text)@school.test>"])
+        expectEqual(taken[0].parts["text/plain"]?.contains("https://school.test/way"), true)
+        expectEqual(taken[1].unsubscribe, "<https://school.test/notifier/unsubscribe/\(token.text)>")
         // The copy of before is at one still; when it has died, that one is taken over too.
         try await expectEqual(before.round(at: now.addingTimeInterval(61)), 1)
         try await expectEqual(database.rows("select state from digest order by day", as: String.self), ["sent", "sent", "queued"])

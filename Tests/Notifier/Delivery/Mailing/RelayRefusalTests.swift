@@ -43,7 +43,7 @@ import Testing
         try await withMetricsFactory(metrics) {
             try await MeasureLetters(context: JobContext(school.database, Outbox(service: "test"))).measure(at: now)
         }
-        #expect(metrics.values("notifier_letter_kinds_paused") == [2])
+        expectEqual(metrics.values("notifier_letter_kinds_paused"), [2])
 
         // Nobody asks the relay during the pause, and the way into the cabinet is the first to try again.
         server.relent()
@@ -53,7 +53,7 @@ import Testing
         try await expectEqual(delivery.sendWaiting { now + 3590 }.sent, 1)
         try await expectEqual(delivery.sendWaiting { now + 3610 }.sent, 27)
         let taken = try await server.taken(31)
-        #expect(taken.count == 31 && Set(taken.map(\.id)).count == 31)
+        expect(taken.count == 31 && Set(taken.map(\.id)).count == 31)
         try await expect(school.complaint(of: "letters") == nil)
     }
 
@@ -112,7 +112,7 @@ import Testing
             }
             ended.append(try await school.letterStates()["refused"] ?? 0)
         }
-        #expect(ended == [0, 6, 7, 7])
+        expectEqual(ended, [0, 6, 7, 7])
     }
 
     @Test("Yandex's «550 5.7.1 No such user!» stops the address") func noSuchUser() async throws {
@@ -137,7 +137,7 @@ import Testing
         async let second = copies[1].sendWaiting(portion: 7) { now }
         try await expectEqual(first.sent + second.sent, 18)
         let complaint = try await school.complaint(of: "letters", ["mail.dailyQuota": "20"])
-        #expect(complaint?.contains("7 wait, mail.dailyQuota has no room: 18 of 20") == true, "\(complaint ?? "")")
+        expectEqual(complaint?.contains("7 wait, mail.dailyQuota has no room: 18 of 20"), true, "\(complaint ?? "")")
         try await school.queue(.access, to: addresses(3), at: now)
         try await expectEqual(copies[0].sendWaiting { now }.sent, 2)
         try await expectEqual(copies[1].sendWaiting { now + 86_000 }.sent, 0)
@@ -163,15 +163,15 @@ import Testing
         let refusing = try await MailServer("sender")
         defer { withExtendedLifetime((taking, refusing)) {} }
         let sent = try await send(taking)
-        #expect(sent.isTaken && sent.lines.last == "the mail server took the letter: 250 taken")
+        expect(sent.isTaken && sent.lines.last == "the mail server took the letter: 250 taken")
         let letter = try await taking.taken(1)[0]
-        #expect(letter.to == ["ivan@xn--e1afmkfd.xn--p1ai"] && letter.from.hasSuffix("@xn--80a1acny.example"))
-        #expect(letter.isSigned == true && letter.head.allSatisfy(\.isASCII) && letter.subject == "Проверочное письмо")
+        expect(letter.to == ["ivan@xn--e1afmkfd.xn--p1ai"] && letter.from.hasSuffix("@xn--80a1acny.example"))
+        expect(letter.isSigned == true && letter.head.allSatisfy(\.isASCII) && letter.subject == "Проверочное письмо")
         for piece in ["To: <ivan@xn--e1afmkfd.xn--p1ai>", "<zvonok@xn--80a1acny.example>", "d=xn--80a1acny.example;"] {
             #expect(letter.head.contains(piece), "\(piece)")
         }
         let refused = try await send(refusing)
-        #expect(
+        expect(
             !refused.isTaken && refused.lines.contains { $0.contains("553 5.7.1") } && refused.lines.last?.contains("mail.returns") == true)
     }
 }

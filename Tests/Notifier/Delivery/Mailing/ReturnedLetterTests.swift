@@ -80,7 +80,7 @@ import Web
         #expect(zero.reason.hasPrefix("550 User unknown"))
         let heavy = try #require(
             DeliveryReport(ReceivedLetter(Data(report(to: address, said: "a" + String(repeating: "\u{301}", count: 9000)).utf8))))
-        #expect(heavy.reason == "failed")
+        expectEqual(heavy.reason, "failed")
     }
 
     @Test("a letter that comes back is known by its own mark, and nothing more goes where there is no mailbox") func comesBack()
@@ -161,7 +161,7 @@ import Web
             let stopped = try await school.database.rows("select stopped_at is not null from returned_address", as: Bool.self)
             if stopped == [true] { stoppedAfter = day }
         }
-        #expect(stoppedAfter == days)
+        expectEqual(stoppedAfter, days)
     }
 
     @Test("a moody relay refuses, greylists, stalls and drops: nothing is lost, and nothing arrives as two letters") func moody()
@@ -184,8 +184,8 @@ import Web
         try await expectEqual(states(), ["sent": 14, "refused": 6])
         let taken = try server.taken
         // Mail programs show one letter for one Message-ID, however often it comes.
-        #expect(Set(taken.map(\.id)).count == 14 && Set(taken.flatMap(\.to)).count == 14)
-        #expect(taken.count == 14 + 4)
+        expect(Set(taken.map(\.id)).count == 14 && Set(taken.flatMap(\.to)).count == 14)
+        expectEqual(taken.count, 14 + 4)
     }
 
     @Test("a domain gets so many letters a minute, whoever sends them; who waits for a way in waits for none of them") func pace()
@@ -206,7 +206,7 @@ import Web
             }
         }
         let first = try await go(workers[0], at: start)
-        #expect(first.count == 15 && first.count { $0.email.hasSuffix("@other.test") } == 5)
+        expect(first.count == 15 && first.count { $0.email.hasSuffix("@other.test") } == 5)
         try await expect(go(workers[1], at: start).isEmpty)
         try await queue([letter(.access, to: "late@example.org")], at: start)
         try await expectEqual(go(workers[1], at: start).map(\.kind), [.access])
@@ -221,7 +221,7 @@ import Web
             }
             #expect(ofMinute <= 20)
         }
-        #expect(sent.count == 30)
+        expectEqual(sent.count, 30)
         try await expectEqual(states(), ["sent": 31])
     }
 }

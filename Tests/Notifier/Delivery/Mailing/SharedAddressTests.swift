@@ -51,7 +51,7 @@ import Testing
         try await expectEqual(letters().count, 1)
         let digests: [(UUID, Date)] = try await school.database.rows(
             "select person_id, until from digest where content is not null", as: UUID.self, Date.self)
-        #expect(Set(digests.map(\.0)) == [school.mother, father] && Set(digests.map(\.1)).count == 1)
+        expect(Set(digests.map(\.0)) == [school.mother, father] && Set(digests.map(\.1)).count == 1)
     }
 
     @Test("NT-01: other rights, or another address, are another letter", arguments: [true, false])
@@ -81,9 +81,9 @@ import Testing
             context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages,
             publicAddress: "https://school.test")
         let sent: (people: Int, letters: Int) = try await sender.send(at: now + 90)
-        #expect(sent.people == 2 && sent.letters == 1)
+        expect(sent.people == 2 && sent.letters == 1)
         let texts: [String] = try await school.database.rows("select body_text from letter", as: String.self)
-        #expect(texts.map { $0.contains(/хватит на 4\sучебных дня/) } == [true])
+        expectEqual(texts.map { $0.contains(/хватит на 4\sучебных дня/) }, [true])
     }
 
     @Test("NT-04: an announcement is copied once") func announcement() async throws {

@@ -36,7 +36,7 @@ import Web
         try await school.withClient { client in
             let mother = Browser(client: client, token: cookie)
             let saved = try await mother.post("/notifier/letters", [("rhythm", rhythm.rawValue), ("hour", "\(hour)"), ("weekday", "5")])
-            #expect(saved.status == .seeOther)
+            expectEqual(saved.status, .seeOther)
             try await expect(mother.get("/notifier/letters").body.contains("value=\"\(rhythm.rawValue)\" selected"))
         }
     }
@@ -92,6 +92,6 @@ import Web
         try await expectEqual(due(18).kinds, ["daily", "weekly"])
         try await expectEqual(due(days: 1, 18).kinds, ["daily"])
         let states = try await school.database.rows("select rhythm || ' ' || state from digest order by day, rhythm", as: String.self)
-        #expect(states == ["daily refused", "weekly queued", "daily queued"])
+        expectEqual(states, ["daily refused", "weekly queued", "daily queued"])
     }
 }

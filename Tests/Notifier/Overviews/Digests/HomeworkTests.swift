@@ -64,7 +64,7 @@ import Testing
                 return try ChildDay(child, on: school.day - 1, for: Sharing(guardianWith: [.diary]), at: school.at(19) - 86_400, in: tx)
                     .homeworkFiles.map(\.task)
             }
-            #expect(linked == (state.files == nil ? [] : [id]))
+            expectEqual(linked, state.files == nil ? [] : [id])
         }
     }
 
@@ -123,7 +123,7 @@ import Testing
                     + week.records(of: child).compactMap(\.homework)
             }
         }
-        #expect(seen == [["Гербарий", "Список на лето", "Гербарий", "Список на лето"], []])
+        expectEqual(seen, [["Гербарий", "Список на лето", "Гербарий", "Список на лето"], []])
     }
 
     @Test("JR-01: what everybody has to do and what is his alone reach a child's letter; no other child's does") func eachHisOwn()

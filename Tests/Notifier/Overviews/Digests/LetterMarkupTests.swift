@@ -49,11 +49,11 @@ import Web
         #expect(Self.tags.contains(tag))
         let attributes = Dictionary(rest.matches(of: /([\w-]+)="([^"]*)"/).map { ($0.output.1, $0.output.2) }) { $1 }
         #expect(Self.attributes.isSuperset(of: attributes.keys), "\(rest)")
-        if tag == "table" { #expect(attributes["role"] == "presentation") }
+        if tag == "table" { expectEqual(attributes["role"], "presentation") }
         if let address = attributes["href"] { #expect(address.hasPrefix("https://school.test/")) }
         for declaration in (attributes["style"] ?? "").split(separator: ";") {
             let property = declaration.prefix { $0 != ":" }
-            #expect(
+            expect(
                 Self.everywhere.contains(property) || Self.optional.contains(property) || Self.only[property]?.contains(tag) == true,
                 "\(property) on \(tag)")
             #expect(!declaration.contains("(") && !declaration.contains("em") && !declaration.contains("!"), "\(declaration)")
@@ -74,9 +74,9 @@ import Web
 
     @Test("rules are copied in the sheet's order, and words that look like a class stay words") func inlining() {
         let styles = LetterStyles("@layer a,b;@layer b{.z-a{color:#111;margin:0}.z-b{color:#222}@media (x){.z-b{color:#333 !important}}}")
-        #expect(
-            styles.inlined(#"<head></head><td class="z-b z-a" align="right">class=&quot;z-a&quot;</td><a href="?class=" class="z-a">"#)
-                == "<head><style>@media (x){.z-b{color:#333 !important}}</style></head>"
+        expectEqual(
+            styles.inlined(#"<head></head><td class="z-b z-a" align="right">class=&quot;z-a&quot;</td><a href="?class=" class="z-a">"#),
+            "<head><style>@media (x){.z-b{color:#333 !important}}</style></head>"
                 + #"<td class="z-b" style="margin:0;color:#222" align="right">class=&quot;z-a&quot;</td>"#
                 + #"<a href="?class=" style="color:#111;margin:0">"#)
     }

@@ -169,7 +169,7 @@ import Web
             "Тимофей is heading for a 2 in algebra for Quarter 2", "Your children have a class test in physics on 24 November.",
             "Маша missed the biology lesson with no reason given", "Пётр left school at 11:20, before lessons ended.",
         ]
-        if seed == 1 { #expect(samples.filter { !english.contains($0) } == []) }
+        if seed == 1 { expectEqual(samples.filter { !english.contains($0) }, []) }
         #expect(!english.contains("Тайна"))
         guard let folder else { return }
         try english.write(toFile: "\(folder)/openings-english.txt", atomically: true, encoding: .utf8)
@@ -197,8 +197,8 @@ import Web
                 let report: ChildReport = ChildReport(alerts: notices(facts, of: child.id), about: child, words)
                 return ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence
             }
-            #expect(said[0] == "\(one.start) за контрольную по русскому; учитель оставил замечание")
-            #expect(said[1] == "\(one.name) got a 2 for a class test in Russian; the teacher left a remark")
+            expectEqual(said[0], "\(one.start) за контрольную по русскому; учитель оставил замечание")
+            expectEqual(said[1], "\(one.name) got a 2 for a class test in Russian; the teacher left a remark")
         }
     }
 
@@ -228,12 +228,12 @@ import Web
         for one in cases {
             let report: ChildReport = ChildReport(alerts: notices(one.facts, of: child.id), about: child, words)
             let said: String = ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence.unbound
-            #expect(said == "Маша получила \(one.said)")
-            #expect(report.matters.count == one.facts.count)
+            expectEqual(said, "Маша получила \(one.said)")
+            expectEqual(report.matters.count, one.facts.count)
         }
         let alert: ChildReport = ChildReport(alerts: notices(cases[1].facts, of: child.id), about: child, words)
-        #expect(alert.headlines.map(\.unbound) == ["физика — 4"])
-        #expect(alert.weight == .mark)
+        expectEqual(alert.headlines.map(\.unbound), ["физика — 4"])
+        expectEqual(alert.weight, .mark)
     }
 
     @Test("a boy is named again after his teacher's remark") func afterTeacher() async throws {
@@ -263,8 +263,8 @@ import Web
                 .sentence.unbound
         }
         let asked: String = "Школа ждёт вашего ответа не позже 20 ноября: «Музей»"
-        #expect(leads == [asked, nil, asked])
-        #expect(words.dates([school.day - 2, school.day]).unbound == "18 и 20 ноября")
+        expectEqual(leads, [asked, nil, asked])
+        expectEqual(words.dates([school.day - 2, school.day]).unbound, "18 и 20 ноября")
         let plans: [Matter] = [
             Matter(weight: .nextDay, headline: nil, line: "", day: school.day + 1),
             .work("", in: "Физика", on: school.day + 1, leads: true, words),
@@ -272,7 +272,7 @@ import Web
             .work("", in: "Химия", on: school.day + 5, leads: true, words),
         ]
         let background: ChildReport.Background = ChildReport.Background(childID: school.masha, isWoman: true, today: school.day)
-        #expect(ChildReport([], background, plans: plans.reversed(), words).ahead == plans)
+        expectEqual(ChildReport([], background, plans: plans.reversed(), words).ahead, plans)
     }
 
     @Test("a quarter is summed up only when all its marks are known, those of earlier letters included") func quarters() async throws {

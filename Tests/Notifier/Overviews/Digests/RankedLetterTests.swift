@@ -93,10 +93,10 @@ import Web
         let sentences: [String] = [
             "Егор получил 5 по физике и 4 по литературе", "Маша получила 5 за контрольную по алгебре и 4 по биологии",
         ]
-        #expect(daily.subject.unbound == sentences.joined(separator: ". "))
+        expectEqual(daily.subject.unbound, sentences.joined(separator: ". "))
         for form in daily.forms {
             for topic in ["Линейные уравнения", "Строение листа", "Измерение плотности", "Причастный оборот"] {
-                #expect(form.ranges(of: topic).count == 2, "\(topic)")
+                expectEqual(form.ranges(of: topic).count, 2, "\(topic)")
             }
             #expect(form.contains("Сегодня: обед — 128 ₽, сок — 45 ₽, счёт пополнен на 500 ₽."))
             #expect(!form.contains("Вошла") && !form.contains("Ждёт вашего ответа"))
@@ -117,7 +117,7 @@ import Web
             #expect(letter.subject.unbound.hasPrefix("\(lead). У Егора на питание не хватает 90 ₽"))
             #expect(letter.text.unbound.split(separator: "\n")[1].hasPrefix(lead))
             for form in letter.forms {
-                #expect(form.ranges(of: "география").count == 1 && form.contains("повлияет на годовую"))
+                expect(form.ranges(of: "география").count == 1 && form.contains("повлияет на годовую"))
                 #expect(form.contains("Написать учителю"))
             }
         }
@@ -147,7 +147,7 @@ import Web
         let both = try await letters(named: "eve")
         for letter in [both.daily, both.weekly] {
             #expect(letter.subject.unbound.hasPrefix(letter.id == both.daily.id ? "Каникулы с 21 ноября. Егор" : "Маша получила 2"))
-            #expect(letter.subject.unbound.ranges(of: "аникулы с 21 ноября").count == 1)
+            expectEqual(letter.subject.unbound.ranges(of: "аникулы с 21 ноября").count, 1)
             #expect(letter.forms.allSatisfy { $0.ranges(of: "аникулы").count == 1 && $0.contains("Алгебра: № 240, 242") })
         }
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 1))
@@ -197,7 +197,7 @@ import Web
         let headlines: [String] = [
             "4 оценки (2 двойки, 1 тройка и 1 пятёрка) за 17–20 ноября", "каникулы с 21 ноября", "столовая ответила на вашу жалобу",
         ]
-        #expect(report.headlines.map(\.unbound) == headlines && report.weight == .failingMarks)
+        expect(report.headlines.map(\.unbound) == headlines && report.weight == .failingMarks)
     }
 
     @Test("programs find a period's marks and remarks in `weekly`, and the letter shows them once") func forPrograms()
@@ -208,7 +208,7 @@ import Web
         let stored = try await school.database.rows("select content from digest", as: JSON<LetterContent>.self)
         let sheet = LetterSheet(content: try #require(stored.first).value, language: .russian, site: "", unsubscribe: nil)
         let weeks: [LetterWeek] = sheet.kids.compactMap(\.weekly)
-        #expect(weeks.flatMap(\.results).map(\.text) == ["5"] && weeks.flatMap(\.quotes).contains { $0.isRemark })
+        expect(weeks.flatMap(\.results).map(\.text) == ["5"] && weeks.flatMap(\.quotes).contains { $0.isRemark })
         #expect(letter.forms.allSatisfy { $0.ranges(of: "Забыл сменную обувь").count == 1 })
     }
 
@@ -222,8 +222,8 @@ import Web
             .enrolment(.enrolled, programme: name, objectionUntil: nil),
         ]
         let report = ChildReport(alerts: facts.map { notice($0) }, about: nil, try await words)
-        #expect(report.matters.count == 1 && report.matters[0].notices.count == facts.count)
-        #expect(
+        expect(report.matters.count == 1 && report.matters[0].notices.count == facts.count)
+        expect(
             report.matters[0].line.contains("«Роботы»")
                 && report.matters[0].note?.unbound.ranges(of: "15 ₽").count == 1)
     }
@@ -250,17 +250,17 @@ import Web
 
     @Test("counts and periods are worded as they are read aloud") func aloud() async throws {
         let words: Words = try await words
-        #expect(
+        expect(
             words.tally(of: ["5"]).unbound == "1 пятёрка"
                 && words.tally(of: ["5", "2", "2"]).unbound == "3 оценки (2 двойки и 1 пятёрка)")
-        #expect(words.tally(of: ["5", "4"]).unbound == "2 оценки (1 пятёрка и 1 четвёрка)")
+        expectEqual(words.tally(of: ["5", "4"]).unbound, "2 оценки (1 пятёрка и 1 четвёрка)")
         let periods: [String] = ["2 четверть", "Третья четверть", "1 полугодие", "II триместр", "год", "Экзамен"]
         let declined: [String] = [
             "за 2-ю четверть", "за третью четверть", "за 1-е полугодие", "за II триместр", "за год", "(экзамен)",
         ]
-        #expect(periods.map { words.forPeriod($0) } == declined)
+        expectEqual(periods.map { words.forPeriod($0) }, declined)
         let entered: Notice = notice(.entered(place: "Главный вход"))
-        #expect(words.line(entered, isWoman: false, showsMoney: false) == "Вошёл в школу (главный вход)")
+        expectEqual(words.line(entered, isWoman: false, showsMoney: false), "Вошёл в школу (главный вход)")
     }
 
     @Test("a daily letter that an earlier version stored is read again as it was") func stored() async throws {

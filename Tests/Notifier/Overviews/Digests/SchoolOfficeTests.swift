@@ -31,11 +31,11 @@ import Web
 
             let on = [("on", "passages email"), ("day", school.today.iso)]
             let wrong = try await office.post(address, [("phone", "дома нет"), ("email", "mama@example.org")] + on)
-            #expect(
+            expect(
                 wrong.status == .unprocessableContent && wrong.body.contains("+7 916 123-45-67") && wrong.body.contains("mama@example.org"))
             try await expectEqual(other.post(address, [("phone", "89161234567"), ("email", "x@example.org")] + on).status, .notFound)
             let recorded = try await office.post(address, [("phone", "8 (916) 123-45-67"), ("email", "mama@example.org")] + on)
-            #expect(recorded.location == "/notifier/applications?done=1")
+            expectEqual(recorded.location, "/notifier/applications?done=1")
             let list = try await office.get("/notifier/applications").body
             #expect(list.contains("+79161234567") && list.contains("mama@example.org") && list.contains(mother.name.full))
             try await expect(!other.get("/notifier/applications").body.contains("mama@example.org"))
@@ -83,7 +83,7 @@ import Web
             }
             let page = try await office.get("/notifier/fates").body
             #expect(page.contains(mother.name.full) && page.contains("no such user here") && page.contains("не принято"))
-            #expect(!page.contains("Секрет") && page.ranges(of: "такого ящика нет").count == 2)
+            expect(!page.contains("Секрет") && page.ranges(of: "такого ящика нет").count == 2)
             let again = "/notifier/fates/\(mother.id.text)/again"
             #expect(page.contains(again))
             try await expect(!other.get("/notifier/fates?all=1").body.contains("mama@example.org"))

@@ -150,7 +150,7 @@ import Web
     @Test("every kind of notice is played, but a pupil's own courses, the calendar's eves and returned work") func kinds() {
         var dice = SeededGenerator(seed: 0)
         let played = Set(happenings.map(\.facts.kind) + routine(on: 0, &dice).map(\.kind))
-        #expect(Set(Notice.Kind.allCases).subtracting(played) == [.course, .unusualDay, .returnedWork])
+        expectEqual(Set(Notice.Kind.allCases).subtracting(played), [.course, .unusualDay, .returnedWork])
     }
 
     @Test(
@@ -199,13 +199,13 @@ import Web
         for start in [String(sentences[1]), letter.subject.unbound] {
             let first: String = start.components(separatedBy: ". ")[0]
             // Egor has the same class test, so it is said without names.
-            #expect(first.lowercased().contains(lead.lowercased()) && first.contains("Маш") == (lead != Self.classTest.lead), "\(start)")
+            expect(first.lowercased().contains(lead.lowercased()) && first.contains("Маш") == (lead != Self.classTest.lead), "\(start)")
         }
         #expect(!letter.subject.contains("Тайное") && !letter.subject.contains("Молодец"))
         for form in letter.forms {
             for one in happenings {
                 let isTold: Bool = happened.contains { $0.token == one.token }
-                #expect(form.lowercased().contains(one.token.lowercased()) == isTold, "\(one.token) in \(form)")
+                expectEqual(form.lowercased().contains(one.token.lowercased()), isTold, "\(one.token) in \(form)")
             }
         }
     }
@@ -246,7 +246,7 @@ import Web
         for subject in WeekOfTests.subjects {
             let lines: [Substring] = letter.text.split(separator: "\n").filter { $0.hasPrefix("- \(subject): ") }
             let told: [String] = lines.compactMap { $0.firstMatch(of: /: ([2-5])( \(|$)/).map { String($0.output.1) } }
-            #expect(told == marks(in: subject, kid.log), "\(subject)")
+            expectEqual(told, marks(in: subject, kid.log), "\(subject)")
         }
     }
 
@@ -279,12 +279,12 @@ import Web
         }
         let all: String = read.joined().lowercased()
         for one in happened {
-            #expect(all.contains(one.token.lowercased()) == topics.contains(one.topic), "\(one.token)")
+            expectEqual(all.contains(one.token.lowercased()), topics.contains(one.topic), "\(one.token)")
         }
         let signs: [(Topic, String)] = [
             (.diary, "текстовые задачи"), (.attendance, "в школе 8:"), (.meals, "обед"), (.money, "на счёте"),
         ]
-        for (topic, sign) in signs { #expect(all.contains(sign) == topics.contains(topic), "\(sign)") }
+        for (topic, sign) in signs { expectEqual(all.contains(sign), topics.contains(topic), "\(sign)") }
         #expect(!all.contains("егор") && (topics.contains(.remarks) || !all.contains("замечани")))
 
         try await expect(week.letter(.daily, to: school.masha) == nil)

@@ -168,7 +168,7 @@ import Web
             try await check(school.mother, on: day, isAsked: open)
             try await check(school.aunt, on: day, isAsked: open.filter { $0.topic.map(topics.contains) == true })
             let own: [String] = try await links(atHomeOf: school.masha, on: day)
-            #expect(own.map { String($0.suffix(36)) } == open.filter(\.isPupils).map(\.link))
+            expectEqual(own.map { String($0.suffix(36)) }, open.filter(\.isPupils).map(\.link))
         }
     }
 
@@ -182,14 +182,14 @@ import Web
 
     private func check(_ reader: UUID, on day: Int, isAsked open: [Story]) async throws {
         let home: [String] = try await links(atHomeOf: reader, on: day)
-        #expect(home.count == open.count && open.allSatisfy { story in home.contains { $0.contains(story.link) } }, "\(day): \(home)")
+        expect(home.count == open.count && open.allSatisfy { story in home.contains { $0.contains(story.link) } }, "\(day): \(home)")
         for kind in DigestKind.allCases {
             let text: String = try #require(try await week.letter(kind, to: reader, on: day)).text
             let asked: Substring = text.split(separator: "\n\n").first { $0.hasPrefix("Ждёт вашего ответа") } ?? ""
-            #expect(asked.matches(of: /school\.test(\S+)/).map { String($0.output.1) } == home, "\(text)")
-            #expect(text.contains("ждёт оплаты") == home.contains { $0.contains("/top-up") }, "\(text)")
+            expectEqual(asked.matches(of: /school\.test(\S+)/).map { String($0.output.1) }, home, "\(text)")
+            expectEqual(text.contains("ждёт оплаты"), home.contains { $0.contains("/top-up") }, "\(text)")
             for (link, words) in [("/top-up", "Планетарий"), ("/menu#ask", "принесите"), ("/absence", "Объяснить"), ("/polls/", "Форма")] {
-                #expect((text.contains(link) || text.contains(words)) == home.contains { $0.contains(link) }, "\(link) in \(text)")
+                expectEqual(text.contains(link) || text.contains(words), home.contains { $0.contains(link) }, "\(link) in \(text)")
             }
         }
     }
@@ -206,7 +206,7 @@ import Web
                 return try DueAlerts(alerts, by: .email, at: school.at(14), in: tx).fate(of: school.mother, at: school.at(14))
             }
             let told: Int? = if case .now(let notices, _) = fate { notices.count } else { nil }
-            #expect(told == expected)
+            expectEqual(told, expected)
         }
     }
 
@@ -225,7 +225,7 @@ import Web
                         .daysToExplain(after: told, for: person)?.last
                 }
             }
-            #expect(days == [expected, nil])
+            expectEqual(days, [expected, nil])
         }
     }
 
@@ -244,7 +244,7 @@ import Web
                 """)
         }
         let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
-        #expect(text.contains(/Форма \(.*Маша/) && text.ranges(of: "/polls/").count == 1, "\(text)")
+        expect(text.contains(/Форма \(.*Маша/) && text.ranges(of: "/polls/").count == 1, "\(text)")
         #expect(text.contains(/пишет .*Егор/) && text.contains("/messages/\(message.text)") && !text.contains("Тайна"), "\(text)")
         let stored: String = try await school.database.rows(
             "select content->>'actions' from digest where person_id = \(school.mother)", as: String.self
@@ -342,7 +342,7 @@ import Web
                 try await school.get($0, "/notifier/home", reader).1
             }
             let above: Substring = page[..<(try #require(page.firstRange(of: "home-next"))).lowerBound]
-            #expect(above.contains("kid-head") == (reader == school.mother))
+            expectEqual(above.contains("kid-head"), reader == school.mother)
             #expect(page.contains("вход в школу не отмечен") && !page.contains("пока не было"))
         }
     }

@@ -27,9 +27,9 @@ import Web
     @Test("NT-02, JR-11: an imported week is told whole, as a played one is, and on whichever day") func whole() async throws {
         try await week.tell(isImported: true)
         let letter = try #require(try await week.letter(.weekly, to: school.mother))
-        #expect(
-            letter.subject.unbound
-                == "Маша пропустила 2 урока 18 ноября без объяснения причины. У Егора на питание не хватает 90 ₽. Неделя 16–20 ноября")
+        expectEqual(
+            letter.subject.unbound,
+            "Маша пропустила 2 урока 18 ноября без объяснения причины. У Егора на питание не хватает 90 ₽. Неделя 16–20 ноября")
         let imported = letter.text.unbound
         let masha = "https://school.test/journal/children/\(school.masha.text)"
         let ofWeek = [
@@ -55,7 +55,7 @@ import Web
         ]
         let forMonday = "пн, 23\n- Алгебра: № 240, 242\n- Русский язык: упр. 201"
         for words in ofWeek + [forMonday] { #expect(imported.contains(words), "\(words)") }
-        #expect(!imported.contains("№ 201") && !imported.contains("Егор: пропуск") && imported.ranges(of: "Рабочий лист").count == 1)
+        expect(!imported.contains("№ 201") && !imported.contains("Егор: пропуск") && imported.ranges(of: "Рабочий лист").count == 1)
         #expect(letter.html.contains("решено &lt;необычно&gt;") && !letter.html.contains("[[") && !letter.text.contains("\n\n\n"))
 
         // On Saturday and Sunday, and on Monday before the lessons.
@@ -134,7 +134,7 @@ import Web
         }
         #expect(counts.allSatisfy { (1...15).contains($0) }, "\(counts)")
         let mailed = try #require(weekly.html.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)
-        #expect(pages.prefix(2).map { $0.contains("Продолжение письма") } == [true, false])
+        expectEqual(pages.prefix(2).map { $0.contains("Продолжение письма") }, [true, false])
         for page in pages.prefix(2).map({ $0.replacing("Продолжение письма", with: "") }) {
             expectEqual(words(try #require(page.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)), words(mailed))
             #expect(!page.contains(" style=") && !page.contains("unsubscribe"))
@@ -179,7 +179,7 @@ import Web
             ),
             (["«Детство. Отрочество»", "«Детство. Юность»", " ", ""], ["«Детство. Отрочество»", "«Детство. Юность»"]),
         ]
-        for (topics, told) in cases { #expect(TopicLine.shortened(topics, words).map(\.unbound) == told) }
+        for (topics, told) in cases { expectEqual(TopicLine.shortened(topics, words).map(\.unbound), told) }
     }
 
     @Test("letters tell of a lesson cancelled days ahead and of a confirmation that is still owed, and of no club before he joined it")
@@ -267,7 +267,7 @@ import Web
             noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, at: school.at(12), day: school.day, saved: [],
             late: [CancelledMeal(day: school.day - daysBack, meal: "lunch", price: Money(roubles: 100))])
         let notice: Notice = WhenSomethingHappens.notice(of: meals, version: 1)
-        #expect(notice.isEnded == (daysBack > 0) && notice.isOld == notice.isEnded)
+        expect(notice.isEnded == (daysBack > 0) && notice.isOld == notice.isEnded)
     }
 
     @Test("an alert names the sum of a top-up and of a purchase") func sums() async throws {

@@ -43,11 +43,11 @@ import Testing
         try await meet("Шахматы", .club, at: school.school, hour: 15, members)
         try await meet("Плавание", .supplementary, at: .v7(), hour: 17, members)
         let masha = try await day(of: school.masha, [.diary, .attendance], hour: 15)
-        #expect(masha.line.lessons.filter(\.isClub).map(\.startsAt.text) == ["15:00", "17:00"])
-        #expect(masha.current?.subject == "Шахматы")
+        expectEqual(masha.line.lessons.filter(\.isClub).map(\.startsAt.text), ["15:00", "17:00"])
+        expectEqual(masha.current?.subject, "Шахматы")
         try await expect(day(of: school.masha, [.diary, .attendance], hour: 17).current == nil)
         for other in [try await day(of: school.egor, [.diary], hour: 15), try await day(of: school.masha, [.attendance], hour: 15)] {
-            #expect(other.line.lessons.count == 4 && other.current == nil)
+            expect(other.line.lessons.count == 4 && other.current == nil)
         }
     }
 }

@@ -96,7 +96,7 @@ import Testing
             }
             return all.map { $0.map(\.subject) }
         }
-        #expect(shown == [move.subjects, move.subjects, move.subjects])
+        expectEqual(shown, [move.subjects, move.subjects, move.subjects])
     }
 
     @Test("JR-17: a note for a part of the day covers its hours in both classes", arguments: [false, true])
@@ -121,7 +121,7 @@ import Testing
             return home.lessons(of: child, on: school.day).filter { known.covers($0.number, lesson: $0.lessonID, on: school.day) }
                 .map(\.subject)
         }
-        #expect(covered == (isUntil ? ["Английский"] : ["Английский", "Химия"]))
+        expectEqual(covered, isUntil ? ["Английский"] : ["Английский", "Химия"])
     }
 
     @Test("JR-17: a note keeps its hours when an order changes the class of its day", arguments: [Move.datedBack, Move.cancelled])
@@ -144,7 +144,7 @@ import Testing
             covered.append(try await isExcused())
         }
         // A note of her own class, or of another school, goes by its number.
-        #expect(covered == [false, true, true, true])
+        expectEqual(covered, [false, true, true, true])
     }
 
     @Test("JR-17: on the day of a transfer a note of either school goes by its hours", arguments: [0, 1])
@@ -200,15 +200,15 @@ import Testing
         let known: [[AbsenceNote]] = [story.notes ?? [], story.standing.notes, week.notes(of: child)]
         for notes in known {
             let asked: [Bool] = absences.map { $0.isUnexplainedAbsence(despite: notes) }
-            #expect(asked == expected)
+            expectEqual(asked, expected)
         }
         let times: [Date?] = absences.map { (absence: Notice) -> Date? in
             story.lessonTime(of: Matter(weight: .unexplainedAbsence, headline: "", line: "", notices: [absence]))
         }
         let starts: [Date?] = [school.at(9), school.at(11)]
-        #expect(times == starts)
+        expectEqual(times, starts)
         let later: [TimeOfDay] = week.lessonsAtNewSchool(of: child, on: school.day).map(\.startsAt)
-        #expect(later == [slots[1].startsAt])
+        expectEqual(later, [slots[1].startsAt])
     }
 
     private func isExcused() async throws -> Bool {
@@ -230,7 +230,7 @@ import Testing
             let hours: WhenAbsenceIsTold.Lessons.Move = WhenAbsenceIsTold.Lessons.Move(from: from.startsAt, until: nil, lessons: slots)
             return WhenAbsenceIsTold.Lessons(first: 2, last: nil, move: hours).contains(2, lesson: nil)
         }
-        #expect(covered == [false, true])
+        expectEqual(covered, [false, true])
     }
 
     @Test("BY-08: «has not arrived» is settled by a note for the earliest lesson, whatever its number") func notArrived() async throws {
@@ -259,7 +259,7 @@ import Testing
             }
             stays.append(alert.isUnexplainedAbsence(despite: notes))
         }
-        #expect(stays == [true, false])
+        expectEqual(stays, [true, false])
     }
 
     @Test("«Not in class» goes by the entry of the later shift, whatever its number", arguments: [false, true])
@@ -283,7 +283,7 @@ import Testing
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             return try ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary, .attendance]), at: school.at(15, 20), in: tx)
         }
-        #expect(story.isMissed == isAbsentNow)
+        expectEqual(story.isMissed, isAbsentNow)
     }
 
     @Test("A cancelled lesson is told if it was hers", arguments: Move.allCases) func alerts(move: Move) async throws {
@@ -293,6 +293,6 @@ import Testing
         let english: [LessonSlot] = parts.map { slot("Английский", at: 13, group: $0, isCancelled: true) }
         try await publish(english, of: school.schoolClass, version: 3)
         let told: [String] = try await school.notices().compactMap(\.lesson?.subject).sorted()
-        #expect(told == move.subjects)
+        expectEqual(told, move.subjects)
     }
 }

@@ -60,7 +60,7 @@ struct FamilyStreamTests {
         let stream: Stream = try await open(String(link).replacing("&amp;", with: "&"), by: school.aunt)
         let article: String = "\"brief-\(school.egor.text)\""
         let first: ServerEvent? = await stream.first { $0.data.contains(article) }
-        #expect(home.contains(article) && first?.data.contains("опоздал") == true)
+        expect(home.contains(article) && first?.data.contains("опоздал") == true)
         try await grant([school.masha: Topic.allCases, school.egor: [.attendance]], version: 3)
         let narrowed: ServerEvent? = await stream.first { $0.data.contains(article) && !$0.data.contains("опоздал") }
         try await grant([school.masha: Topic.allCases], version: 4)
@@ -109,12 +109,12 @@ struct FamilyStreamTests {
                 isAllowed = topics[child] != nil
                 guard isAllowed else { break }
                 let text: String = await events.next()?.data ?? ""
-                for (one, name) in names { #expect(text.contains(name) == (one == child) && text.contains(one.text) == (one == child)) }
-                #expect(text.contains("тайное") == topics[child]?.contains(.remarks))
+                for (one, name) in names { expect(text.contains(name) == (one == child) && text.contains(one.text) == (one == child)) }
+                expectEqual(text.contains("тайное"), topics[child]?.contains(.remarks))
             }
             guard !isAllowed else { continue }
             let rest: [String?] = await [events.next()?.data, events.next()?.data]
-            #expect(rest == ["", nil])
+            expectEqual(rest, ["", nil])
         }
     }
 }

@@ -119,7 +119,7 @@ import Web
                     at: school.at(8), ended: ended)
                 try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
                 let home = try await school.get(client, "/notifier/home", school.mother).1
-                #expect(home.contains("/\(school.masha.text)/absence-in-short?day=\(note.from.iso)") == isShown, "\(ahead)")
+                expectEqual(home.contains("/\(school.masha.text)/absence-in-short?day=\(note.from.iso)"), isShown, "\(ahead)")
                 #expect(!home.contains("/\(school.egor.text)/absence-in-short") && !home.contains("отсутствует по записке"))
                 try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("absence-in-short"))
             }
@@ -185,7 +185,7 @@ import Web
         try await school.withClient { client in
             for (reader, sees) in [(school.mother, true), (school.masha, true), (school.aunt, false)] {
                 let home = try await school.get(client, "/notifier/home", reader).1
-                #expect(home.contains(fragment) == sees)
+                expectEqual(home.contains(fragment), sees)
             }
         }
     }
@@ -258,7 +258,7 @@ import Web
         try await school.database.transaction { try Notice.tell(told, in: $0) }
         for (later, expected) in [(0, told.suffix(2)), (12, [])] {
             let found = try await school.database.read { try ChildStanding.all(of: [school.masha], on: school.day + later, in: $0) }
-            #expect(found[school.masha]?.notices == Array(expected))
+            expectEqual(found[school.masha]?.notices, Array(expected))
         }
     }
 

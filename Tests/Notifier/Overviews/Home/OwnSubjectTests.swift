@@ -78,13 +78,13 @@ import Web
             let week: WeekMaterial = try WeekMaterial(of: children, week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
             return children.map { child -> [String?] in
                 let all: [LessonSlot] = day.lessons(of: child, on: monday) + day.clubs(of: child, on: monday)
-                #expect(week.lessons(of: child, on: monday) == all)
+                expectEqual(week.lessons(of: child, on: monday), all)
                 let homework: String? = day.homework(in: "Алгебра", of: child, isTaughtToday: true)
-                #expect(week.records(of: child).map(\.homework) == [homework])
+                expectEqual(week.records(of: child).map(\.homework), [homework])
                 return all.map(\.subject) + [homework]
             }
         }
-        #expect(seen == [["Музыка", "Алгебра", "Для курса"], ["Алгебра", "Музыка", "Профиль", "Для класса"]])
+        expectEqual(seen, [["Музыка", "Алгебра", "Для курса"], ["Алгебра", "Музыка", "Профиль", "Для класса"]])
         let home: String = try await school.withClient(at: now) { [school] in try await school.get($0, "/notifier/home", school.mother).1 }
         #expect(home.contains("Музыка 10:00, алгебра 15:00"))
 
@@ -118,12 +118,12 @@ import Web
         let story: ChildDay = try await school.database.read { [school, now, monday] tx in
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             let week: WeekMaterial = try WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
-            #expect(week.cancelled(of: child, on: monday).map(\.number) == [15])
+            expectEqual(week.cancelled(of: child, on: monday).map(\.number), [15])
             return try ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary]), at: now, in: tx)
         }
-        #expect(story.comes.changes.map(\.number) == [15], "only his own lesson is cancelled by itself")
+        expectEqual(story.comes.changes.map(\.number), [15], "only his own lesson is cancelled by itself")
         #expect(!story.notices.contains { !$0.isEnded && $0.lesson?.number == 1 })
-        #expect(story.notices.compactMap(\.homeDaysNews?.days) == story.comes.homeDays)
+        expectEqual(story.notices.compactMap(\.homeDaysNews?.days), story.comes.homeDays)
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let home: HomeDays = try #require(story.comes.homeDays.first)
         let line: String = words.line(home).replacing("\u{A0}", with: " ")
@@ -139,9 +139,9 @@ import Web
             classID: school.schoolClass, pupilID: school.masha, schoolDays: SchoolDays(days),
             holidays: [SchoolHolidays(first: monday, last: monday + 6)], changedBells: [])
         let expected: UnusualDay = .holidays(first: monday, last: monday + 6, name: nil, eve: school.day, back: monday + 7)
-        #expect(calendar.unusualDays(from: school.day) { _ in nil } == [expected])
+        expectEqual(calendar.unusualDays(from: school.day) { _ in nil }, [expected])
         let onMove: [HomeDays] = calendar.homeDays(from: monday + 29, isAtSchool: { _ in true }, isHis: { $0 == monday + 29 })
-        #expect(onMove.map(\.last) == [monday + 30], "a change of class does not cut his period")
+        expectEqual(onMove.map(\.last), [monday + 30], "a change of class does not cut his period")
     }
 
     @Test("AF-2: a cancelled meeting of a group is told to its members alone, in a notice and among the plans of letters")
@@ -159,7 +159,7 @@ import Web
             let week: WeekMaterial = try WeekMaterial(of: children, week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
             return children.flatMap { week.cancelled(of: $0, on: monday) }.map(\.subject)
         }
-        #expect(cancelled == ["Алгебра", "Профиль"])
+        expectEqual(cancelled, ["Алгебра", "Профиль"])
         let home: String = try await school.withClient(at: now) { [school] in try await school.get($0, "/notifier/home", school.mother).1 }
         #expect(home.contains("Отменено занятие: Профиль"))
         try await publishMonday(version: 3)
@@ -192,7 +192,7 @@ import Web
                 return [try Notice.of(pupils, on: school.day, in: tx), earlier, ofWeek]
             }
             let wanted: [Int] = first == monday ? [1, 2, 3, 15] : [2, 3, 15]
-            for read in readings { #expect(read.compactMap(\.attendance?.lessonNumber).sorted() == wanted) }
+            for read in readings { expectEqual(read.compactMap(\.attendance?.lessonNumber).sorted(), wanted) }
         }
     }
 }

@@ -57,7 +57,7 @@ import Web
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             let material: LessonMaterial = try LessonMaterial(of: [child], on: school.day, in: tx)
             let week: WeekMaterial = try WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
-            #expect(week.lessons(of: child, on: monday) == material.lessons(of: child, on: monday))
+            expectEqual(week.lessons(of: child, on: monday), material.lessons(of: child, on: monday))
             return [school.day, monday].map { material.lessons(of: child, on: $0).first?.subject }
         }
     }
@@ -101,7 +101,7 @@ import Web
             let week: ChildWeek = ChildWeek(read, [], for: school.mother, ConnectedModules([]), at: school.at(19), in: .moscow, from: days)
             return week.coming.map { "\($0.subject): \($0.text)" }
         }
-        #expect(homework == ["Химия: § 7", "Химия: Доклад"])
+        expectEqual(homework, ["Химия: § 7", "Химия: Доклад"])
         try await order([ComingMove(day: monday, schoolID: school.school)], version: 3)
         try await expect(home().contains("С 23 ноября больше не учится в этой школе"))
     }
@@ -122,14 +122,14 @@ import Web
                 return try Notice.of([school.masha], kind: .unusualDay, since: school.day, in: tx)
             }
             let standing: [Bool] = told.filter { !$0.isEnded }.compactMap(\.classChange?.isCancelled)
-            #expect(standing == [moves.isEmpty])
-            #expect(told.count == step / 2 + 1)
+            expectEqual(standing, [moves.isEmpty])
+            expectEqual(told.count, step / 2 + 1)
             let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
             let background: ChildReport.Background = ChildReport.Background(childID: school.masha, isWoman: true, today: school.day)
             let report: ChildReport = ChildReport(told.filter { !$0.isEnded }, background, words)
-            #expect(report.headlines.first?.hasPrefix(moves.isEmpty ? "перевод" : "с") == true)
-            #expect(report.matters.first?.line.contains("Проверьте питание") == !moves.isEmpty)
-            #expect(report.headlines.first?.contains("питание") == false)
+            expectEqual(report.headlines.first?.hasPrefix(moves.isEmpty ? "перевод" : "с"), true)
+            expectEqual(report.matters.first?.line.contains("Проверьте питание"), !moves.isEmpty)
+            expectEqual(report.headlines.first?.contains("питание"), false)
         }
     }
 
@@ -182,14 +182,14 @@ import Web
             )
         }
         #expect(story.areLessonsOver != isLater)
-        #expect(story.lessons.map(story.attendance) == (isLater ? [.missed, .there] : [.missed]))
+        expectEqual(story.lessons.map(story.attendance), isLater ? [.missed, .there] : [.missed])
         let marks: [Notice.Mark] = story.notices.compactMap(\.mark)
         let topic: String? = marks.first.flatMap { mark in story.taught.first { $0.isLesson(of: mark, on: school.day) }?.topic }
-        #expect(topic == (isLater ? "Степени" : nil))
+        expectEqual(topic, isLater ? "Степени" : nil)
         let week: ChildWeek = ChildWeek(
             LetterMaterial.Child(record: story.child, sharing: story.sharing), story.notices, for: school.mother, ConnectedModules([]),
             at: school.at(19), in: .moscow, from: days)
-        #expect(week.days.last?.lessons == (isLater ? [.missed, .there] : [.missed]))
+        expectEqual(week.days.last?.lessons, isLater ? [.missed, .there] : [.missed])
     }
 
     @Test("A lesson in the former class does not use up the new class's homework") func homeworkAfterMove() async throws {
@@ -208,7 +208,7 @@ import Web
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             return try ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary]), at: school.at(19), in: tx).homework.map(\.text)
         }
-        #expect(homework == ["№ 77"])
+        expectEqual(homework, ["№ 77"])
     }
 
     @Test("A cancelled lesson is not told to a pupil who will have left by then") func cancelledLesson() async throws {
@@ -256,7 +256,7 @@ import Web
         try await school.withClient { client in
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
             #expect(home.contains("в 12:30"))
-            #expect(home.contains("<b>Маша</b><small>") == isWithdrawn)
+            expectEqual(home.contains("<b>Маша</b><small>"), isWithdrawn)
             #expect(!isWithdrawn || !home.contains("href=\"/journal/children/\(school.masha.text)/absence\""))
         }
     }

@@ -74,7 +74,7 @@ import Web
         #expect(home.contains("Объяснить пропуск 18–19\u{a0}ноября"))
         #expect(home.contains("/absence?day=2026-11-18&amp;until=2026-11-19\""))
         let overWeekend = try #require(MissedDays(latestOf: [school.day + 3, school.day, school.day, school.day - 2]))
-        #expect(overWeekend.first == school.day && overWeekend.last == school.day + 3)
+        expect(overWeekend.first == school.day && overWeekend.last == school.day + 3)
     }
 
     @Test("of more than four things that wait three are shown, with one main button, and programs get them all") func folded() async throws
@@ -92,9 +92,9 @@ import Web
         try await school.database.transaction { try NotifierHearings.remember(accounts: [(account, 1)], in: $0) }
         let home = try await page(school.mother)
         let list = try #require(home.firstMatch(of: /(?s)<section class="awaited".*?<summary>Ещё 2</)).output
-        #expect(list.ranges(of: "<li>").count == 3 && list.contains("Ждут вашего ответа") && home.ranges(of: "btn--main").count == 1)
+        expect(list.ranges(of: "<li>").count == 3 && list.contains("Ждут вашего ответа") && home.ranges(of: "btn--main").count == 1)
         let json = try JSONSerialization.jsonObject(with: Data(try await page(school.mother, accept: "application/json").utf8))
-        #expect(((json as? [String: Any])?["waits"] as? [Any])?.count == 5)
+        expectEqual(((json as? [String: Any])?["waits"] as? [Any])?.count, 5)
     }
 
     @Test("the result of a period is named with its period among the day's marks") func result() async throws {
@@ -104,7 +104,7 @@ import Web
         try await tell(.mark(result), daysAgo: 0, of: school.masha, topic: .diary, to: .family)
         let home = try await page(school.mother)
         let marks = home.matches(of: /class="mark"[^>]*>(\d)<\/a>\s*<span>([^<]*)</).map { "\($0.1) \($0.2)" }
-        #expect(marks.sorted() == ["4 алгебра", "5 ИЗО, 2-я четверть"])
+        expectEqual(marks.sorted(), ["4 алгебра", "5 ИЗО, 2-я четверть"])
         #expect(!home.contains("Написать учителю"))
     }
 
@@ -196,7 +196,7 @@ import Web
         for text in ["<b>Маше</b>, на понедельник", "<dd>№ 231</dd>", "Весь день Маши", "Весь день Егора", "уроки закончились"] {
             #expect(home.contains(text), "\(text)")
         }
-        #expect(home.ranges(of: "data-live=").count == 1)
+        expectEqual(home.ranges(of: "data-live=").count, 1)
         let own = try await page(school.masha)
         #expect(own.contains(">Понедельник</h2>") && own.contains("№ 231"))
         #expect(own.contains("<summary>Весь день</summary>"))
@@ -206,11 +206,11 @@ import Web
 
     @Test("lessons, rooms and subjects stand in a sentence as people say them") func sentences() async throws {
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
-        #expect([2, 3, 0].map(words.inLesson) == ["на втором уроке", "на третьем уроке", "на уроке № 0"])
-        #expect(["12а", "Малый зал"].map(words.room) == ["кабинет 12а", "Малый зал"])
+        expectEqual([2, 3, 0].map(words.inLesson), ["на втором уроке", "на третьем уроке", "на уроке № 0"])
+        expectEqual(["12а", "Малый зал"].map(words.room), ["кабинет 12а", "Малый зал"])
         let subjects = ["Математика", "История России", "ИЗО", "Python", "Россия — мои горизонты", ""]
-        #expect(subjects.map(words.subjectInSentence) == ["математика", "история России", "ИЗО", "Python", "Россия — мои горизонты", ""])
-        #expect([-3, -1, 4].map { words.when(school.day + $0, seenFrom: school.day) } == ["во вторник", "вчера", "во вторник"])
-        #expect([1, 5].map { words.due(school.day + $0, seenFrom: school.day) } == ["на завтра", "на среду"])
+        expectEqual(subjects.map(words.subjectInSentence), ["математика", "история России", "ИЗО", "Python", "Россия — мои горизонты", ""])
+        expectEqual([-3, -1, 4].map { words.when(school.day + $0, seenFrom: school.day) }, ["во вторник", "вчера", "во вторник"])
+        expectEqual([1, 5].map { words.due(school.day + $0, seenFrom: school.day) }, ["на завтра", "на среду"])
     }
 }

@@ -28,7 +28,7 @@ import Testing
         let school: SchoolOfTests = school
         try await school.withClient { client in
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
-            #expect(home.contains("правка об обучении готова") == (daysAgo < 7))
+            expectEqual(home.contains("правка об обучении готова"), daysAgo < 7)
             try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("обучении готова"))
         }
     }

@@ -34,7 +34,7 @@ import Web
             }
             func waits(for person: TalkingSchool.Person) async throws -> Bool {
                 let page = try await browsers.of(person).get(Self.address)
-                #expect(page.status == .ok && !page.body.contains("<html"))
+                expect(page.status == .ok && !page.body.contains("<html"))
                 return page.body.contains("записка об отсутствии ждёт")
                     && page.body.contains("/journal/classes/\(schoolClass.text)/today#notes")
             }
@@ -76,7 +76,7 @@ import Web
             for (version, reminder) in [(Int64(2), LoanReminder.soon), (3, .overdue)] {
                 try await tell(version, reminder)
                 let page = try await browsers.of(reader).get(Self.address).body
-                #expect(page.components(separatedBy: "Республика ШКИД").count == 2 && page.contains("href=\"/access/my-books\""))
+                expect(page.components(separatedBy: "Республика ШКИД").count == 2 && page.contains("href=\"/access/my-books\""))
             }
             try await expect(!browsers.of(school.person(.director, of: 1)).get(Self.address).body.contains("ШКИД"))
             try await tell(4, .overdue, ended: true)
@@ -98,7 +98,7 @@ import Web
             // The head's first page takes as many lines as it has room for, and folds the others.
             for (room, isFolded) in [(1, false), (0, true)] {
                 let lines = try await director.get("/notifier/decisions/lines?shown=\(room)").body
-                #expect(lines.contains("href=\"\(appeal)\"") && lines.contains("<details") == isFolded && !lines.contains("<html"))
+                expect(lines.contains("href=\"\(appeal)\"") && lines.contains("<details") == isFolded && !lines.contains("<html"))
             }
             try await expect(director.get("/notifier/decisions").body.contains("Холодно в раздевалке"))
             try await expectEqual(mother.get("/notifier/decisions").status, .notFound)
@@ -108,7 +108,7 @@ import Web
             let written = try await mother.post(
                 "/notifier/messages",
                 [("to", Recipient(Audience(.administration, school.schools[0]), school.person(.director).id).key), ("text", "Спасибо")])
-            #expect(written.status == .seeOther)
+            expectEqual(written.status, .seeOther)
             try await expect(director.get(Self.address).body.contains("пишет "))
             _ = try await director.get(String(written.location.prefix { $0 != "?" }))
             try await expect(!director.get(Self.address).body.contains("пишет "))
@@ -116,7 +116,7 @@ import Web
             let announced = try await browsers.of(school.person(.secretary)).post(
                 "/notifier/announcements",
                 [("headline", "Педсовет"), ("text", "В три часа."), ("until", (school.today + 1).iso), ("people", "staff")])
-            #expect(announced.status == .seeOther)
+            expectEqual(announced.status, .seeOther)
             try await expect(director.get(Self.address).body.contains("Педсовет"))
             _ = try await director.get(String(announced.location.prefix { $0 != "?" }))
             try await expect(!director.get(Self.address).body.contains("Педсовет"))

@@ -62,7 +62,7 @@ import Web
             let material = try LessonMaterial(of: children, on: monday - 1, in: tx)
             return children.map { material.lessons(of: $0, on: monday).map(\.subject) }
         }
-        #expect(subjects == [["Химия"], []])
+        expectEqual(subjects, [["Химия"], []])
     }
 
     private func calendar(
@@ -179,8 +179,8 @@ import Web
         let owing: String = try await home(school.mother, at: at(friday, 12))
         #expect(owing.contains("ждёт оплаты 900") && owing.contains(/Шахматы: \D+500\s₽/))
         let eve: String = try await home(school.mother, at: at(monday - 1, 18))
-        #expect(eve.ranges(of: line).count == 1 && eve.contains(">" + line))
-        #expect(eve.ranges(of: "освобождены от уроков").count == 1 && !eve.contains("Шахматы"))
+        expect(eve.ranges(of: line).count == 1 && eve.contains(">" + line))
+        expect(eve.ranges(of: "освобождены от уроков").count == 1 && !eve.contains("Шахматы"))
         let own: String = try await home(school.masha, at: at(friday, 11))
         #expect(own.contains(line) && !own.contains("Вечер встреч") && !own.contains("не оплачена"))
         let away: String = try await home(school.mother, at: at(monday, 10))
@@ -193,7 +193,7 @@ import Web
                 return "\(day.outingsAtHome.count) \(words.status(of: day))"
             }
         }
-        #expect(told == ["0 мероприятие с классом до 14:00", "0 " + words.tr("has not arrived yet")])
+        expectEqual(told, ["0 мероприятие с классом до 14:00", "0 " + words.tr("has not arrived yet")])
         try await school.database.transaction { [school] tx in
             let child: ChildRecord = try #require(try Directory.child(school.egor, in: tx))
             let annex = SchoolBuilding(id: .v7(), name: "Филиал", classIDs: [try #require(child.classID)])
@@ -215,7 +215,7 @@ import Web
         try await calendar(1, holidays: (friday + 1)...(friday + 9))
         let text = "Каникулы 21–29 ноября, в школу 30 ноября"
         let page: String = try await home(school.mother, at: at(friday, 12))
-        #expect(page.ranges(of: text).count == 1 && page.contains(/(?s)Впереди.*Каникулы.*<article/))
+        expect(page.ranges(of: text).count == 1 && page.contains(/(?s)Впереди.*Каникулы.*<article/))
         try await expectEqual(told(at: at(friday, 16, 59)), [])
         try await expectEqual(told(at: at(friday, 17)), [text])
         try await expectEqual(mailed(), 0, "the evening's letter is still to come")
@@ -282,7 +282,7 @@ import Web
         ]
         for text in texts { #expect(next.contains(text), "\(text)") }
         #expect(page.contains("Вторник, 24 ноября — контрольная: алгебра") && !page.contains("left-today"))
-        #expect(page.ranges(of: "id=\"set-\(school.masha.text)\"").count == 1 && !page.contains("home-lessons"))
+        expect(page.ranges(of: "id=\"set-\(school.masha.text)\"").count == 1 && !page.contains("home-lessons"))
         let own: String = try await home(school.masha, at: at(friday, 13))
         #expect(own.contains("<time>10:00–10:45</time> <span>Музыка</span> <small>кабинет 22</small>"))
         #expect(own.contains("/ledger/left-today") && !own.contains("412,50") && !own.contains("data-batch"))
@@ -309,7 +309,7 @@ import Web
         }
         try await hear("Алгебра", 1)
         let first: [Date] = try await news()
-        #expect(AlertKind(Notice.Kind.termRisk)?.isOn(by: .email) == true)
+        expectEqual(AlertKind(Notice.Kind.termRisk)?.isOn(by: .email), true)
         try await hear("Алгебра", 2, figure: 205)
         let page: String = try await home(school.mother, at: at(friday, 12))
         #expect(page.contains("алгебра — пока выходит «2» <small>средний балл 2,05; 2"))

@@ -123,7 +123,7 @@ import Testing
         try await summer.town.open()
         let id = try await summer.announce("Поход", after: 0)
         let before = try await summer.readers(of: id)
-        #expect(before[0].count >= 7 && before[1].count == 1)
+        expect(before[0].count >= 7 && before[1].count == 1)
         var dice = SeededGenerator(seed: seed)
         let last = Int64(4 + seed % 2)
         await #expect(throws: NotYet.self) { try await summer.hear(2) }
@@ -134,7 +134,7 @@ import Testing
         try await expectEqual(database.rows("select distinct type from outbox", as: String.self), [NotifierFollowedYear.name])
         let told = try await database.rows(
             "select (select count(*) from notice) + (select count(*) from staff_errand) + (select count(*) from letter)", as: Int.self)
-        #expect(told == [0])
+        expectEqual(told, [0])
     }
 
     @Test("MV-12: what was said to the new class stays with its families through an undo; readers stand by their present class")
@@ -151,7 +151,7 @@ import Testing
             let director = try await browsers.of(summer.town.person(.director))
             try await expect(director.get("/notifier/announcements/\(old.text)").body.contains("7\u{a0}«Б»"))
             let parts = try await director.json("/notifier/announcements/\(old.text)/readers")["parts"] as? [[String: Any]] ?? []
-            #expect(parts.count == 5 && parts.contains { $0["title"] as? String == "Родители, 8\u{a0}«Б»" })
+            expect(parts.count == 5 && parts.contains { $0["title"] as? String == "Родители, 8\u{a0}«Б»" })
             let line = "/notifier/schools/\(summer.school.text)/year-change/line"
             try await expect(director.get(line).body.contains("у прежних семей класса: 1."))
             let said: String = try await director.get(line).body

@@ -57,13 +57,13 @@ import Web
             let told = try await director.post("/notifier/news", story + [("headline", "Для всех"), ("public", "yes")])
 
             let refused = try await director.post(page + "/page", [("open", "yes"), ("about", "Не теряется")] + Self.parts)
-            #expect(refused.status == .unprocessableContent && refused.body.contains("Напишите, где находится школа."))
+            expect(refused.status == .unprocessableContent && refused.body.contains("Напишите, где находится школа."))
             #expect(refused.body.contains("Не теряется"))
             let form = [("open", "yes"), ("address", "Набережная, 12"), ("about", "Канцелярия открыта с 9:00.")]
             try await expectEqual(director.post(page + "/page", form + Self.parts).status, .seeOther)
 
             let seen = try await anybody.get(page)
-            #expect(seen.status == .ok)
+            expectEqual(seen.status, .ok)
             for words in [
                 "Школа 1", "Набережная, 12", "Канцелярия", "Качество питания", "Ольга Повар", "8:30–9:15", "День школы", "Обед № 2", "Борщ",
                 "Для всех",

@@ -106,15 +106,15 @@ import Testing
             let shown = try await report(teacher, address)
             // Each had 54 lessons.
             let missed = "1 | 1 | 8 | 6 | 0 | 0 | 2 | 1"
-            #expect(shown.lines().dropFirst() == ["Белова Маша | 85,19 | \(missed)", "Класс | 92,59 | \(missed)"])
-            #expect(shown.lines(1) == ["ноябрь | 92,59 | \(missed)"])
-            #expect(shown.chart?.groups.flatMap(\.values) == ["0,00\u{a0}%", "0,00\u{a0}%", "22,22\u{a0}%"])
+            expectEqual(shown.lines().dropFirst(), ["Белова Маша | 85,19 | \(missed)", "Класс | 92,59 | \(missed)"])
+            expectEqual(shown.lines(1), ["ноябрь | 92,59 | \(missed)"])
+            expectEqual(shown.chart?.groups.flatMap(\.values), ["0,00\u{a0}%", "0,00\u{a0}%", "22,22\u{a0}%"])
             try await expectEqual(report(teacher, shown.chart?.groups.last?.address).lines().last, "Класс | 77,78 | \(missed)")
 
             let pupils = try await report(teacher, shown.rows().last?.cells[3].address)
-            #expect(pupils.lines().first == "Белова Маша | 7 «Б» | 8 | 85,19")
+            expectEqual(pupils.lines().first, "Белова Маша | 7 «Б» | 8 | 85,19")
             let days = try await report(teacher, pupils.rows().first?.cells[1].address)
-            #expect(days.lines() == ["16.11 | 1 | 1 | 6 | 6", "17.11 | 2 | 2", "За эти дни | 1 | 1 | 8 | 6 | 2"])
+            expectEqual(days.lines(), ["16.11 | 1 | 1 | 6 | 6", "17.11 | 2 | 2", "За эти дни | 1 | 1 | 8 | 6 | 2"])
 
             let page = try await teacher.get(address).body
             #expect(page.contains("Период не") && page.contains("<svg") && page.contains("Пропуски по неделям"))
@@ -177,11 +177,11 @@ import Testing
         try await school.serve { [self] client in
             let head = try await school.reader(school.director, client)
             let movement = try await report(head, ofSchool + "?kind=movement")
-            #expect(movement.lines() == ["7 «А» | 0 | 1 | 0 | 1", "7 «Б» | 2 | 0 | 2 | 0", "Вся школа | 2 | 0 | 1 | 1"])
-            #expect(movement.lines(1) == ["Агапов Егор | 7 «Б» | 16.11 | Лицей"])
-            #expect(movement.lines(2) == ["Белова Маша | 12.11 | 7 «Б» | 7 «А»"])
+            expectEqual(movement.lines(), ["7 «А» | 0 | 1 | 0 | 1", "7 «Б» | 2 | 0 | 2 | 0", "Вся школа | 2 | 0 | 1 | 1"])
+            expectEqual(movement.lines(1), ["Агапов Егор | 7 «Б» | 16.11 | Лицей"])
+            expectEqual(movement.lines(2), ["Белова Маша | 12.11 | 7 «Б» | 7 «А»"])
             let leavers = try await report(head, movement.rows().dropFirst().first?.cells[2].address)
-            #expect(leavers.lines() == ["Белова Маша | 7 «Б» | 12.11 | 7 «А»", "Агапов Егор | 7 «Б» | 16.11 | Лицей"])
+            expectEqual(leavers.lines(), ["Белова Маша | 7 «Б» | 12.11 | 7 «А»", "Агапов Егор | 7 «Б» | 16.11 | Лицей"])
             try await expectEqual(report(head, movement.rows().last?.cells[3].address).lines(), ["Белова Маша | 7 «А»"])
 
             let log = StatementLog()
@@ -192,7 +192,7 @@ import Testing
                 "7 «А» | 0,00 | 1 | 0 | 6 | 0 | 6 | 0 | 0 | 0", "7 «Б» | 89,04 | 1 | 1 | 8 | 6 | 0 | 0 | 2 | 0",
                 "Вся школа | 82,28 | 2 | 1 | 14 | 6 | 6 | 0 | 2 | 0",
             ]
-            #expect(attendance.lines() == expected)
+            expectEqual(attendance.lines(), expected)
         }
     }
 }

@@ -46,10 +46,10 @@ import Testing
         stays += [stay(sideways, in: 0, until: 79), stay(sideways, in: 1, from: 80), stay(upwards, in: 0, until: 89)]
         stays += [stay(upwards, in: 2, from: 90)]
         let counted = try movement(stays, in: "2026-2")
-        #expect(counted.count(of: classes) == MovementCount(atStart: 612, arrived: 9, left: 14, atEnd: 607))
-        #expect(counted.count(of: Array(classes.prefix(2))) == MovementCount(atStart: 414, arrived: 9, left: 15, atEnd: 408))
-        #expect(counted.count(of: [classes[0]]) == MovementCount(atStart: 201, arrived: 9, left: 2, atEnd: 208))
-        #expect(counted.count(of: [classes[1]]) == MovementCount(atStart: 213, arrived: 1, left: 14, atEnd: 200))
+        expectEqual(counted.count(of: classes), MovementCount(atStart: 612, arrived: 9, left: 14, atEnd: 607))
+        expectEqual(counted.count(of: Array(classes.prefix(2))), MovementCount(atStart: 414, arrived: 9, left: 15, atEnd: 408))
+        expectEqual(counted.count(of: [classes[0]]), MovementCount(atStart: 201, arrived: 9, left: 2, atEnd: 208))
+        expectEqual(counted.count(of: [classes[1]]), MovementCount(atStart: 213, arrived: 1, left: 14, atEnd: 200))
     }
 
     @Test("Pupils of a first list have not arrived, and a move in the holidays belongs to the next quarter") func edges() throws {
@@ -57,7 +57,7 @@ import Testing
         try expectEqual(movement(stays, in: "2026-1").count(of: classes), MovementCount(atStart: 3, arrived: 0, left: 0, atEnd: 3))
         try expectEqual(movement(stays, in: "2026-2").count(of: classes), MovementCount(atStart: 3, arrived: 2, left: 1, atEnd: 4))
         let unfinished = try movement(stays, in: "2026-2", today: 70)
-        #expect(unfinished.count(of: classes) == MovementCount(atStart: 3, arrived: 1, left: 1, atEnd: 3))
+        expectEqual(unfinished.count(of: classes), MovementCount(atStart: 3, arrived: 1, left: 1, atEnd: 3))
     }
 
     @Test("However pupils move, every row adds up, and the quarters add up to the year", arguments: 1...10)
@@ -75,8 +75,8 @@ import Testing
         }
         for some in [classes, Array(classes.prefix(2)), [classes[2]]] {
             let quarters = try (1...4).map { try movement(stays, in: "2026-\($0)").count(of: some) }
-            for count in quarters { #expect(count.atStart + count.arrived - count.left == count.atEnd) }
-            #expect(quarters.dropLast().map(\.atEnd) == quarters.dropFirst().map(\.atStart))
+            for count in quarters { expectEqual(count.atStart + count.arrived - count.left, count.atEnd) }
+            expectEqual(quarters.dropLast().map(\.atEnd), quarters.dropFirst().map(\.atStart))
             let sum = MovementCount(
                 atStart: quarters[0].atStart, arrived: quarters.map(\.arrived).reduce(0, +), left: quarters.map(\.left).reduce(0, +),
                 atEnd: quarters[3].atEnd)

@@ -32,18 +32,18 @@ import Web
             let classTeacher = try await school.reader(school.classTeacher, client)
             let report = try await ShownReport.read(by: classTeacher, at: reported.ofClass + "/view?kind=class-teacher&part=1")
             let titles = ["Учеников на конец", "Успеваемость", "Качество знаний", "СОУ", "Отличники", "Из них с «н/а»"]
-            #expect(titles.map { report.figure($0)?.text } == ["28", "92,59 %", "62,96 %", "59,81", "6", "1"])
+            expectEqual(titles.map { report.figure($0)?.text }, ["28", "92,59 %", "62,96 %", "59,81", "6", "1"])
             let failing = ["Агапов Егор | Биология — 2 | 2,00", "Белова Маша | Биология — н/а"]
-            #expect(report.lines("Неуспевающие и не аттестованные") == failing)
+            expectEqual(report.lines("Неуспевающие и не аттестованные"), failing)
             #expect(!report.notices.contains("Период не окончен"))
             try await expectEqual(ShownReport.read(by: classTeacher, at: report.figure("Качество знаний")?.address).lines().count, 27)
             try await expect(ShownReport.read(by: classTeacher, at: reported.ofClass + "/view").notices.contains("Период не окончен"))
 
             let teacher = try await school.reader(school.biologist, client)
             let own = try await ShownReport.read(by: teacher, at: "/journal/reports/own/view?kind=teacher&part=1")
-            #expect(own.lines().first?.hasPrefix("7 «Б» Биология | 6 | 11 | 8 | 1 | 1 | 1 | 3,85 | 92,59 | 62,96 | 59,81 | 0") == true)
+            expectEqual(own.lines().first?.hasPrefix("7 «Б» Биология | 6 | 11 | 8 | 1 | 1 | 1 | 3,85 | 92,59 | 62,96 | 59,81 | 0"), true)
             let two = try await ShownReport.read(by: teacher, at: own.cell("7 «Б» Биология", "2")?.address)
-            #expect(two.lines() == ["Агапов Егор | Биология | 2 | А. П. Ветрова"])
+            expectEqual(two.lines(), ["Агапов Егор | Биология | 2 | А. П. Ветрова"])
 
             let sheet = try await PrintedText.pages(of: try await classTeacher.bytes(reported.ofClass + "/view.pdf?kind=sheet&part=1"))
             let printed = sheet.joined().replacing("\u{a0}", with: " ")
@@ -51,8 +51,8 @@ import Web
                 #expect(printed.contains(words), "\(words)")
             }
             let summary = try await ShownReport.read(by: classTeacher, at: reported.ofClass + "/view?kind=summary")
-            #expect(summary.table()?.columns.map(\.title) == ["Период", "Биология", "Решение педсовета"])
-            #expect(summary.lines().count == 28 * 5 && summary.lines().first == "Агапов Егор | 1-я четверть | 2")
+            expectEqual(summary.table()?.columns.map(\.title), ["Период", "Биология", "Решение педсовета"])
+            expect(summary.lines().count == 28 * 5 && summary.lines().first == "Агапов Егор | 1-я четверть | 2")
         }
     }
 
@@ -143,22 +143,22 @@ import Web
                 let address = reported.ofSchool + "/view?kind=class-teacher&year=\(year)&part=\(quarter == 0 ? "year" : "\(quarter)")"
                 let report = try await ShownReport.read(by: head, at: address)
                 let table = try #require(report.table("По классам"))
-                #expect(table.rows.last?.name.text == "Итого")
+                expectEqual(table.rows.last?.name.text, "Итого")
                 for row in table.rows {
                     let classes = try #require(rows[row.name.text])
                     let expected = history.figures(of: classes, year: year, quarter: quarter, on: end)
-                    #expect(row.cells.prefix(3).map(\.text) == expected.shares, "\(row.name.text) in \(year)-\(quarter)")
+                    expectEqual(row.cells.prefix(3).map(\.text), expected.shares, "\(row.name.text) in \(year)-\(quarter)")
                     let counts = row.cells.dropFirst(3).prefix(5).map { Int($0.text) ?? 0 }
-                    #expect(counts[0] + counts[1] - counts[2] == counts[3] && counts[4] == expected.fives)
+                    expect(counts[0] + counts[1] - counts[2] == counts[3] && counts[4] == expected.fives)
                     // The class of the tests' school has two pupils of its own, who have no results.
                     let there = history.pupils.count { $0.schoolClass(on: end).map(classes.contains) == true }
-                    #expect(counts[3] == there + (classes.contains(school.schoolClass) ? 2 : 0))
+                    expectEqual(counts[3], there + (classes.contains(school.schoolClass) ? 2 : 0))
                 }
-                #expect(report.notices.contains("В параллелях 10 оценок за этот период нет") == (year == 2026 && quarter == 1))
+                expectEqual(report.notices.contains("В параллелях 10 оценок за этот период нет"), year == 2026 && quarter == 1)
                 guard quarter == 2 else { continue }
                 for row in table.rows where ["7 «А»", "10 «Б»", "10-е классы"].contains(row.name.text) {
                     let own = try await ShownReport.read(by: head, at: row.name.address)
-                    #expect(own.figure("СОУ")?.text == row.cells[2].text && own.figure("Учеников на конец")?.text == row.cells[6].text)
+                    expect(own.figure("СОУ")?.text == row.cells[2].text && own.figure("Учеников на конец")?.text == row.cells[6].text)
                 }
                 let stage = try #require(table.rows.first { $0.name.text == "5–9-е классы" })
                 let totals = [stage.cells, table.rows.last?.cells ?? []].flatMap { $0.dropFirst(3).prefix(11) }
@@ -169,7 +169,7 @@ import Web
                 let teachers = try await ShownReport.read(by: head, at: address.replacing("class-teacher", with: "teacher"))
                 for subject in ["Алгебра", "Биология"] {
                     let shown = [report, teachers].map { $0.cell(subject, "СОУ", in: "По предметам")?.text }
-                    #expect(shown[0] != nil && shown[0] == shown[1])
+                    expect(shown[0] != nil && shown[0] == shown[1])
                 }
             }
             struct Hub: Decodable {
@@ -185,7 +185,7 @@ import Web
                 let expected = periods.suffix(2).map { year, quarter, end in
                     history.figures(of: rows["\(grade)-е классы"] ?? [], year: year, quarter: quarter, on: end).shares[1]
                 }
-                #expect(groups.first { $0.label == "\(grade)" }?.values == expected.map { $0.isEmpty ? "—" : $0 + " %" })
+                expectEqual(groups.first { $0.label == "\(grade)" }?.values, expected.map { $0.isEmpty ? "—" : $0 + " %" })
             }
         }
     }
@@ -198,7 +198,7 @@ import Web
         try await school.serve { [school, reported] client in
             let head = try await school.reader(school.director, client)
             let report = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=sheet&year=2025&part=1")
-            #expect(report.lines().first == "Агапов Егор | 2 | 2,00 | 0 | 0" && !report.lines().joined().contains("Белова"))
+            expect(report.lines().first == "Агапов Егор | 2 | 2,00 | 0 | 0" && !report.lines().joined().contains("Белова"))
             #expect(report.notices.contains("чей класс в том году неизвестен: 1"))
         }
     }
@@ -213,7 +213,7 @@ import Web
         try await school.serve { [school, reported] client in
             let report = try await ShownReport.read(
                 by: school.reader(school.classTeacher, client), at: reported.ofClass + "/view?kind=summary")
-            #expect(report.lines().dropFirst(10) == ["Ученик100 Иван | 1-я четверть | 4", "Ученик100 Иван | выбыл 10.11"])
+            expectEqual(report.lines().dropFirst(10), ["Ученик100 Иван | 1-я четверть | 4", "Ученик100 Иван | выбыл 10.11"])
         }
     }
 
@@ -245,16 +245,16 @@ import Web
                 let reader = try await school.reader(person, client)
                 let report = try await ShownReport.read(by: reader, at: hub + "/view?kind=averages&part=1")
                 let titles = ["Выше среднего балла", "Ниже среднего балла", "При нехватке оценок"]
-                #expect(titles.map { report.figure($0)?.text } == ["1", "0", "1"])
+                expectEqual(titles.map { report.figure($0)?.text }, ["1", "0", "1"])
                 let higher = try await ShownReport.read(by: reader, at: report.figure(titles[0])?.address)
-                #expect(higher.lines() == [person == school.classTeacher ? line : line + " | олимпиада"])
+                expectEqual(higher.lines(), [person == school.classTeacher ? line : line + " | олимпиада"])
             }
             try await reported.set([
                 Result(pupil: school.masha, part: "2", value: "4"), Result(pupil: school.masha, part: "year", value: "4"),
             ])
             let year = try await ShownReport.read(
                 by: school.reader(school.director, client), at: reported.ofClass + "/view?kind=averages&part=year")
-            #expect(year.lines() == ["Белова Маша | Биология | 4 | 5 | 4,50 | 4,50 | 2"])
+            expectEqual(year.lines(), ["Белова Маша | Биология | 4 | 5 | 4,50 | 4,50 | 2"])
         }
     }
 
@@ -286,8 +286,8 @@ import Web
                 let report = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=averages&list=marks")
                 for (name, pupil) in [("Агапов Егор", school.egor), ("Белова Маша", school.masha)] {
                     let average = Average(marks.filter { $0.personID == pupil }, by: rules)
-                    #expect(report.cell(name, "Средневзвешенный")?.text == average.text(.russian), "\(retakes)")
-                    #expect(report.cell(name, "Число оценок")?.text == "\(average.count)", "\(retakes)")
+                    expectEqual(report.cell(name, "Средневзвешенный")?.text, average.text(.russian), "\(retakes)")
+                    expectEqual(report.cell(name, "Число оценок")?.text, "\(average.count)", "\(retakes)")
                 }
             }
         }

@@ -53,13 +53,13 @@ import Testing
 
             let own = "/journal/reports/own/view?kind=teacher&part=1"
             let report = try await ShownReport.read(by: teacher, at: own)
-            #expect(report.table()?.rows.map(\.name.text) == ["7 «Б», 1 группа Английский язык", "7 «Б» Биология", "Итого"])
-            #expect(report.cell("Итого", "3")?.text == "1" && report.cell("Итого", "5")?.text == "0")
+            expectEqual(report.table()?.rows.map(\.name.text), ["7 «Б», 1 группа Английский язык", "7 «Б» Биология", "Итого"])
+            expect(report.cell("Итого", "3")?.text == "1" && report.cell("Итого", "5")?.text == "0")
             for address in Set((report.table()?.rows ?? []).flatMap { [$0.name] + $0.cells }.compactMap(\.address)) {
                 try await expectEqual(teacher.get(address).status, .ok, "\(address)")
             }
             let colleague = try await ShownReport.read(by: school.reader(school.stranger, client), at: own)
-            #expect(colleague.table()?.rows.map(\.name.text) == ["7 «Б» Информатика"])
+            expectEqual(colleague.table()?.rows.map(\.name.text), ["7 «Б» Информатика"])
             for address in ["/journal/reports/own/view?kind=sheet", "/journal/reports/own/view.pdf?kind=class-teacher", reported.ofClass] {
                 try await expectEqual(teacher.get(address).status, .notFound, "\(address)")
             }
@@ -90,7 +90,7 @@ import Testing
             for (query, lines) in expected {
                 let list = try await ShownReport.read(by: teacher, at: "/journal/reports/own/view?part=1&list=marks&kind=\(kind)\(query)")
                 let beginnings = list.lines().map { $0.components(separatedBy: " | ").prefix(3).joined(separator: " | ") }
-                #expect(beginnings == lines, "\(query)")
+                expectEqual(beginnings, lines, "\(query)")
             }
         }
     }
@@ -108,9 +108,9 @@ import Testing
             let report = try await ShownReport.read(by: teacher, at: "/journal/reports/own/view?kind=teacher&part=1")
             let columns = ["Уроков по плану", "Проведено уроков", "Отставание от плана", "Уроков по расписанию"]
             // The quarter has eight Tuesdays, Wednesdays and Fridays.
-            #expect(columns.map { report.cell("7 «Б» Биология", $0)?.text } == ["16", "1", "15", "16"])
-            #expect(columns.map { report.cell("7 «Б», 1 группа Английский язык", $0)?.text } == ["", "0", "", "8"])
-            #expect(report.cell("7 «Б» Биология", columns[2])?.address == plan + School.biology)
+            expectEqual(columns.map { report.cell("7 «Б» Биология", $0)?.text }, ["16", "1", "15", "16"])
+            expectEqual(columns.map { report.cell("7 «Б», 1 группа Английский язык", $0)?.text }, ["", "0", "", "8"])
+            expectEqual(report.cell("7 «Б» Биология", columns[2])?.address, plan + School.biology)
         }
     }
 
@@ -132,7 +132,7 @@ import Testing
                 for address in addresses + [hub, "/journal/report"] {
                     let log = StatementLog()
                     let seen = try await log.noting { try await reader.get(address) }
-                    #expect(seen.status == .ok && !seen.body.contains("[[") && seen.body.contains("по состоянию на"), "\(address)")
+                    expect(seen.status == .ok && !seen.body.contains("[[") && seen.body.contains("по состоянию на"), "\(address)")
                     #expect(log.statements.count <= 25, "\(address): \(log.statements.count)")
                 }
             }
@@ -179,7 +179,7 @@ import Testing
             try await expectEqual(school.reader(school.classTeacher, client).get(first).status, .notFound)
 
             let stored = try await school.database.rows("select content::text from report_copy", as: String.self)
-            #expect(stored.count == 2 && !stored.contains { copy in ["Агапов", "Ветрова", "Громова"].contains { copy.contains($0) } })
+            expect(stored.count == 2 && !stored.contains { copy in ["Агапов", "Ветрова", "Громова"].contains { copy.contains($0) } })
             let erased = PersonChanged(
                 personID: school.egor, version: 2, name: PersonName(surname: "", given: ""), gender: .male, accent: .sea, rosterNumber: nil,
                 schoolID: school.school, isPupil: true, ended: true)
