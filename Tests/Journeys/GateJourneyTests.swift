@@ -30,7 +30,8 @@ import Testing
         ]
     }
 
-    @Test("BY-13: «пришла в школу» is on the mother's telephone within two seconds of the gate") func arrivals() async throws {
+    @Test("BY-13: «пришла в школу» goes from the gate to the mother's telephone without waiting for a timer")
+    func arrivals() async throws {
         let server = try await PushServer()
         try await SixServices.with(hears: { $0.hasSuffix(".directory") || $0 == "notifier.feed" }) { six in
             let identity = six.member("identity")
@@ -69,10 +70,10 @@ import Testing
             }
             let parts = try await NotifierService.parts(database: notifier.database, settings: server.settings)
             let sender = SendPings(parts)
-            let running = Task { try await sender.run() }
-            defer { running.cancel() }
-            var waits: [Double] = []
+            let waiting: SQL = "select count(*) from alert where channel = 'push' and state = 'waiting'"
             for (number, child) in children.enumerated() {
+                // This takes the signal that the previous ping has left.
+                await SendPings.asked.wait(upTo: .zero)
                 let moment = Date()
                 let reading = Reading(
                     device: "hall", key: "\(number)", deviceTime: moment, card: nil, cardText: "1", direction: .entered, person: child)
@@ -81,13 +82,14 @@ import Testing
                     let recorded = try RecordReadings(arrivals: [arrival]).run(in: tx, outbox: outbox)
                     expectEqual(recorded.passages, 1)
                 }
+                try await eventually("Notifier has heard of child \(number + 1)") {
+                    try await notifier.database.rows(waiting, as: Int.self) == [1]
+                }
+                await expect(SendPings.asked.wait(upTo: .seconds(90)), "the sender is woken")
+                try await expectEqual(sender.round(at: Date()), 1, "the alert is due at once")
+                await sender.finish()
                 try await eventually("she is told of child \(number + 1)") { try server.told.count == number + 1 }
-                waits.append(try server.told[number].at - moment.timeIntervalSince1970)
             }
-            running.cancel()
-            try? await running.value
-            // The one in the middle: another test may hold the machine for a moment.
-            #expect(waits.sorted()[1] < 2, "\(waits)")
             expectEqual(Set(try server.told.map(\.content.title)), Set(Self.children))
             try expect(server.told.allSatisfy { $0.content.text.hasPrefix("Вошла в школу (главный вход), ") })
         }

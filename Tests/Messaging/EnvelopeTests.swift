@@ -35,13 +35,18 @@ import Testing
 
     @Test("every envelope reads the same both ways", arguments: readable.indices) func same(_ index: Int) throws {
         let decoder = EventCoding.decoder
+        let before = Date()
         let quick = try Envelope.decode(Self.readable[index], as: BellRang.self, with: decoder)
         let thorough = try Envelope.decodeThoroughly(Self.readable[index], as: BellRang.self, with: decoder)
         #expect(quick.event == thorough.event && quick.id == thorough.id && quick.source == thorough.source)
         #expect(quick.epoch == thorough.epoch && quick.version == thorough.version)
         #expect(quick.isRepublished == thorough.isRepublished && quick.cause == thorough.cause)
         // Without a time in it, it is now.
-        #expect(abs(quick.time.timeIntervalSince(thorough.time)) < (EnvelopeHead(Self.readable[index])?.time == nil ? 5 : 0.000001))
+        if EnvelopeHead(Self.readable[index])?.time == nil, quick.time >= before {
+            #expect(quick.time <= thorough.time && thorough.time <= Date())
+        } else {
+            #expect(abs(quick.time.timeIntervalSince(thorough.time)) < 0.000001)
+        }
     }
 
     @Test("what we write ourselves is read the quick way") func own() throws {

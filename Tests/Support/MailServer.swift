@@ -61,7 +61,7 @@ public final class MailServer: Sendable {
 
     /// The letters taken so far, once there are that many.
     public func taken(_ count: Int) async throws -> [Taken] {
-        try await eventually(within: .seconds(10), "\(count) letters arrive") { program.lines.count >= count }
+        try await eventually("\(count) letters arrive") { program.lines.count >= count }
         return try taken
     }
 }

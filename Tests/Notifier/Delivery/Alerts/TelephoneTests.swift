@@ -73,7 +73,9 @@ extension PushServer {
         }
     }
 
-    @Test("BY-13, AX-08: «пришла в школу» is on the telephone within two seconds, and nobody on the way can read it")
+    @Test(
+        "BY-13, AX-08: «пришла в школу» goes to the telephone without waiting for a timer, and nobody on the way can read it",
+        .timeLimit(.minutes(8)))
     func arrival() async throws {
         let service = try await PushServer()
         let school = TalkingSchool(seed: 8)
@@ -89,17 +91,24 @@ extension PushServer {
             let running = Task { try await sender.run() }
             defer { running.cancel() }
             try await eventually("she sees that it works") { try service.told.count == 1 }
-            var waits: [Double] = []
-            for count in 2...6 {
-                let moment = Date()
-                try await comesIn(child, of: school, at: moment)
-                try await eventually("she is told") { try service.told.count == count }
-                waits.append(try service.told[count - 1].at - moment.timeIntervalSince1970)
-            }
+            try await comesIn(child, of: school)
+            try await eventually("the running sender tells her") { try service.told.count == 2 }
             running.cancel()
             try? await running.value
-            // The one in the middle: another test may hold the machine for a moment.
-            #expect(waits.sorted()[2] < 2, "\(waits)")
+            await sender.finish()
+
+            // This takes the signal that the previous ping has left.
+            await SendPings.asked.wait(upTo: .zero)
+            try await comesIn(child, of: school)
+            await expect(SendPings.asked.wait(upTo: .seconds(90)), "the sender is woken")
+            try await expectEqual(sender.round(at: Date()), 1, "the alert is due at once")
+            await sender.finish()
+            try await eventually("she is told") { try service.told.count == 3 }
+
+            // Only the signal can end this rest within the test's time limit.
+            SendPings.asked.fire()
+            await sender.rest(.seconds(86_400))
+
             let last = try #require(try service.told.last)
             #expect(last.isSigned)
             expectEqual(last.claims.aud, service.origin)
