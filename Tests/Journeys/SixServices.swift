@@ -37,6 +37,7 @@ actor SixServices {
     ///
     /// - Parameter hears: which of a service's queues are made.
     static func with(hears: @escaping @Sendable (_ queue: String) -> Bool, _ body: @Sendable (SixServices) async throws -> Void) async throws {
+        try await Midnight.waitIfNearer(than: .seconds(120))
         let prefix = "j\(UUID().uuidString.prefix(8).lowercased())."
         try await TestDatabase.with(IdentityService.migrations) { identity in
             try await TestDatabase.with(LedgerService.migrations) { ledger in

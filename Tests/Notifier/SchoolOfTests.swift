@@ -93,8 +93,12 @@ struct SchoolOfTests: Sendable {
             from: MailAddress("zvonok@school.test", name: "Звонок"), publicAddress: "https://school.test", logger: Logger(label: "test"))
     }
 
-    /// A moment before the end of the day it is: every letter of the day is due.
-    var evening: Date { SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight) }
+    /// A moment of today at which every digest is due. It is never past, because the database stamps notices by the real clock, and a
+    /// digest omits what is stamped after its moment.
+    var evening: Date {
+        let now = Date()
+        return max(now, SchoolZone.moscow.start(of: SchoolZone.moscow.day(of: now) + 1) - 60)
+    }
 
     /// The service's pages, at 12:47 unless a moment is named.
     func withClient<T: Sendable>(at now: Date? = nil, _ body: @escaping @Sendable (TestClient) async throws -> T) async throws -> T {

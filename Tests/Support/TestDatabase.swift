@@ -26,6 +26,7 @@ public struct DatabaseTrait: SuiteTrait, TestTrait, TestScoping {
     @concurrent public func provideScope(
         for test: Test, testCase: Test.Case?, performing body: @concurrent @Sendable () async throws -> Void
     ) async throws {
+        try await Midnight.waitIfNearer(than: .seconds(30))
         try await TestDatabase.with(migrations(), poolSize: 8) { try await TestDatabase.$running.withValue($0, operation: body) }
     }
 }

@@ -78,7 +78,7 @@ struct OrderSchool: Sendable {
         try await at("journal") { tx, outbox in
             _ = try ImportBells(table: bells).run(school: school, in: tx)
             _ = try ImportTerms(table: terms).run(school: school, in: tx)
-            _ = try ImportTimetable(table: lessons).run(school: school, at: zone.start(of: today - 20), in: tx)
+            _ = try ImportTimetable(table: lessons).run(school: school, from: today - 20, at: zone.start(of: today - 20), in: tx)
             _ = try StudyGroups.found(subgroup, .subgroup, "1 группа", "Труд", classes: [classID(.first)], school: school, in: tx)
             _ = try StudyGroups.found(club, .club, "Шахматы", "Шахматы", classes: [], school: school, in: tx)
             for pupil in pupils {

@@ -23,7 +23,10 @@ struct TwoClasses: Sendable {
     let egor = UUID.v7()
     let english = UUID.v7()
     let sport = UUID.v7()
-    let today = SchoolZone.moscow.day(of: Date())
+    /// When Journal hears of changes and imports timetables. Directory dates a pupil's move by the real clock.
+    var now: Date = Date()
+
+    var today: Day { SchoolZone.moscow.day(of: now) }
 
     func schoolClass(_ id: UUID, _ letter: String, version: Int64 = 1, ended: Bool = false) -> ClassChanged {
         ClassChanged(classID: id, schoolID: school, version: version, grade: 7, letter: letter, ended: ended)
@@ -47,13 +50,15 @@ struct TwoClasses: Sendable {
         try await database.transaction { tx in
             try Directory.apply(classes.map { Told($0) }, in: tx)
             try Directory.apply(pupils.map { Told($0) }, in: tx)
-            try WhenPlacesChange.react(to: .init(classes: classes.map(\.classID), pupils: pupils.map(\.personID)), in: tx, outbox)
+            try WhenPlacesChange.react(to: .init(classes: classes.map(\.classID), pupils: pupils.map(\.personID)), at: now, in: tx, outbox)
         }
     }
 
     func importTimetable(_ lines: String) async throws {
         let table = try NamedRows(text: "class,day,number,subject,teacher,room\n" + lines)
-        let report = try await database.transaction { [school] tx in try ImportTimetable(table: table).run(school: school, in: tx) }
+        let report = try await database.transaction { [school, now] tx in
+            try ImportTimetable(table: table).run(school: school, at: now, in: tx)
+        }
         expectEqual(report.bad, [])
     }
 
@@ -90,6 +95,8 @@ struct TwoClasses: Sendable {
 
     @Test("A class is a group as soon as Journal hears of it; whom the timetable names teaches it, that subject and no longer")
     func classesAndTimetable() async throws {
+        // In the middle of a school year: a timetable that is imported in summer holds from September.
+        let school = TwoClasses(now: School.noon)
         try await school.open()
         try await expect(!school.may(school.english, teach: "Английский язык", to: school.one))
         try await school.importTimetable("7А,mon,1,Английский язык,S1,1\n7А,mon,2,Физкультура,S2,2\n7Б,mon,1,Физкультура,S2,2\n")

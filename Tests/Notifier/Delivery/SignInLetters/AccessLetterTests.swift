@@ -25,8 +25,6 @@ import Web
         }
     }
 
-    private var evening: Date { SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight) }
-
     @Test("ID-15: the home page offers the school's address to its owner until she confirms or replaces it") func offer() async throws {
         try await school.open()
         let address: String = "listed@example.org"
@@ -53,7 +51,7 @@ import Web
         try await school.tell(school.mark("5"))
         try await contact("olga@example.org", confirmed: confirmed, fromSchool: fromSchool, new: "typed@example.org")
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        let now = evening
+        let now = school.evening
         let built = try await school.database.transaction { try digests.build(at: now, in: $0) }
         #expect(built.letters.map(\.email) == Array(repeating: "olga@example.org", count: letters))
         let school = school

@@ -22,8 +22,7 @@ import Testing
 
     private func letters() async throws -> [QueuedLetter] {
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        let zone = SchoolZone.moscow
-        let evening = zone.date(zone.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight)
+        let evening = school.evening
         return try await school.database.transaction { try digests.build(at: evening, in: $0) }.letters
     }
 

@@ -202,8 +202,7 @@ import Testing
         }
         try await hear(event(.confirmed, version: 2))
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        let zone = SchoolZone.moscow
-        let evening = zone.date(zone.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight)
+        let evening = school.evening
         let built = try await school.database.transaction { try digests.build(at: evening, in: $0) }.letters
         #expect(Set(built.map(\.personID)) == [mother, newTeacher])
         let own = try #require(built.first { $0.personID == newTeacher })
@@ -239,7 +238,7 @@ import Testing
         }
         try await hear(event(.confirmed, version: 2))
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        let evening = SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight)
+        let evening = school.evening
         let built = try await school.database.transaction { try digests.build(at: evening, in: $0) }.letters
         #expect(built.map(\.personID).contains(newTeacher) == holds)
     }
