@@ -4,6 +4,7 @@
 It writes school/timetable.csv, which lies in the repository, so nobody needs to run this.
 """
 
+import argparse
 import itertools
 import random
 from collections import Counter
@@ -98,4 +99,5 @@ def arrange() -> None:
 
 
 if __name__ == "__main__":
+    argparse.ArgumentParser(description=__doc__).parse_args()
     arrange()
