@@ -179,6 +179,8 @@ public struct Form: Sendable {
 
     /// The names of which a value was left out for its weight.
     let overweight: Set<String>
+    /// Hears every name that is read from this form, for an ``InputAudit``.
+    var onRead: (@Sendable (String) -> Void)? = nil
 
     private static let mostBytes = 1 << 20
     private static let mostBytesOfName = 500
@@ -215,11 +217,15 @@ public struct Form: Sendable {
     public subscript(name: String) -> String? { all(name).first }
 
     /// The first file of a name; nil when none was chosen.
-    public func file(_ name: String) -> FormFile? { files[name]?.first }
+    public func file(_ name: String) -> FormFile? {
+        onRead?(name)
+        return files[name]?.first
+    }
 
     /// All values of a name, for boxes that are ticked.
     public func all(_ name: String) -> [String] {
         Self.asked?(name)
+        onRead?(name)
         return values[name] ?? []
     }
 

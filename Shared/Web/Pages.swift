@@ -9,8 +9,6 @@ public struct Pages: Sendable {
     private let fieldAccess: FieldAccess
     public let catalogue: Catalogue
     public let assets: Assets
-    /// What the forms of the templates send.
-    let forms: FormFields
 
     /// - Parameters:
     ///   - bundle: the service's bundle with `Views/` and in it `ru.po`; nil for the shared templates alone.
@@ -30,7 +28,6 @@ public struct Pages: Sendable {
             if FileManager.default.fileExists(atPath: po) { try catalogue.add(po) }
         }
         assets = try Assets(bundle, prefix: prefix)
-        forms = FormFields(sources)
         templates = [:]
         self.catalogue = catalogue
         for (name, text) in sources { try add(name, text) }

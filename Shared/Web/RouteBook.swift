@@ -40,7 +40,7 @@ public struct RouteBook: Sendable {
         /// `/ledger/children/{child}/statement`.
         public let path: String
         public let door: Door
-        let act: Act
+        var act: Act
         var again: (@Sendable (Visit, FieldErrors) async throws -> any Page)? = nil
         /// Whether everybody begins here: who has no use for it is sent to his own first page.
         var isStart = false
@@ -166,11 +166,11 @@ public struct RouteBook: Sendable {
 
     /// A route for devices that present `Authorization: Bearer <key>`.
     public mutating func device(
-        _ method: HTTPRequest.Method = .post, _ path: String,
+        _ method: HTTPRequest.Method = .post, _ path: String, inputs: (any Inputs)? = nil,
         _ find: @escaping @Sendable (_ key: String) async throws -> PresentedDevice?,
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
-        add(method, path, .device(find), nil, act)
+        add(method, path, .device(find), inputs, act)
     }
 
     /// A page of the terminal's cabinet (AC-15, AC-19): about the pupil of the token, without names (ID-33).

@@ -50,6 +50,8 @@ public struct Visit: Sendable {
     /// Where looks at a child are noted.
     var noted: (@Sendable (UUID) -> Void)? = nil
     var backgroundTurns: Turns? = nil
+    /// Notes what the route's handler reads, in a debug build.
+    var audit: InputAudit? = nil
     /// What the user sees of a request that is answered in the background; nil for any other.
     public internal(set) var progress: WorkProgress? = nil
     let parameters: [String: String]
@@ -97,7 +99,7 @@ public struct Visit: Sendable {
             for name in form.overweight { errors[name] = self.tr("This is too long: accents and invisible characters count too.") }
             throw errors
         }
-        return form
+        return audit?.observing(form: form) ?? form
     }
 
     private func sentForm() throws -> Form {

@@ -70,7 +70,7 @@ public struct WebHost: Sendable {
                 return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: asset.data)))
             }
         }
-        let document = ServedDocument { OpenAPIDocument(book, pages: pages, publicAddress: publicAddress) }
+        let document = ServedDocument { OpenAPIDocument(book, publicAddress: publicAddress) }
         router.read(RouterPath("\(book.prefix)/openapi.json")) { _, _ in
             var headers: HTTPFields = [.contentType: "application/json; charset=utf-8", .cacheControl: "no-cache"]
             headers[.xContentTypeOptions] = "nosniff"
@@ -98,10 +98,10 @@ public struct WebHost: Sendable {
                     ? await answer(request, parameters: context.parameters, shown, files: []) : await notFound(request)
             }
         }
-        for route in book.routes {
+        for route in book.routes.map({ $0.auditingInputs(logger) }) {
             let refused = route.method == .get ? refusals[route.path] : nil
             let deferred: RouteBook.Route? = route.method == .get ? deferring[route.path] : nil
-            let files = route.again == nil ? [] : pages.forms.fields(of: route).filter { $0.type == "file" }.map(\.name)
+            let files = route.again == nil ? [] : RouteInputs(of: route).files
             let work = "\(route.method.rawValue) \(route.path)"
             let serve: @Sendable (Request, Context) async throws -> Response = { request, context in
                 if let refused, Self.asksForRefused(request) {

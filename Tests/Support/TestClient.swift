@@ -1,9 +1,11 @@
 public import Foundation
 public import HTTPTypes
 public import Hummingbird
+import Kernel
 import Logging
 public import NIOCore
 import NIOEmbedded
+import Testing
 
 /// What a service answers, read to its end.
 public struct TestResponse: Sendable {
@@ -31,7 +33,7 @@ public struct TestClient: Sendable {
         let request = Request(
             head: HTTPRequest(method: method, scheme: "http", authority: "localhost", path: uri, headerFields: headers),
             body: RequestBody(asyncSequence: Self.pieces(of: body)))
-        let response = try await respond(request)
+        let response = try await SelfCheck.$report.withValue({ Issue.record(Comment(rawValue: $0)) }) { try await respond(request) }
         let gathering = Gathering()
         try await response.body.write(gathering)
         return try await read(TestResponse(status: response.status, headers: response.headers, body: gathering.body))

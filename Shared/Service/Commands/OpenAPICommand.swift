@@ -16,7 +16,7 @@ struct OpenAPICommand<S: SchoolService>: AsyncParsableCommand {
     func run() async throws {
         let opened = try await Opened(S.self, options)
         let parts = try opened.unconnectedParts()
-        print(String(decoding: OpenAPIDocument(S.routes(parts), pages: parts.pages, publicAddress: parts.publicAddress).json, as: UTF8.self))
+        print(String(decoding: OpenAPIDocument(S.routes(parts), publicAddress: parts.publicAddress).json, as: UTF8.self))
         await opened.database.close()
     }
 }

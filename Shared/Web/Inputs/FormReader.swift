@@ -84,7 +84,7 @@ extension Visit {
     public func formReader() async throws -> FormReader { FormReader(try await form(), for: self) }
 
     /// A reader of the URL's query parameters.
-    public var queryReader: FormReader { FormReader(queryItems, for: self) }
+    public var queryReader: FormReader { FormReader(audit?.observing(query: queryItems) ?? queryItems, for: self) }
 
     /// Returns a query parameter's value; nil when it is absent or invalid, so that the page opens all the same.
     public func query<Value>(_ input: Input<Value>) -> Value? { queryReader[input] }

@@ -7,7 +7,10 @@ public struct FormRenderer: Sendable {
 
     public init(for visit: Visit, typed: Form?, errors: FieldErrors? = nil) {
         self.visit = visit
-        self.typed = typed
+        // Showing a field again does not make it an input of the route.
+        var shown = typed
+        shown?.onRead = nil
+        self.typed = shown
         self.errors = errors ?? FieldErrors()
     }
 

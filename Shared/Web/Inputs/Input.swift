@@ -73,6 +73,8 @@ struct InputDefinition: Sendable {
     var accept: String? = nil
     /// Whether ``PastedCells`` may stand in for the file.
     var takesPasted: Bool = false
+    /// Whether a POST route reads it from the query.
+    var isInQuery: Bool = false
 
     /// The placeholder for the row's key in the name of an input that every row of a table has.
     static let row = "{row}"

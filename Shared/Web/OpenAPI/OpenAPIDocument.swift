@@ -3,8 +3,8 @@ import Events
 public import Foundation
 import HTTPTypes
 
-/// What a service offers to programs, as OpenAPI 3.1: made from its routes, their inputs, its pages' types and their forms, so
-/// that it says what is so.
+/// What a service offers to programs, as OpenAPI 3.1: made from its routes, their inputs and its pages' types, so that it says what
+/// is so. ``InputAudit`` checks that the inputs are those which the handlers read.
 ///
 /// Not described: what an open route or a device's answers with (any JSON or page), the JSON that a device sends, and
 /// the meaning of texts.
@@ -13,8 +13,8 @@ public struct OpenAPIDocument: Sendable {
     public let json: Data
 
     /// - Parameter publicAddress: scheme and host, as browsers see them; changes must come from it.
-    public init(_ book: RouteBook, pages: Pages, publicAddress: String) {
-        var writer = Writer(forms: pages.forms, publicAddress: publicAddress)
+    public init(_ book: RouteBook, publicAddress: String) {
+        var writer = Writer(publicAddress: publicAddress)
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .prettyPrinted, .withoutEscapingSlashes]
         let document = writer.document(book)
@@ -24,12 +24,10 @@ public struct OpenAPIDocument: Sendable {
 }
 
 private struct Writer {
-    let forms: FormFields
     let publicAddress: String
     private var shapes = ViewShape()
 
-    init(forms: FormFields, publicAddress: String) {
-        self.forms = forms
+    init(publicAddress: String) {
         self.publicAddress = publicAddress
     }
 
@@ -49,7 +47,8 @@ private struct Writer {
                     """
                     Every resource is a page and JSON under one address: a program asks with Accept: application/json, or puts \
                     .json behind the path. A change takes a form or a flat JSON object of the same fields, must carry the \
-                    header Origin of this installation, and answers 303 with the place to look at.
+                    header Origin of this installation, and answers 303 with the place to look at. A signed-in user's form that is \
+                    sent again with the same fields and the same token in a field named once is carried out only once.
                     """),
             ],
             "servers": [["url": .text(publicAddress)]],
@@ -79,19 +78,18 @@ private struct Writer {
             "tags": .list(words.prefix(1).map { .text($0) }),
             "responses": .object(responses(route)),
         ]
-        var parameters: [JSONText] = []
-        if route.method == .get {
-            for field in forms.fields(of: route) where !field.name.contains(InputDefinition.row) {
-                parameters.append(["name": .text(field.name), "in": "query", "schema": Self.schema(of: field)])
-            }
-        } else {
+        let inputs = RouteInputs(of: route)
+        var parameters: [JSONText] = inputs.query.filter { !$0.isOfRows }.map {
+            ["name": .text($0.name), "in": "query", "schema": Self.schema(of: $0, isRequired: false)]
+        }
+        if route.method != .get {
             if case .device = route.door {
             } else {
                 parameters.append([
                     "name": "Origin", "in": "header", "required": true, "schema": ["type": "string", "const": .text(publicAddress)],
                 ])
             }
-            operation["requestBody"] = requestBody(route)
+            operation["requestBody"] = requestBody(route, inputs)
         }
         if !parameters.isEmpty { operation["parameters"] = .list(parameters) }
         switch route.door {
@@ -106,23 +104,22 @@ private struct Writer {
         return .object(operation)
     }
 
-    private func requestBody(_ route: RouteBook.Route) -> JSONText {
-        if case .device = route.door { return ["content": ["application/json": ["schema": ["type": "object"]]], "required": true] }
-        let all = forms.fields(of: route)
-        let (fields, rows) = (all.filter { !$0.name.contains(InputDefinition.row) }, all.filter { $0.name.contains(InputDefinition.row) })
-        let required = fields.filter(\.isRequired).map { JSONText.text($0.name) }
+    private func requestBody(_ route: RouteBook.Route, _ inputs: RouteInputs) -> JSONText {
+        if case .device = route.door, inputs.form.isEmpty {
+            return ["content": ["application/json": ["schema": ["type": "object"]]], "required": true]
+        }
+        let fields = inputs.form.filter { !$0.isOfRows }.map { ($0.name, Self.schema(of: $0, isRequired: $0.isRequired)) }
+        let rows = inputs.form.filter(\.isOfRows).map {
+            ("^\($0.name.replacing(InputDefinition.row, with: ".+"))$", Self.schema(of: $0, isRequired: $0.isRequired))
+        }
+        let required = inputs.required.map { JSONText.text($0) }
         var schema: [String: JSONText] = ["type": "object"]
-        if !fields.isEmpty {
-            schema["properties"] = .object(Dictionary(fields.map { ($0.name, Self.schema(of: $0)) }, uniquingKeysWith: { $1 }))
-        }
-        if !rows.isEmpty {
-            let patterns = rows.map { ("^\($0.name.replacing(InputDefinition.row, with: ".+"))$", Self.schema(of: $0)) }
-            schema["patternProperties"] = .object(Dictionary(patterns, uniquingKeysWith: { $1 }))
-        }
+        if !fields.isEmpty { schema["properties"] = .object(Dictionary(fields, uniquingKeysWith: { $1 })) }
+        if !rows.isEmpty { schema["patternProperties"] = .object(Dictionary(rows, uniquingKeysWith: { $1 })) }
         if !required.isEmpty { schema["required"] = .list(required) }
         let media: JSONText = ["schema": .object(schema)]
         // A file comes in parts; whoever sends none may send the form in any way.
-        let ways = ["application/x-www-form-urlencoded", "application/json"] + (fields.contains { $0.type == "file" } ? ["multipart/form-data"] : [])
+        let ways = ["application/x-www-form-urlencoded", "application/json"] + (inputs.files.isEmpty ? [] : ["multipart/form-data"])
         return ["content": .object(Dictionary(ways.map { ($0, media) }, uniquingKeysWith: { $1 })), "required": .flag(!required.isEmpty)]
     }
 
@@ -191,18 +188,16 @@ private struct Writer {
         }
     }
 
-    private static func schema(of field: FormFields.Field) -> JSONText {
-        var schema: [String: JSONText] = ["type": "string"]
-        switch field.type {
+    private static func schema(of input: InputDefinition, isRequired: Bool) -> JSONText {
         // What is left empty is an empty text, so a format holds for what is filled in: a description, not a rule.
-        case "date", "time", "email", "tel", "number": schema["description"] = .text("as a field of the type \(field.type)")
-        case "password": schema["format"] = "password"
-        case "radio" where field.choices.count > 1: schema["enum"] = .list(field.choices.map { .text($0) })
-        default: break
+        var schema: [String: JSONText] = ["type": "string", "description": .text(input.summary + (isRequired ? "; not empty" : ""))]
+        if input.control == .password { schema["format"] = "password" }
+        if !input.options.isEmpty {
+            let texts = input.options.map(\.text)
+            schema["enum"] = .list((isRequired || texts.contains("") ? texts : texts + [""]).map { .text($0) })
         }
-        if let summary = field.summary { schema["description"] = .text(summary) }
-        if let most = field.most { schema["maxLength"] = .number(most) }
-        return field.isMany ? ["type": "array", "items": .object(schema)] : .object(schema)
+        if let most = input.maximumLength { schema["maxLength"] = .number(most) }
+        return input.isMany && input.control != .file ? ["type": "array", "items": .object(schema)] : .object(schema)
     }
 
     /// Who may: «Permission seeMoney: guardians; accountant.»
