@@ -80,7 +80,7 @@ extension Target {
                 "Kernel", "Events", "Postgres", "RabbitMQ", "Messaging", "Directory", "Web", "Service",
                 .hummingbird, .httpTypes, .configuration, .lifecycle, .logging, .metrics, .argumentParser,
             ] + extra,
-            path: "Services/\(name)", exclude: readmes(below: "Services/\(name)") + apart,
+            path: "Services/\(name)", exclude: readmes(below: "Services/\(name)") + ["schema.sql"] + apart,
             resources: [.copy("Views"), .copy("Migrations")] + functions.map { .copy("\($0).sql") }, swiftSettings: .strict)
     }
 
@@ -198,6 +198,7 @@ let journalModules: [Target] = [
         exclude: foldersOverJournalCore + [
             "Overviews/MyClass", "Placement/GroupPages", "Placement/Moves", "ImportExport/Exchange", "Migrations", "Views",
             "HourlyRound.swift", "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
+            "schema.sql",
             "JournalService+Export.swift", "JournalStates.swift", "WhatIsKept.swift", "Family/Statistics/stamp_marks.sql",
             "Timetable/stamp_timetable.sql", "Teaching/Lessons/stamp_rolls.sql",
         ] + readmes(below: "Services/Journal"),
@@ -287,7 +288,8 @@ let serviceTests: [Target] = services.map { name in
 let allServices = services.map { Target.Dependency(stringLiteral: $0) } + journalParts
 let wholeTests: [Target] = [
     .testTarget(
-        name: "ArchitectureTests", dependencies: ["Kernel", "Support"], path: "Tests/Architecture", exclude: ["released-flags.txt"],
+        name: "ArchitectureTests", dependencies: ["Kernel", "Support"], path: "Tests/Architecture",
+        exclude: ["released-flags.txt", "released-locks.txt"],
         swiftSettings: .strict),
     .testTarget(
         name: "RoundsTests", dependencies: allServices + serviceParts + ["Mail", "Support"],

@@ -88,6 +88,16 @@ import Testing
         }
     }
 
+    @Test("in new files an equality goes to expectEqual, expectNil or expect, which compile quicker than the macro")
+    func plainEqualities() throws {
+        // An `==` within brackets or a text is not the condition's own. Only the macro can report at its caller's `sourceLocation`.
+        let macro = TextPattern(#"#expect\((?!.*sourceLocation)(?:[^(){}\[\]",]|\([^()]*+\)|\[[^\[\]]*+\]|\{[^{}]*+\}|"[^"]*+")*? == "#)
+        let exempt = Set(try SourceTree.text("deploy/checks/earlier.txt").components(separatedBy: "\n") + ["Tests/Architecture/ExpectTests.swift"])
+        for file in SourceTree.files(in: "Tests", ending: ".swift") where !exempt.contains(file) {
+            try expect(macro.matches(in: SourceTree.text(file)).isEmpty, "\(file): see Tests/Support/Expect.swift")
+        }
+    }
+
     @Test("no file names a machine's own folders")
     func noMachinePaths() throws {
         let folders = ["Shared", "Services", "Tests", "deploy", ".ci"]

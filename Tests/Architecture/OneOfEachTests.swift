@@ -57,6 +57,17 @@ import Testing
         expectEqual(places("DispatchQueue.global()"), ["Shared/Tables/BackgroundThread.swift"])
     }
 
+    @Test("a new advisory lock is taken by Transaction.lock; the released ones stay as they are") func advisoryLocks() throws {
+        let call = TextPattern(#"pg_(?:try_)?advisory_\w*lock"#)
+        var found: [String] = []
+        for file in ["Services", "Shared"].flatMap({ SourceTree.files(in: $0, ending: ".swift") }) {
+            let count = try call.matches(in: SourceTree.text(file)).count
+            if count > 0, file != "Shared/Postgres/AdvisoryLock.swift" { found.append("\(file) \(count)") }
+        }
+        let released = try SourceTree.text("Tests/Architecture/released-locks.txt").split(separator: "\n").map(String.init)
+        expectEqual(Set(found).symmetricDifference(released), [], "see Shared/Postgres/AdvisoryLock.swift")
+    }
+
     @Test("no new flag says that a list is not empty: a template asks the list by {{?list}}") func flags() throws {
         let released = Set(try SourceTree.text("Tests/Architecture/released-flags.txt").split(separator: "\n").map(String.init))
         for file in try SwiftFile.product.get() {

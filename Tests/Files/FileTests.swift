@@ -87,7 +87,7 @@ private struct Shelf: Page {
             SessionToken(person: person, session: .v7(), rights: 1, name: "Ольга"), kid: JWKIdentifier(string: keyID.text))
         var book = RouteBook(service: "test")
         book.form(
-            "/test/shelf", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
+            "/test/shelf", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: Input.file("files").many,
             again: { _, errors in Shelf(heading: errors["files"] ?? "") },
             { visit in
                 let files = try await visit.formReader().read(Input.file("files").many)

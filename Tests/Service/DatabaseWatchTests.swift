@@ -211,7 +211,7 @@ private struct Copy {
         let copy = try await Copy(database)
         try await expectEqual(copy.look() == .raisedByOperator, isRaisedByOperator)
         try await expectEqual(copy.look(), .unchanged)
-        #expect(isRaisedByOperator ? copy.outbox.epoch == 7 : copy.outbox.epoch > 16_000)
+        expect(isRaisedByOperator ? copy.outbox.epoch == 7 : copy.outbox.epoch > 16_000)
         try await expectEqual(copy.reactions(), [copy.outbox.epoch])
         try await expectEqual(copy.republish(), 1)
     }

@@ -68,7 +68,9 @@ private final class Kept<Value: Sendable>: Sendable {
         var book = RouteBook(service: "test")
         book.page("/test/children/{child}/diary", .seeDiary, about: .child(parameter: "child")) { Hello(heading: "diary \($0.zone.identifier)") }
         book.page("/test/children/{child}/money", .seeMoney, about: .child(parameter: "child")) { _ in Hello(heading: "money") }
-        book.post("/test/children/{child}/diary", .seeDiary, about: .child(parameter: "child")) { .seeOther("/done?\(try await $0.form()["a"] ?? "")") }
+        book.post("/test/children/{child}/diary", .seeDiary, about: .child(parameter: "child"), inputs: Input.raw("a").optional) {
+            .seeOther("/done?\(try await $0.form()["a"] ?? "")")
+        }
         book.page("/test/diary", .seeDiary, about: .oneself) { _ in Hello(heading: "all diaries") }
         book.report("/test/report", .seeDiary, about: .oneself) { _ in Hello(heading: "report") }
         book.get("/test/first", .seeDiary, about: .oneself) { _ in .seeOther("/test/diary") }

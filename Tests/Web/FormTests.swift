@@ -80,7 +80,7 @@ private final class Clubs: Sendable {
         book.page("/test/limit", .enterLessons, about: .anySchool) { _ in Typed(limit: .text("limit", "Предел")) }
         book.open(.post, "/test/entrance") { .page(try await refuse($0), .unprocessableContent) }
         book.open(.post, "/test/secret") { .page(try await refuse($0), .unprocessableContent).with(.cacheControl, "no-store") }
-        book.post("/test/things", .enterLessons, about: .anySchool) { visit in
+        book.post("/test/things", .enterLessons, about: .anySchool, inputs: Input.raw("name")) { visit in
             let name = try await visit.form()["name"] ?? ""
             if name.isEmpty { throw FieldErrors(["name": "x"]) }
             try await Task.sleep(for: .milliseconds(30))
@@ -88,7 +88,7 @@ private final class Clubs: Sendable {
             return .seeOther("/test/things/\(made.now)")
         }
         // Everybody has clubs of his own, which nobody else finds.
-        book.post("/test/clubs", .enterLessons, about: .anySchool) { [database] visit in
+        book.post("/test/clubs", .enterLessons, about: .anySchool, inputs: Input.raw("id").optional) { [database] visit in
             let form = try await visit.form()
             let id = form.newID("club", of: visit.viewer.personID, at: visit.now)
             try await database.transaction { try FormTokens.note(form, made: id, as: "club", visit, in: $0) }
@@ -99,7 +99,7 @@ private final class Clubs: Sendable {
             let club = try visit.uuid("club")
             return clubs.owners.withLock { $0[club] } == visit.viewer.personID ? .school(school) : nil
         }
-        book.post("/test/clubs/{club}", .enterLessons, about: ofClub) { visit in
+        book.post("/test/clubs/{club}", .enterLessons, about: ofClub, inputs: Input.raw("name").optional) { visit in
             .seeOther("/test/clubs/\(try visit.uuid("club").text)?name=\(try await visit.form()["name"] ?? "")")
         }
         var pages = try Pages(nil, prefix: "/test")

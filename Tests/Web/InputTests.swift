@@ -190,21 +190,28 @@ private struct OutingInputs: Inputs {
         }
     }
 
-    @Test("OpenAPI describes every input of a route, and requires none") func described() throws {
+    @Test("OpenAPI describes every input of a route, and which of them are required") func described() throws {
         var book = RouteBook(service: "test")
-        book.post("/test/outings", .seeHome, about: .oneself, inputs: inputs.and(Input.saved)) { _ in .noContent }
+        let week = Input.day("week").inQuery
+        book.post("/test/outings", .seeHome, about: .oneself, inputs: inputs.and(Input.saved, inputs.starts.conditional, week)) { _ in
+            .noContent
+        }
         book.get("/test/outings", .seeHome, about: .oneself, inputs: inputs.places) { _ in .noContent }
-        let json = OpenAPIDocument(book, pages: try Pages(nil, prefix: "/test"), publicAddress: "https://school.test").json
+        let json = OpenAPIDocument(book, publicAddress: "https://school.test").json
         func at(_ value: Any?, _ path: String...) -> Any? { path.reduce(value) { ($0 as? [String: Any])?[$1] } }
         let route = at(try JSONSerialization.jsonObject(with: json), "paths", "/test/outings")
         let schema = at(route, "post", "requestBody", "content", "multipart/form-data", "schema")
         let names = try #require(at(schema, "properties") as? [String: Any]).keys.sorted().joined(separator: " ")
         expectEqual(names, "about account from kind photo places price public pupil saved starts title until")
-        expectNil(at(schema, "required"))
+        expectEqual(at(schema, "required") as? [String], ["account", "from", "places", "title"])
+        expectEqual(at(schema, "properties", "kind", "enum") as? [String], ["trip", "play", ""])
+        let ofPost = try #require(at(route, "post", "parameters") as? [Any])
+        expectEqual(ofPost.compactMap { at($0, "name") as? String }, ["week", "Origin"])
         expectEqual(at(schema, "properties", "title", "maxLength") as? Int, 10)
         expectEqual(at(schema, "properties", "pupil", "type") as? String, "array")
         expectEqual(at(schema, "patternProperties", "^mark-.+$", "description") as? String, "a whole number from 2 to 5")
         let parameter = try #require((at(route, "get", "parameters") as? [Any])?.first)
         expectEqual(at(parameter, "schema", "description") as? String, "a whole number from 1 to 2000")
+        expectNil(at(parameter, "required"))
     }
 }

@@ -28,7 +28,7 @@ private struct MealPage: Page {
 
 @Suite("The document of an interface") struct OpenAPITests {
     private func document(_ book: RouteBook) throws -> [String: Any] {
-        let document = OpenAPIDocument(book, pages: try Pages(nil, prefix: "/test"), publicAddress: "https://school.test")
+        let document = OpenAPIDocument(book, publicAddress: "https://school.test")
         return try #require(try JSONSerialization.jsonObject(with: document.json) as? [String: Any])
     }
 
@@ -79,35 +79,5 @@ private struct MealPage: Page {
         #expect(at(schemas, "Meal", "properties", "price", "type") as? String == "integer")
         expectEqual(Set(try #require(at(schemas, "Meal", "properties", "accent", "enum") as? [String])), Set(Accent.allCases.map(\.rawValue)))
         #expect(at(schemas, "Meal", "properties", "after", "items", "$ref") as? String == "#/components/schemas/Meal")
-    }
-
-    @Test("A form's fields are read from the page it stands on")
-    func forms() {
-        let forms = FormFields([
-            "people/show": """
-                <form method="post" action="/test/people/{{id}}/card"><input name="number" maxlength="20" required{{#wrong}} aria-invalid="true"{{/wrong}}>
-                <select name="kind"><option value="a"></select>{{#amount}}{{> field}}{{/amount}}{{#dayField}}{{> field}}
-                {{/dayField}}<label><input type="radio" name="way" value="in"></label><label><input type="radio" name="way" value="out"></label>
-                <input type="checkbox" name="child" value="1"><input type="checkbox" name="child" value="2"><input name="cell-{{id}}"></form>
-                <form action="/test/people"><input type="search" name="q"></form>
-                """,
-            "own/show": #"<form method="post" action="{{address}}"><textarea name="text" required></textarea></form>"#,
-        ])
-        let card = forms.fields(method: "post", path: "/test/people/{person}/card", template: nil)
-        #expect(card.map(\.name) == ["amount", "child", "day", "kind", "number", "way"])
-        #expect(card.first { $0.name == "number" } == .init(name: "number", isRequired: true, most: 20))
-        #expect(card.first { $0.name == "way" }?.choices == ["in", "out"])
-        #expect(card.first { $0.name == "child" }?.isMany == true)
-        #expect(forms.fields(method: "get", path: "/test/people", template: nil).map(\.name) == ["q"])
-        #expect(forms.fields(method: "post", path: "/test/remarks", template: "own/show").map(\.name) == ["text"])
-        #expect(forms.fields(method: "post", path: "/test/remarks", template: nil).isEmpty)
-    }
-
-    @Test(
-        "A form that returns to a place on its page keeps its fields",
-        arguments: ["{{payPath}}#debt-{{id}}", "/test/debts/{{id}}/payment#debts", "/test/debts/{{id}}/payment?q={{#q}}{{.}}{{/q}}#debts"])
-    func formWithPlace(action: String) {
-        let forms = FormFields(["debts/list": #"<form method="post" action="\#(action)"><input name="paper"></form>"#])
-        #expect(forms.fields(method: "post", path: "/test/debts/{debt}/payment", template: "debts/list").map(\.name) == ["paper"])
     }
 }

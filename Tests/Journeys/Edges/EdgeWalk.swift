@@ -44,6 +44,8 @@ struct EdgeWalk {
     private let routes: [(method: HTTPRequest.Method, path: String, steps: [String])]
     /// The same by method and number of steps: pages have thousands of links, and each is looked up.
     private let routesByShape: [String: [(path: String, steps: [String])]]
+    /// The fields that each route describes as required.
+    private let required: [String: [String]]
     var edges: EdgeValues
     /// Requests that pages have offered, by route.
     private var offered: [String: [EdgeRequest]] = [:]
@@ -61,6 +63,7 @@ struct EdgeWalk {
             if case .live = route.act { return nil }
             return (route.method, route.path, route.path.components(separatedBy: "/"))
         }
+        required = Dictionary(book.routes.map { ("\($0.method.rawValue) \($0.path)", RouteInputs(of: $0).required) }) { first, _ in first }
         routesByShape = Dictionary(grouping: routes) { "\($0.method.rawValue) \($0.steps.count)" }.mapValues {
             $0.map { ($0.path, $0.steps) }
         }
@@ -187,6 +190,13 @@ struct EdgeWalk {
         // A name that was only asked for is not sent until its turn has come.
         var right = request
         right.values.removeAll { $0.text.isEmpty && $0.place != .cell }
+        // The audit of inputs reports a form that is accepted without a required field.
+        for name in required[request.key] ?? [] {
+            var changed = right
+            changed.values.removeAll { $0.place == .field && $0.name == name }
+            if changed.file == name { changed.file = nil }
+            try await sendEdge(changed, "without \(name)")
+        }
         if let json = request.json {
             for edge in edges.instead(of: json) {
                 var changed = right

@@ -203,7 +203,7 @@ private struct MonthStory {
 
         let report = try await director.monthPage(school.ledger("meal-report?month=\(month)"), as: MonthPages.Report.self)
         expectEqual([Int64(report.total.childDays), report.total.amount], Array(total.prefix(2)), "\(month)")
-        #expect(month == "2026-10" ? report.corrections.isEmpty : report.rows.isEmpty)
+        expect(month == "2026-10" ? report.corrections.isEmpty : report.rows.isEmpty)
         for row in report.rows + report.corrections {
             let expected = figures { Self.category(of: $0.pupil, on: $0.day)?.title == row.title }
             expectEqual([Int64(row.childDays), row.amount], Array(expected.prefix(2)), "\(month), \(row.title)")

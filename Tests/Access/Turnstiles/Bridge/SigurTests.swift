@@ -90,6 +90,6 @@ import Testing
         let site = site(answerTime: .milliseconds(10))
         site.link.with { $0.allows = nil }
         let reply = try await site.client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":\#(point),"direction":\#(direction)}"#)
-        #expect(opens ? reply.object["allow"] as? Bool == true : reply.status == 503)
+        expect(opens ? reply.object["allow"] as? Bool == true : reply.status == 503)
     }
 }

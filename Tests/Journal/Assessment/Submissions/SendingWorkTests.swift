@@ -145,7 +145,7 @@ import Web
             let pupil: Browser = try await school.reader(school.masha, client, isPupil: true)
             for (text, isTaken) in [("first", true), ("other", true), ("!", false)] {
                 let sent: Browser.Seen = try await pupil.post(work, [:], file: "files", named: "ответ.txt", Data(text.utf8))
-                #expect(isTaken ? sent.status == .seeOther : sent.body.contains("закончилось место"))
+                expect(isTaken ? sent.status == .seeOther : sent.body.contains("закончилось место"))
                 let first: Browser.Seen = try await school.reader(school.director, client).get(SchoolTodayPage.address(school.school))
                 expectEqual(first.body.contains("Изменить квоту"), text != "first")
             }

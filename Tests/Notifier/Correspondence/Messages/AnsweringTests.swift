@@ -48,7 +48,7 @@ import Web
             let isClassmate = place == 0
             try await expectEqual(other.json(address)["answer"] != nil, isClassmate)
             let form = try await other.get("/notifier/messages/new?answers=\(id)")
-            #expect(isClassmate ? form.body.contains("прочитают и его родители") : form.status == .notFound)
+            expect(isClassmate ? form.body.contains("прочитают и его родители") : form.status == .notFound)
             let second = try await other.post("/notifier/messages", [("answers", id), ("text", "Не говори маме")])
             expectEqual(second.status, isClassmate ? .seeOther : .notFound)
             for reader in [pupil, mother] {

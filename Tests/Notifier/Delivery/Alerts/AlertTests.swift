@@ -154,7 +154,7 @@ import Testing
                     try expectEqual(hours.contains(time(hour)), isQuiet, "\(from) to \(until) at \(hour)")
                     let moment = SchoolZone.moscow.date(school.day, try time(hour))
                     let next = hours.next(after: moment, in: .moscow)
-                    #expect(isQuiet ? next > moment && SchoolZone.moscow.timeOfDay(of: next) == hours.until : next == moment)
+                    expect(isQuiet ? next > moment && SchoolZone.moscow.timeOfDay(of: next) == hours.until : next == moment)
                 }
             }
         }
