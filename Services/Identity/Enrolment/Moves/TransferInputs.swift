@@ -11,8 +11,10 @@ enum TransferInputs {
     }
 
     static let request = Request()
-    /// A request without it means today.
+    /// A request with neither it nor ``firstDayAlias`` means today.
     static let firstDay = Input<Day>.day("from", .tr("First day")).optional
+    /// Another name of ``firstDay`` for programs. It counts where that one is empty, and an unreadable one is always refused.
+    static let firstDayAlias = Input<Day>.day("firstDay", .tr("First day")).optional
     static let reason = Input.text(
         "reason", .tr("Reason for a refusal"), maximumLength: TransferRule.maximumReasonLength, hint: .tr("The family reads it.")
     ).ifEmpty(.tr(TransferRefused.noReason.text))

@@ -174,7 +174,8 @@ struct TransferPage: Page {
         title = visit.tr("Transfer")
         card = TransferCard(record, seesMoney: false, decides: true, visit)
         self.done = done
-        self.refused = refused
+        // The page has no field of this name, so its error stands above the form.
+        self.refused = refused ?? form.errors[TransferInputs.firstDayAlias]
         let waits = record.state == .asked
         let last = max(record.waitingSince, record.askedAgainAt ?? .distantPast)
         let silent = TransferRule.refusalToAskAgain(record.state, isMissing: !record.missing.isEmpty, last: last, now: visit.now)

@@ -23,7 +23,7 @@ struct TransferRoutes: Sendable {
             try await childPage(visit, done: visit.query(TransferInputs.done).map { visit.tr($0) })
         }
         book.form(
-            "/identity/children/{child}/transfer", .askTransfer, about: child, inputs: request,
+            "/identity/children/{child}/transfer", .askTransfer, about: child, inputs: request.schoolClass,
             again: { try await childPage($0, errors: $1) }
         ) { visit in
             let (id, by, now, outbox) = (try visit.uuid("child"), visit.viewer.personID, visit.now, cabinet.outbox)
@@ -58,17 +58,19 @@ struct TransferRoutes: Sendable {
             try await transferPage(visit, done: visit.query(TransferInputs.done).map { visit.tr($0) })
         }
         book.form(
-            "/identity/transfers/{transfer}/confirmation", .confirmTransfers, about: Self.receiver, inputs: TransferInputs.firstDay,
+            "/identity/transfers/{transfer}/confirmation", .confirmTransfers, about: Self.receiver,
+            inputs: TransferInputs.firstDay.and(TransferInputs.firstDayAlias),
             again: { try await transferPage($0, errors: $1) }
         ) { visit in
             let (id, outbox) = (try visit.uuid("transfer"), cabinet.outbox)
-            let firstDay = try await visit.formReader().read(TransferInputs.firstDay)
-            let command = ConfirmTransfer(id: id, by: visit.viewer.personID, now: visit.now, firstDay: firstDay)
+            let (from, alias) = try await visit.formReader().read(TransferInputs.firstDay, TransferInputs.firstDayAlias)
+            let source: Input<Day?> = from == nil && alias != nil ? TransferInputs.firstDayAlias : TransferInputs.firstDay
+            let command = ConfirmTransfer(id: id, by: visit.viewer.personID, now: visit.now, firstDay: from ?? alias)
             let hasMoved: Bool
             do {
                 hasMoved = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             } catch let refused as TransferRefused where [.dayIsOver, .dayIsFar, .movesEarlier].contains(refused) {
-                throw FieldErrors(TransferInputs.firstDay, visit.tr(refused.text))
+                throw FieldErrors(source, visit.tr(refused.text))
             } catch let refused as TransferRefused {
                 return .page(try await transferPage(visit, refused: visit.tr(refused.text)), .conflict)
             }

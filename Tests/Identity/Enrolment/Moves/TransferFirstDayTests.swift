@@ -83,6 +83,40 @@ import Testing
         try await expectEqual(school.toldMoves("P1"), ToldMoves())
     }
 
+    @Test("SC-02: the first day may be sent as «firstDay», «from» wins over it, and a bad one is refused visibly")
+    func alias() async throws {
+        try await open()
+        let id: UUID = try await two.ask("P1", to: two.classOfOther(7), by: "G1")
+        let page: String = "/identity/transfers/\(id.text)"
+        let path: String = page + "/confirmation"
+        let refused: [[String: String]] = [
+            ["firstDay": "вчера"], ["firstDay": (today - 1).iso], ["firstDay": (today + 184).iso],
+            ["from": (today + 1).iso, "firstDay": "вчера"],
+        ]
+        let accepted: [[String: String]] = [
+            ["firstDay": (today + 2).iso], ["from": (today + 3).iso, "firstDay": (today + 4).iso],
+            ["from": "", "firstDay": (today + 5).iso],
+        ]
+        try await school.withPages { client in
+            let next: Browser = try await school.signedIn("X1", at: client)
+            let alarm: String = "notice--alarm\" role=\"alert\">"
+            try await expectEqual(next.get(page).body.contains(alarm), false)
+            for form in refused {
+                let seen: Browser.Seen = try await next.post(path, form)
+                expectEqual(seen.status, .unprocessableContent, "\(form)")
+                expectEqual(seen.body.contains(alarm), true, "\(form)")
+                let problem: Browser.Seen = try await next.post(path, form, accept: "application/json")
+                expectEqual(problem.status, .unprocessableContent, "\(form)")
+                expectEqual(problem.body.contains("firstDay"), true, "\(form)")
+            }
+            for form in accepted {
+                let seen: Browser.Seen = try await next.post(path, form)
+                expectEqual(seen.location, page + "?done=accepted", "\(form)")
+            }
+        }
+        try await expectEqual(two.said().map(\.acceptedFrom), [nil, today + 2, today + 3, today + 5])
+    }
+
     @Test("SC-02: until its day it is withdrawn, refused or brought forward to today, which has begun at the old school")
     func changed() async throws {
         try await open()
