@@ -20,7 +20,7 @@ struct PeopleImporter: TableImporter {
         let path = "/identity/schools/{school}/lists"
         var endpoint = ImportEndpoint(path, parameter: "upload", .managePeople, file: UploadInputs.file)
         endpoint.query = UploadInputs.ofNewcomers
-        endpoint.uploadInputs = UploadInputs.file.and(SchoolInZip.input)
+        endpoint.uploadInputs = UploadInputs.file.and(SchoolInZip.input, UploadInputs.ofNewcomers.inQuery)
         endpoint.loadInputs = UploadInputs.loading
         endpoint.adoption = { ListUpload.adoption(of: $0, at: path, $1) }
         return endpoint

@@ -42,7 +42,7 @@ struct YearChangeRoutes: Sendable {
             again: { try await YearClassesPage(for: $0, database, errors: $1) }
         ) { try await forms.arrange($0) }
 
-        book.page(root + "/pupils", .changeYear, about: school) { try await YearPupilsPage(for: $0, database) }
+        book.page(root + "/pupils", .changeYear, about: school, inputs: Input.saved) { try await YearPupilsPage(for: $0, database) }
         book.page("/identity/classes/{class}/year-change", .changeYear, about: schoolClass, inputs: Input.saved) {
             try await YearClassPage(for: $0, database)
         }
@@ -59,7 +59,7 @@ struct YearChangeRoutes: Sendable {
         ) { try await forms.expect($0) }
         book.post(root + "/newcomers/removal", .changeYear, about: school, inputs: Self.removed) { try await forms.remove($0) }
 
-        book.page(root + "/preview", .changeYear, about: school) { try await YearPreviewPage(for: $0, database) }
+        book.page(root + "/preview", .changeYear, about: school, inputs: Input.saved) { try await YearPreviewPage(for: $0, database) }
         book.form(
             root + "/preview", .changeYear, about: school, inputs: Self.papers,
             again: { try await YearPreviewPage(for: $0, database, errors: $1) }

@@ -7,6 +7,8 @@ import Web
 extension Cabinet {
     /// The subjects that the form has been asked about already.
     private static let asked = Input.line("subject-asked", maximumLength: 300)
+    /// What ``checkSpelling(of:in:_:)`` reads of a form.
+    static var spellingInputs: any Inputs { asked.conditional }
 
     /// Asks once about a probable slip in a teacher's subjects, which are typed with commas between them.
     ///

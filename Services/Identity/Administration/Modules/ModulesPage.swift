@@ -7,7 +7,7 @@ import Web
 /// «Модули»: which sections families and staff of a school see (SC-03, SC-04).
 struct ModulesPage: Page {
     static let template = "modules/index"
-    private static let saved = Input.raw("done")
+    fileprivate static let saved = Input.raw("done")
 
     struct Module: Encodable, Sendable {
         let key: String
@@ -53,11 +53,14 @@ struct ModuleRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/modules", .connectModules, about: .anySchool) { visit in
+        book.page("/identity/modules", .connectModules, about: .anySchool, inputs: ModulesPage.saved) { visit in
             let viewer = visit.viewer
             return ModulesPage(visit, try await cabinet.database.read { try Directory.schools(of: viewer, .connectModules, in: $0) })
         }
-        book.post("/identity/schools/{school}/modules", .connectModules, about: .school(parameter: "school")) { visit in
+        book.post(
+            "/identity/schools/{school}/modules", .connectModules, about: .school(parameter: "school"),
+            inputs: Self.ticked.and(Self.offered)
+        ) { visit in
             let known = Set(SchoolModule.all.map(\.key))
             let form = try await visit.formReader()
             let ticked = Set(form[Self.ticked] ?? [])

@@ -25,7 +25,7 @@ struct ClassAndStaffRoutes: Sendable {
         book.post("/identity/classes/{class}/end", .managePeople, about: .schoolClass(parameter: "class")) { try await closeClass($0) }
         book.page("/identity/schools/{school}/staff/new", .administer, about: school) { try await staffPage($0) }
         book.form(
-            "/identity/schools/{school}/staff/new", .administer, about: school, inputs: Self.staff,
+            "/identity/schools/{school}/staff/new", .administer, about: school, inputs: Self.staff.and(Cabinet.spellingInputs),
             again: { try await staffPage($0, errors: $1) }
         ) { try await enterStaff($0) }
     }

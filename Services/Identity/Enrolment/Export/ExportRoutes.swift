@@ -17,12 +17,14 @@ struct ExportRoutes: Sendable {
             try await export(visit, child: try visit.uuid("child"))
         }
         book.page("/identity/profile/deletion", .seeOneself, about: .oneself) { try await deletion($0, child: nil) }
-        book.post("/identity/profile/deletion", .seeOneself, about: .oneself) { try await request($0, child: nil) }
+        book.post("/identity/profile/deletion", .seeOneself, about: .oneself, inputs: Self.password) { try await request($0, child: nil) }
         book.post("/identity/profile/deletion/end", .seeOneself, about: .oneself) { try await cancel($0, child: nil) }
         book.page("/identity/children/{child}/deletion", .representChild, about: .child(parameter: "child")) { visit in
             try await deletion(visit, child: try visit.uuid("child"))
         }
-        book.post("/identity/children/{child}/deletion", .representChild, about: .child(parameter: "child")) { visit in
+        book.post(
+            "/identity/children/{child}/deletion", .representChild, about: .child(parameter: "child"), inputs: Self.password
+        ) { visit in
             try await request(visit, child: try visit.uuid("child"))
         }
         book.post("/identity/children/{child}/deletion/end", .representChild, about: .child(parameter: "child")) { visit in

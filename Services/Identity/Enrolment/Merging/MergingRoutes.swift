@@ -44,10 +44,10 @@ struct MergingRoutes: Sendable {
     }
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/people/{person}/merging", .mergeAccounts, about: Self.person) { try await candidates($0) }
+        book.page("/identity/people/{person}/merging", .mergeAccounts, about: Self.person, inputs: Self.search) { try await candidates($0) }
         book.page("/identity/people/{person}/merging/{other}", .mergeAccounts, about: Self.pair) { try await preview($0) }
         book.post("/identity/people/{person}/merging/{other}", .mergeAccounts, about: Self.pair) { try await merge($0) }
-        book.page("/identity/mergings", .mergeAccounts, about: .anySchool) { visit in
+        book.page("/identity/mergings", .mergeAccounts, about: .anySchool, inputs: Self.outcome) { visit in
             try await list(visit, done: visit.query(Self.outcome).flatMap { Self.done[$0] }.map { visit.tr($0) })
         }
         book.post("/identity/mergings/{merging}/undo", .mergeAccounts, about: Self.merging) { visit in

@@ -10,6 +10,9 @@ struct PaperInputs: Inputs {
     /// The order number that the user was warned belongs to another kind of order; resending it confirms the choice.
     let joined = Input.line("joined", maximumLength: 40).optional
 
+    /// What ``mayJoin(in:)`` reads.
+    var ofJoining: any Inputs { joined.and(number) }
+
     func mayJoin(in reader: FormReader) -> Bool { reader[joined] != nil && reader[joined] == reader[number] }
 
     /// Returns the value for ``joined``: the typed number, if it was refused as that of another kind of order.
@@ -61,6 +64,14 @@ struct NewOrderInputs: Inputs {
     let person = PersonInputs()
     let birth = Input.birth.optional
     let namesake = Input.namesake
+
+    /// The parameters of the page.
+    var ofPage: any Inputs { kind.and(from, pupils, isConditional) }
+
+    /// The fields of the order. A name is needed only for a child who is new to the school.
+    var ofOrder: any Inputs {
+        kind.and(pupils, toClass, line, councilNumber, councilDay, isConditional, person.conditional, birth, namesake)
+    }
 
     func council(in reader: FormReader, noting errors: inout FieldErrors) -> SignedPaper? {
         let number = reader.read(councilNumber, noting: &errors)

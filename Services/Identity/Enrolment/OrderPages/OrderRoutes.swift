@@ -33,10 +33,10 @@ struct OrderRoutes: Sendable {
 
         let new = "/identity/schools/{school}/orders/new"
         let fresh = NewOrderPage.inputs
-        book.page(new, .keepOrders, about: school, inputs: fresh.kind.and(fresh.from).and(fresh.pupils).and(WaitingLinesPage.all)) {
+        book.page(new, .keepOrders, about: school, inputs: fresh.ofPage.and(WaitingLinesPage.all)) {
             try await cabinet.read(NewOrderPage.self, $0)
         }
-        book.form(new, .keepOrders, about: school, inputs: fresh, again: { try await cabinet.read(NewOrderPage.self, $0, $1) }) {
+        book.form(new, .keepOrders, about: school, inputs: fresh.ofOrder, again: { try await cabinet.read(NewOrderPage.self, $0, $1) }) {
             try await forms.issue($0)
         }
 
@@ -45,8 +45,10 @@ struct OrderRoutes: Sendable {
         book.page(waiting, .keepOrders, about: school, inputs: numbering.kind.and(numbering.lines).and(WaitingLinesPage.all)) {
             try await cabinet.read(WaitingLinesPage.self, $0)
         }
-        book.form(waiting, .keepOrders, about: school, inputs: numbering, again: { try await cabinet.read(WaitingLinesPage.self, $0, $1) })
-        {
+        book.form(
+            waiting, .keepOrders, about: school, inputs: numbering.lines.and(numbering.reason, numbering.paper),
+            again: { try await cabinet.read(WaitingLinesPage.self, $0, $1) }
+        ) {
             try await forms.number($0)
         }
 
@@ -57,7 +59,7 @@ struct OrderRoutes: Sendable {
         }
         book.form(
             "/identity/schools/{school}/orders/{order}/cancellation", .keepOrders, about: school,
-            inputs: OrderForms.keepsPlaces.and(OrderForms.released),
+            inputs: OrderForms.keepsPlaces.and(OrderForms.released, PaperInputs().ofJoining),
             again: { try await cabinet.read(OrderPage.self, $0, $1) }
         ) { try await forms.cancelOrder($0) }
         book.file("/identity/schools/{school}/orders/{order}/order.pdf", .keepOrders, about: school, holding: .names(.order)) { visit in
@@ -74,7 +76,8 @@ struct OrderRoutes: Sendable {
             try await forms.correctLine($0)
         }
         book.form(
-            "/identity/schools/{school}/order-lines/{line}/cancellation", .keepOrders, about: school, inputs: OrderForms.keepsPlaces,
+            "/identity/schools/{school}/order-lines/{line}/cancellation", .keepOrders, about: school,
+            inputs: OrderForms.keepsPlaces.and(PaperInputs().ofJoining),
             again: { try await cabinet.read(OrderLinePage.self, $0, $1) }
         ) { try await forms.cancelLine($0) }
     }

@@ -35,7 +35,7 @@ struct PeopleRoutes: Sendable {
     }
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/people", .managePeople, about: .anySchool) { visit in
+        book.page("/identity/people", .managePeople, about: .anySchool, inputs: Self.search) { visit in
             let text = visit.query(Self.search) ?? ""
             let viewer = visit.viewer
             return try await cabinet.database.read { transaction -> PeoplePage in

@@ -14,11 +14,11 @@ struct SnilsRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/people/{person}/snils", .managePeople, about: PeopleRoutes.person) { visit in
+        book.page("/identity/people/{person}/snils", .managePeople, about: PeopleRoutes.person, inputs: Self.outcome) { visit in
             try await page(visit, done: visit.query(Self.outcome))
         }
         book.form(
-            "/identity/people/{person}/snils", .managePeople, about: PeopleRoutes.person,
+            "/identity/people/{person}/snils", .managePeople, about: PeopleRoutes.person, inputs: Self.number,
             again: { visit, errors in
                 try await page(visit, typed: try await visit.formReader()[Self.number] ?? "", wrong: errors["snils"])
             }

@@ -19,17 +19,19 @@ struct ConsentRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/profile/consents", .seeOneself, about: .oneself) { visit in
+        book.page("/identity/profile/consents", .seeOneself, about: .oneself, inputs: Self.done) { visit in
             try await page(visit, child: nil, notice: Self.notice(visit))
         }
-        book.post("/identity/profile/consents/{text}", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/consents/{text}", .seeOneself, about: .oneself, inputs: Self.isGiven) { visit in
             guard !visit.viewer.isPupil else { throw Problem.notFound }
             return try await decide(visit, about: visit.viewer.personID, child: nil)
         }
-        book.page("/identity/children/{child}/consents", .representChild, about: .child(parameter: "child")) { visit in
+        book.page("/identity/children/{child}/consents", .representChild, about: .child(parameter: "child"), inputs: Self.done) { visit in
             try await page(visit, child: try visit.uuid("child"), notice: Self.notice(visit))
         }
-        book.post("/identity/children/{child}/consents/{text}", .representChild, about: .child(parameter: "child")) { visit in
+        book.post(
+            "/identity/children/{child}/consents/{text}", .representChild, about: .child(parameter: "child"), inputs: Self.isGiven
+        ) { visit in
             let child = try visit.uuid("child")
             return try await decide(visit, about: child, child: child)
         }
@@ -66,10 +68,12 @@ struct ConsentRoutes: Sendable {
             guard let page else { throw Problem.notFound }
             return page
         }
-        book.page("/identity/consent-texts", .administer, about: .anySchool) { visit in
+        book.page("/identity/consent-texts", .administer, about: .anySchool, inputs: Self.done) { visit in
             try await texts(visit, typed: nil, wrong: [:])
         }
-        book.post("/identity/consent-texts", .administer, about: .anySchool) { try await publish($0) }
+        book.post(
+            "/identity/consent-texts", .administer, about: .anySchool, inputs: Self.school.and(Self.textPurpose, Self.title, Self.text)
+        ) { try await publish($0) }
     }
 
     private static func notice(_ visit: Visit) -> String? {

@@ -32,14 +32,19 @@ struct InvitationRoutes: Sendable {
         ) { visit in
             try await classPage(visit)
         }
-        book.post("/identity/classes/{class}/invitations", .issueInvitations, about: .schoolClass(parameter: "class")) { visit in
+        book.post(
+            "/identity/classes/{class}/invitations", .issueInvitations, about: .schoolClass(parameter: "class"),
+            inputs: Self.ticked.and(Self.family.inQuery)
+        ) { visit in
             let id = try visit.uuid("class")
             return try await sheets(visit, .schoolClass(id), kinds: [.pupil, .guardian], heading: try await classPage(visit).heading)
         }
         book.page("/identity/schools/{school}/invitations", .issueInvitations, about: .school(parameter: "school")) { visit in
             try await staffPage(visit)
         }
-        book.post("/identity/schools/{school}/invitations", .issueInvitations, about: .school(parameter: "school")) { visit in
+        book.post(
+            "/identity/schools/{school}/invitations", .issueInvitations, about: .school(parameter: "school"), inputs: Self.ticked
+        ) { visit in
             try await sheets(visit, .staff(school: try visit.uuid("school")), kinds: [.staff], heading: visit.tr("Staff"))
         }
         let invitation = RouteSubject.resolved { visit, transaction in
@@ -64,7 +69,7 @@ struct InvitationRoutes: Sendable {
     private func addNewcomers(to book: inout RouteBook) {
         let path: String = "/identity/classes/{class}/newcomers/invitations"
         book.page(path, .inviteNewcomers, about: ComingClass.subject) { try await newcomersPage($0) }
-        book.post(path, .inviteNewcomers, about: ComingClass.subject) { visit in
+        book.post(path, .inviteNewcomers, about: ComingClass.subject, inputs: Self.ticked) { visit in
             let heading: String = try await newcomersPage(visit).heading
             let id: UUID = try visit.uuid("class")
             return try await sheets(visit, .newcomers(of: id), kinds: [.pupil, .guardian], heading: heading)

@@ -17,4 +17,7 @@ struct RegistrationInputs: Inputs {
     let contact: Input<String> = Input.raw("contact", cutTo: 2000)
     let ownConsent = Input.identifier("own-consent")
     let childConsent = Input.identifier("child-consent")
+
+    /// Every registration needs these four; the kind of the invitation decides about the others.
+    var described: any Inputs { conditional.and(code, login, password, repeated) }
 }

@@ -14,9 +14,9 @@ struct RegistrationRoutes: Sendable {
     let signIn: @Sendable (Visit, _ personID: UUID) async throws -> Answer
 
     func add(to book: inout RouteBook) {
-        book.open(.get, "/identity/registration") { try await show($0) }
-        book.open(.post, "/identity/registration") { try await register($0) }
-        book.open(.get, "/identity/registration/done") { visit in
+        book.open(.get, "/identity/registration", inputs: Self.linkedCode) { try await show($0) }
+        book.open(.post, "/identity/registration", inputs: RegistrationInputs().described) { try await register($0) }
+        book.open(.get, "/identity/registration/done", inputs: Self.registeredLogin) { visit in
             .page(RegisteredPage(title: visit.tr("Registration is complete"), login: visit.query(Self.registeredLogin)))
         }
     }

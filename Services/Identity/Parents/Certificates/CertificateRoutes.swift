@@ -8,6 +8,10 @@ import Web
 
 /// «Сертификат» of a child: the e-mail for access, the consents, what applications need, and the certificate itself (ID-36 to ID-39).
 struct CertificateRoutes: Sendable {
+    private struct ParticularsInputs: Inputs {
+        let items: [Input<String>] = Particulars.Item.allCases.map(\.input)
+    }
+
     private static let done = Input.raw("done")
     private static let back = Input.raw("back")
     private static let password = Input.raw("password")
@@ -17,7 +21,7 @@ struct CertificateRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let child = RouteSubject.child(parameter: "child")
-        book.page("/identity/children/{child}/certificate", .keepParticulars, about: child) { visit in
+        book.page("/identity/children/{child}/certificate", .keepParticulars, about: child, inputs: Self.done) { visit in
             try await page(visit, done: visit.query(Self.done) == nil ? nil : visit.tr("Your details are saved."))
         }
         book.get("/identity/children/{child}/certificate/part", .keepParticulars, about: child) { visit in
@@ -26,6 +30,7 @@ struct CertificateRoutes: Sendable {
         }
         book.form(
             "/identity/children/{child}/certificate/particulars", .keepParticulars, about: child,
+            inputs: ParticularsInputs().and(Self.back).conditional,
             again: { visit, errors in try await page(visit, typed: visit.formReader(), errors: errors) }
         ) { visit in
             let form = try await visit.formReader()
@@ -48,7 +53,7 @@ struct CertificateRoutes: Sendable {
             return .seeOther(Routes.address("/identity/children/{child}/certificate", id, query: ["done": "1"]))
         }
         book.form(
-            "/identity/children/{child}/certificate", .keepParticulars, about: child,
+            "/identity/children/{child}/certificate", .keepParticulars, about: child, inputs: Self.password,
             again: { visit, errors in try await page(visit, errors: errors) }
         ) { visit in try await sheet(visit) }
     }

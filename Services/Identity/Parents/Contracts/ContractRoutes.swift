@@ -14,7 +14,7 @@ struct ContractRoutes: Sendable {
         book.page("/identity/children/{child}/contract", .keepContracts, about: child) { visit in
             ContractPage(visit, try await facts(visit), form: FormRenderer(for: visit, typed: nil))
         }
-        book.page("/identity/children/{child}/contract/print", .keepContracts, about: child) { visit in
+        book.page("/identity/children/{child}/contract/print", .keepContracts, about: child, inputs: ContractInputs.guardian) { visit in
             let facts = try await facts(visit)
             let asked = visit.query(ContractInputs.guardian)
             guard let guardian = facts.guardians.first(where: { $0.id == asked }) ?? facts.guardians.first else { throw Problem.notFound }
@@ -22,6 +22,7 @@ struct ContractRoutes: Sendable {
         }
         book.form(
             "/identity/children/{child}/contract", .keepContracts, about: child,
+            inputs: ContractInputs.guardian.and(ContractInputs.signedOn),
             again: { visit, errors in
                 ContractPage(visit, try await facts(visit), form: try await FormRenderer(for: visit, errors: errors))
             }
@@ -41,11 +42,11 @@ struct ContractRoutes: Sendable {
         book.post("/identity/children/{child}/contract/pin", .keepContracts, about: child) { visit in
             try await credentials(visit, guardian: nil)
         }
-        book.page("/identity/children/{child}/pin", .setPin, about: child) { visit in
+        book.page("/identity/children/{child}/pin", .setPin, about: child, inputs: ContractInputs.done) { visit in
             PinPage(visit, try await facts(visit), done: visit.query(ContractInputs.done) != nil)
         }
         book.form(
-            "/identity/children/{child}/pin", .setPin, about: child,
+            "/identity/children/{child}/pin", .setPin, about: child, inputs: ContractInputs.pin.and(ContractInputs.repeatedPin),
             again: { visit, errors in PinPage(visit, try await facts(visit), errors: errors) }
         ) { visit in
             let form = try await visit.formReader()

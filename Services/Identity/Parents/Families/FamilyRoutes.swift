@@ -19,11 +19,11 @@ struct FamilyRoutes: Sendable {
     }
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/family", .seeFamily, about: .oneself) { visit in
+        book.page("/identity/family", .seeFamily, about: .oneself, inputs: FamilyInputs.outcome) { visit in
             let done = visit.query(FamilyInputs.outcome).flatMap { Self.done[$0] }
             return FamilyPage(visit, try await access(visit), done: done.map { visit.tr($0) })
         }
-        book.post("/identity/family/invitations", .shareAccess, about: .oneself) { try await invite($0) }
+        book.post("/identity/family/invitations", .shareAccess, about: .oneself, inputs: FamilyInputs.ofInvitation) { try await invite($0) }
         book.post("/identity/family/invitations/{invitation}/revocation", .shareAccess, about: Self.invitation) { visit in
             let command = RevokeFamilyInvitation(id: try visit.uuid("invitation"), giverID: visit.viewer.personID, now: visit.now)
             try await cabinet.database.transaction { try command.run(in: $0) }
@@ -33,7 +33,9 @@ struct FamilyRoutes: Sendable {
             let (child, adult) = try await grant(visit)
             return GrantPage(visit, child, adult)
         }
-        book.post("/identity/children/{child}/adults/{adult}", .shareAccess, about: .child(parameter: "child")) {
+        book.post(
+            "/identity/children/{child}/adults/{adult}", .shareAccess, about: .child(parameter: "child"), inputs: FamilyInputs.ofTerms
+        ) {
             try await change($0)
         }
         book.post("/identity/children/{child}/adults/{adult}/revocation", .shareAccess, about: .child(parameter: "child")) { visit in

@@ -18,7 +18,8 @@ struct AuditRoutes: Sendable {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/audit", .administer, about: .anySchool) { visit in
+        let inputs: any Inputs = Self.search.and(Self.firstDay, Self.lastDay, Self.person, Self.kind, Self.after)
+        book.page("/identity/audit", .administer, about: .anySchool, inputs: inputs) { visit in
             var filter = AuditFilter(
                 text: visit.query(Self.search) ?? "", fromText: visit.query(Self.firstDay) ?? "",
                 toText: visit.query(Self.lastDay) ?? "")

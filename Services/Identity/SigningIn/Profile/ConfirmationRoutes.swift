@@ -52,8 +52,10 @@ struct ConfirmationRoutes: Sendable {
             let email = try await cabinet.database.transaction { try ConfirmAddress(token: token, now: now).run(in: $0, outbox) }
             return answer(visit, token, email: email, isDone: true)
         }
-        book.page("/identity/profile/confirmation", .seeOneself, about: .oneself) { try await own($0, notice: nil) }
-        book.post("/identity/profile/confirmation", .seeOneself, about: .oneself) { visit in
+        book.page("/identity/profile/confirmation", .seeOneself, about: .oneself, inputs: SignInRoutes.returnPath) {
+            try await own($0, notice: nil)
+        }
+        book.post("/identity/profile/confirmation", .seeOneself, about: .oneself, inputs: SignInRoutes.returnPath.inQuery) { visit in
             let (person, now, letters) = (visit.viewer.personID, visit.now, cabinet.letters)
             let outcome = try await cabinet.database.transaction {
                 try AskToConfirmAgain(personID: person, now: now).run(in: $0, letters)

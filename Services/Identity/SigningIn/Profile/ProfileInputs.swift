@@ -14,4 +14,9 @@ struct ProfileInputs: Inputs {
     let repeatedPassword = Input.raw("repeated")
     let language = Input.raw("language")
     let childCode = Input.raw("code")
+
+    var ofName: any Inputs { surname.and(given, patronymic.conditional) }
+    var ofContact: any Inputs { phone.and(email, password).conditional }
+    var ofLogin: any Inputs { login.and(password) }
+    var ofPassword: any Inputs { currentPassword.and(password, repeatedPassword) }
 }

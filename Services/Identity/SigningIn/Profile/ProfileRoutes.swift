@@ -13,13 +13,13 @@ struct ProfileRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let inputs = ProfileInputs()
-        book.page("/identity/profile", .seeOneself, about: .oneself) { visit in
+        book.page("/identity/profile", .seeOneself, about: .oneself, inputs: Self.outcome) { visit in
             try await page(visit, done: visit.query(Self.outcome).flatMap { Self.done[$0] }.map { visit.tr($0) })
         }
         book.page("/identity/sections", .seeOneself, about: .oneself) { visit in
             SectionsPage(title: visit.tr("All sections"))
         }
-        book.post("/identity/profile/name", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/name", .seeOneself, about: .oneself, inputs: inputs.ofName) { visit in
             try await change(visit, "name", keeping: [inputs.surname, inputs.given, inputs.patronymic]) { form in
                 let command = ChangeOwnName(
                     personID: visit.viewer.personID, surname: form[inputs.surname] ?? "",
@@ -28,7 +28,7 @@ struct ProfileRoutes: Sendable {
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             }
         }
-        book.post("/identity/profile/contact", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/contact", .seeOneself, about: .oneself, inputs: inputs.ofContact) { visit in
             try await change(visit, "contact", keeping: [inputs.phone, inputs.email]) { form in
                 try await ChangeContact(
                     personID: visit.viewer.personID, phone: form[inputs.phone] ?? "", email: form[inputs.email] ?? "",
@@ -36,14 +36,14 @@ struct ProfileRoutes: Sendable {
                 ).run(cabinet.database, cabinet.letters, cabinet.bench)
             }
         }
-        book.post("/identity/profile/signature", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/signature", .seeOneself, about: .oneself, inputs: inputs.signature.conditional) { visit in
             try await change(visit, "signature", keeping: [inputs.signature]) { form in
                 let command = ChangeSignature(personID: visit.viewer.personID, text: form[inputs.signature] ?? "")
                 let outbox = cabinet.outbox
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             }
         }
-        book.post("/identity/profile/login", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/login", .seeOneself, about: .oneself, inputs: inputs.ofLogin) { visit in
             try await change(visit, "login", keeping: [inputs.login]) { form in
                 try await ChangeLogin(
                     personID: visit.viewer.personID, login: form[inputs.login] ?? "",
@@ -51,7 +51,7 @@ struct ProfileRoutes: Sendable {
                 ).run(cabinet.database, cabinet.bench)
             }
         }
-        book.post("/identity/profile/password", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/password", .seeOneself, about: .oneself, inputs: inputs.ofPassword) { visit in
             try await change(visit, "password", keeping: []) { form in
                 try await ChangePassword(
                     personID: visit.viewer.personID, sessionID: visit.viewer.sessionID,
@@ -60,14 +60,14 @@ struct ProfileRoutes: Sendable {
                 ).run(cabinet.database, cabinet.outbox, cabinet.bench, cabinet.common)
             }
         }
-        book.post("/identity/profile/language", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/language", .seeOneself, about: .oneself, inputs: inputs.language.conditional) { visit in
             try await change(visit, "language", keeping: []) { form in
                 let command = ChangeLanguage(personID: visit.viewer.personID, language: form[inputs.language] ?? "")
                 let outbox = cabinet.outbox
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             }
         }
-        book.post("/identity/profile/children", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/children", .seeOneself, about: .oneself, inputs: inputs.childCode) { visit in
             try await change(visit, "child", keeping: [inputs.childCode]) { form in
                 let command = AddChild(
                     guardianID: visit.viewer.personID, code: form[inputs.childCode] ?? "", address: visit.address,

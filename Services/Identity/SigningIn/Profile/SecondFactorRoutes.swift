@@ -14,12 +14,12 @@ struct SecondFactorRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/profile/second-factor", .seeOneself, about: .oneself) { visit in
+        book.page("/identity/profile/second-factor", .seeOneself, about: .oneself, inputs: Self.outcome) { visit in
             try await page(visit, done: visit.query(Self.outcome).flatMap { Self.done[$0] }.map { visit.tr($0) })
         }
-        book.post("/identity/profile/second-factor", .seeOneself, about: .oneself) { try await begin($0) }
-        book.post("/identity/profile/second-factor/confirmation", .seeOneself, about: .oneself) { try await confirm($0) }
-        book.post("/identity/profile/second-factor/codes", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/second-factor", .seeOneself, about: .oneself, inputs: Self.password) { try await begin($0) }
+        book.post("/identity/profile/second-factor/confirmation", .seeOneself, about: .oneself, inputs: Self.code) { try await confirm($0) }
+        book.post("/identity/profile/second-factor/codes", .seeOneself, about: .oneself, inputs: Self.password) { visit in
             let form = try await visit.formReader()
             return try await refusing(visit) {
                 let codes = try await RenewRecoveryCodes(
@@ -28,7 +28,7 @@ struct SecondFactorRoutes: Sendable {
                 return sheet(visit, codes)
             }
         }
-        book.post("/identity/profile/second-factor/end", .seeOneself, about: .oneself) { visit in
+        book.post("/identity/profile/second-factor/end", .seeOneself, about: .oneself, inputs: Self.password) { visit in
             let form = try await visit.formReader()
             return try await refusing(visit) {
                 try await EndSecondFactor(

@@ -41,12 +41,12 @@ struct RecoveryRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         book.open(.get, "/identity/recovery") { .page(try await page($0)) }
-        book.open(.post, "/identity/recovery") { try await ask($0) }
+        book.open(.post, "/identity/recovery", inputs: Self.addressOrLogin) { try await ask($0) }
         book.open(.get, "/identity/recovery/{token}") { visit in
             let token = try visit.parameter("token")
             return try await form(visit, token, [:])
         }
-        book.open(.post, "/identity/recovery/{token}") { try await choose($0) }
+        book.open(.post, "/identity/recovery/{token}", inputs: Self.password.and(Self.repeated)) { try await choose($0) }
     }
 
     private func page(_ visit: Visit, text: String = "", isAsked: Bool = false, wrong: String? = nil) async throws -> RecoveryPage {

@@ -27,12 +27,14 @@ struct SignInRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.open(.get, "/identity/sign-in") { try await show($0) }
-        book.open(.post, "/identity/sign-in") { try await signIn($0) }
-        book.open(.post, "/identity/sign-in/password") { try await choosePassword($0) }
+        book.open(.get, "/identity/sign-in", inputs: Self.returnPath.and(Self.reason, Self.login)) { try await show($0) }
+        book.open(.post, "/identity/sign-in", inputs: Self.login.and(Self.password, Self.returnPath.conditional)) { try await signIn($0) }
+        // Without a valid ticket any form is answered with a redirection, so no field is required.
+        let choice: any Inputs = Self.ticket.and(Self.login, Self.password, Self.returnPath).conditional
+        book.open(.post, "/identity/sign-in/password", inputs: choice) { try await choosePassword($0) }
         book.open(.post, "/identity/sign-out") { try await signOut($0) }
-        book.open(.get, "/identity/session/renewal") { try await renew($0) }
-        book.open(.post, "/identity/session/renewal") { try await renew($0) }
+        book.open(.get, "/identity/session/renewal", inputs: Self.returnPath) { try await renew($0) }
+        book.open(.post, "/identity/session/renewal", inputs: Self.returnPath.and(Self.again).inQuery) { try await renew($0) }
     }
 
     /// A path of ours to go to; nothing that leads to another site.

@@ -12,6 +12,9 @@ struct MunicipalStaffInputs: Inputs {
     let roles = Input<Role>.choice("role", of: Role.ofMunicipalities).many
         .checked(.tr("Choose the role.")) { roles, _ in !roles.isEmpty }
     let namesake = Input.namesake
+
+    /// What the entry reads: a municipality's staff get no number by hand.
+    var ofEntry: any Inputs { person.surname.and(person.given, person.patronymic, person.gender, roles, namesake) }
 }
 
 /// The authorised body enters, invites, appoints and dismisses the people of its municipality (CE-1).
@@ -27,7 +30,7 @@ struct MunicipalStaffRoutes: Sendable {
         book.page("/identity/municipal-staff", .keepMunicipalStaff, about: .anySchool) { try await staff($0) }
         book.page("/identity/municipalities/{municipality}/staff/new", .keepMunicipalStaff, about: place) { try await entry($0) }
         book.form(
-            "/identity/municipalities/{municipality}/staff/new", .keepMunicipalStaff, about: place, inputs: MunicipalStaffInputs(),
+            "/identity/municipalities/{municipality}/staff/new", .keepMunicipalStaff, about: place, inputs: MunicipalStaffInputs().ofEntry,
             again: { try await entry($0, errors: $1) }
         ) { try await enter($0) }
         book.post("/identity/municipalities/{municipality}/staff/{person}/invitation", .keepMunicipalStaff, about: place) {

@@ -9,6 +9,8 @@ enum RoleInputs {
         .converted(.tr("Choose the role."), read: { Role(rawValue: $0) }, written: { $0.rawValue })
     static let className = Input.raw("class", cutTo: 100)
     static let subject = Input.raw("subject", cutTo: 100)
+
+    static var all: any Inputs { school.and(role, className.conditional, subject.conditional) }
 }
 
 /// The fields in which somebody is found by his number and appointed.
@@ -16,4 +18,6 @@ enum AppointmentInputs {
     static let number = Input.raw("number", isTrimmed: true, cutTo: 40)
     static let otherSchool = Input.raw("from", isTrimmed: true, cutTo: 200)
     static let className = Input.raw("class", isTrimmed: true, cutTo: 40)
+
+    static var all: any Inputs { number.and(RoleInputs.role, otherSchool.conditional, className.conditional) }
 }

@@ -23,13 +23,13 @@ struct SchoolRulesRoutes: Sendable {
         book.page("/identity/schools/{school}/rules", .administer, about: school, inputs: Self.done) {
             try await show($0, of: $0.uuid("school"), isMunicipality: false)
         }
-        book.post("/identity/schools/{school}/rules", .administer, about: school, inputs: Fields()) {
+        book.post("/identity/schools/{school}/rules", .administer, about: school, inputs: Fields().conditional) {
             try await save($0, of: $0.uuid("school"))
         }
         book.page("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Self.done) {
             try await show($0, of: $0.uuid("municipality"), isMunicipality: true)
         }
-        book.post("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Fields()) {
+        book.post("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Fields().conditional) {
             try await save($0, of: $0.uuid("municipality"))
         }
     }

@@ -26,9 +26,13 @@ struct StaffRoutes: Sendable {
     func add(to book: inout RouteBook) {
         book.page("/identity/staff", .administer, about: .anySchool, inputs: StaffPage.query) { try await staff($0) }
         book.page("/identity/people/{person}/roles", .administer, about: Self.person) { try await roles($0) }
-        book.post("/identity/people/{person}/roles", .administer, about: Self.person) { try await give($0) }
+        book.post("/identity/people/{person}/roles", .administer, about: Self.person, inputs: RoleInputs.all.and(Cabinet.spellingInputs)) {
+            try await give($0)
+        }
         book.post("/identity/roles/{role}/end", .administer, about: Self.role) { try await take($0) }
-        book.post("/identity/schools/{school}/appointment", .administer, about: .school(parameter: "school")) { try await appoint($0) }
+        book.post(
+            "/identity/schools/{school}/appointment", .administer, about: .school(parameter: "school"), inputs: AppointmentInputs.all
+        ) { try await appoint($0) }
     }
 
     private func staff(_ visit: Visit, typed: StaffPage.Typed? = nil) async throws -> StaffPage {

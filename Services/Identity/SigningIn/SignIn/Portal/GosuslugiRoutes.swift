@@ -23,8 +23,10 @@ struct GosuslugiRoutes: Sendable {
     let signIn: SignInRoutes
 
     func add(to book: inout RouteBook) {
-        book.open(.get, Self.path) { try await leave($0) }
-        book.open(.get, PortalSettings.callbackPath) { try await comeBack($0) }
+        book.open(.get, Self.path, inputs: SignInRoutes.returnPath) { try await leave($0) }
+        book.open(.get, PortalSettings.callbackPath, inputs: Self.state.and(Self.code, Self.error, Self.errorDescription)) {
+            try await comeBack($0)
+        }
     }
 
     /// The address behind the button.

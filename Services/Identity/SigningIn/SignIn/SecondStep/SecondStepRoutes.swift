@@ -13,8 +13,10 @@ struct SecondStepRoutes: Sendable {
     private static let late = "/identity/sign-in?why=step"
 
     func add(to book: inout RouteBook) {
-        book.open(.post, "/identity/sign-in/second-step") { try await prove($0) }
-        book.open(.post, "/identity/sign-in/set-up") { try await confirm($0) }
+        // Without a valid ticket any form is answered with a redirection, so no field is required.
+        let inputs: any Inputs = Self.ticket.and(Self.code, SignInRoutes.returnPath).conditional
+        book.open(.post, "/identity/sign-in/second-step", inputs: inputs) { try await prove($0) }
+        book.open(.post, "/identity/sign-in/set-up", inputs: inputs) { try await confirm($0) }
     }
 
     private func prove(_ visit: Visit) async throws -> Answer {
