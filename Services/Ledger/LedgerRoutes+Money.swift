@@ -21,8 +21,12 @@ extension LedgerRoutes {
         addCertificates(to: &book)
         RegisterRoutes(database: database, outbox: outbox).add(to: &book)
         PaidServiceRoutes(database: database, outbox: outbox).add(to: &book)
-        book.page("/ledger/settlement", .topUpAtDesk, about: .anySchool) { try await SettlementPage(for: $0, database) }
-        book.file("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool, holding: .noNames) { try await SettlementPage.sheet($0, database) }
+        book.page("/ledger/settlement", .topUpAtDesk, about: .anySchool, inputs: SettlementPage.query) {
+            try await SettlementPage(for: $0, database)
+        }
+        book.file("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool, holding: .noNames, inputs: SettlementPage.query) {
+            try await SettlementPage.sheet($0, database)
+        }
     }
 
     /// AC-12: whoever paid or sold asks; a tutor, an accountant or the director decides.
@@ -34,21 +38,22 @@ extension LedgerRoutes {
         book.page("/ledger/refunds/waiting", .seeRefunds, about: .anySchool) {
             try await WaitingRefunds(for: $0, database)
         }
-        book.page("/ledger/class-balances", .watchBalances, about: .anySchool) { try await ClassBalancesPage(for: $0, database) }
+        book.page("/ledger/class-balances", .watchBalances, about: .anySchool, inputs: ClassBalancesPage.askedClass) {
+            try await ClassBalancesPage(for: $0, database)
+        }
         book.page("/ledger/children/{child}/charges/{charge}/refund", .askRefund, about: .child(parameter: "child")) {
             try await RefundFormPage(for: $0, database)
         }
         book.form(
             "/ledger/children/{child}/charges/{charge}/refund", .askRefund, about: .child(parameter: "child"),
-            inputs: RefundInputs.amount.optional.and(RefundInputs.lines).and(RefundInputs.reason),
+            inputs: RefundInputs.ofRequest,
             again: { try await RefundFormPage(for: $0, database, wrong: $1) }
         ) { try await refunds.ask($0) }
         // No role reaches an employee as it does a pupil, so the accountant asks through the school.
         let ofStaff = "/ledger/schools/{school}/staff-charges/{charge}/refund"
         book.page(ofStaff, .topUpAtDesk, about: .school(parameter: "school")) { try await RefundFormPage(for: $0, database) }
         book.form(
-            ofStaff, .topUpAtDesk, about: .school(parameter: "school"),
-            inputs: RefundInputs.amount.optional.and(RefundInputs.lines).and(RefundInputs.reason),
+            ofStaff, .topUpAtDesk, about: .school(parameter: "school"), inputs: RefundInputs.ofRequest,
             again: { try await RefundFormPage(for: $0, database, wrong: $1) }
         ) { try await refunds.ask($0) }
         book.form(
@@ -57,6 +62,7 @@ extension LedgerRoutes {
         ) { try await refunds.confirm($0) }
         book.form(
             "/ledger/children/{child}/refunds/{refund}/refusal", .confirmRefund, about: .child(parameter: "child"),
+            inputs: RefundInputs.answer,
             again: { try await RefundsPage(for: $0, database, wrong: $1) }
         ) { try await refunds.refuse($0) }
         // No role reaches a pupil who has left or moved: staff of the whole school decide about his requests.
@@ -66,6 +72,7 @@ extension LedgerRoutes {
         ) { try await refunds.confirm($0) }
         book.form(
             "/ledger/schools/{school}/refunds/{refund}/refusal", .confirmRefund, about: .school(parameter: "school"),
+            inputs: RefundInputs.answer,
             again: { try await RefundsPage(for: $0, database, wrong: $1) }
         ) { try await refunds.refuse($0) }
     }
@@ -77,23 +84,23 @@ extension LedgerRoutes {
         book.page("/ledger/children/{child}/cash-outs", .takeMoneyOut, about: .child(parameter: "child")) {
             try await CashOutPage(for: $0, database)
         }
-        // Programs send the bank details as one text. A withdrawal was released as taking it too, and ignores it.
-        let details: any Inputs = CashOutInputs.details.optional
         book.form(
-            "/ledger/children/{child}/cash-outs", .takeMoneyOut, about: .child(parameter: "child"), inputs: details,
+            "/ledger/children/{child}/cash-outs", .takeMoneyOut, about: .child(parameter: "child"), inputs: CashOutInputs.ofRequest,
             again: { try await CashOutPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.ask($0) }
         book.form(
             "/ledger/children/{child}/cash-outs/{request}/withdrawal", .takeMoneyOut, about: .child(parameter: "child"),
-            inputs: details, again: { try await CashOutPage(for: $0, database, wrong: $1) }
+            again: { try await CashOutPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.withdraw($0) }
         book.page("/ledger/cash-outs", .topUpAtDesk, about: .anySchool) { try await CashOutsPage(for: $0, database) }
         book.form(
             "/ledger/schools/{school}/cash-outs/{request}/payment", .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: CashOutInputs.paper,
             again: { try await CashOutsPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.pay($0) }
         book.form(
             "/ledger/schools/{school}/cash-outs/{request}/refusal", .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: CashOutInputs.answer,
             again: { try await CashOutsPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.refuse($0) }
     }
@@ -109,7 +116,7 @@ extension LedgerRoutes {
             try await SubsidiesPage(for: $0, database)
         }
         book.form(
-            "/ledger/subsidies", .manageSubsidies, about: .anySchool,
+            "/ledger/subsidies", .manageSubsidies, about: .anySchool, inputs: SubsidyInputs().ofGrant,
             again: { try await SubsidiesPage(for: $0, database, wrong: $1) }
         ) { try await subsidies.grant($0) }
         book.post("/ledger/schools/{school}/subsidies/{subsidy}/end", .manageSubsidies, about: .school(parameter: "school")) {
@@ -125,14 +132,19 @@ extension LedgerRoutes {
         book.page("/ledger/children/{child}/certificate", .seeCertificate, about: .child(parameter: "child")) {
             try await CertificatePage(for: $0, database)
         }
-        book.page("/ledger/certificates", .manageSubsidies, about: .anySchool, inputs: AccountSearch.input) {
+        book.page(
+            "/ledger/certificates", .manageSubsidies, about: .anySchool, inputs: AccountSearch.input.and(CertificateInputs.shownYear)
+        ) {
             try await CertificatesPage(for: $0, database)
         }
         book.form(
-            "/ledger/certificates", .manageSubsidies, about: .anySchool,
+            "/ledger/certificates", .manageSubsidies, about: .anySchool, inputs: CertificateInputs().ofEntry,
             again: { try await CertificatesPage(for: $0, database, wrong: $1) }
         ) { try await certificates.enter($0) }
-        book.post("/ledger/schools/{school}/certificate-cap", .manageSubsidies, about: .school(parameter: "school")) {
+        book.post(
+            "/ledger/schools/{school}/certificate-cap", .manageSubsidies, about: .school(parameter: "school"),
+            inputs: CertificateInputs.yearOfCap.and(CertificateInputs.isCapReached).conditional
+        ) {
             try await certificates.noteCap($0)
         }
         let regulation = "/ledger/schools/{school}/certificate-regulation"

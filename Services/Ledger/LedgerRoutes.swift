@@ -23,10 +23,16 @@ struct LedgerRoutes {
         let desk = DeskForm(database: database, outbox: outbox)
         var book = RouteBook(service: "/ledger", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.page("/ledger/money", .seeMoney, about: .oneself) { try await PursePage(for: $0, database) }
-        book.page("/ledger/children/{child}/statement", .seeMoney, about: .child(parameter: "child")) {
+        book.page(
+            "/ledger/children/{child}/statement", .seeMoney, about: .child(parameter: "child"),
+            inputs: StatementInputs.all.and(Input.saved)
+        ) {
             try await StatementPage(for: $0, database)
         }
-        book.file("/ledger/children/{child}/statement.xlsx", .seeMoney, about: .child(parameter: "child"), holding: .noNames) {
+        book.file(
+            "/ledger/children/{child}/statement.xlsx", .seeMoney, about: .child(parameter: "child"), holding: .noNames,
+            inputs: StatementInputs.all
+        ) {
             try await StatementSheet.answer($0, database)
         }
         let ofSchool = RouteSubject.school(parameter: "school")
@@ -35,22 +41,24 @@ struct LedgerRoutes {
         book.page("/ledger/children/{child}/balance", .seeMoney, about: .child(parameter: "child")) {
             try await BalancePage(for: $0, database)
         }
-        book.page("/ledger/children/{child}/limit", .setLimit, about: .child(parameter: "child")) {
+        book.page("/ledger/children/{child}/limit", .setLimit, about: .child(parameter: "child"), inputs: Input.saved) {
             try await LimitPage(for: $0, database)
         }
-        book.post("/ledger/children/{child}/limit", .setLimit, about: .child(parameter: "child")) {
+        book.post("/ledger/children/{child}/limit", .setLimit, about: .child(parameter: "child"), inputs: LimitForm.limit.conditional) {
             try await limits.set($0)
         }
         book.form(
-            "/ledger/children/{child}/low-balance", .setLimit, about: .child(parameter: "child"),
+            "/ledger/children/{child}/low-balance", .setLimit, about: .child(parameter: "child"), inputs: LimitForm.below,
             again: { try await LimitPage(for: $0, database, wrong: $1) }
         ) { try await limits.setLow($0) }
         SpendingForPupil.add(to: &book, database, pages)
-        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool) { try await DeskPage.withWaiting(for: $0, database) }
-        book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child")) {
+        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.account.and(DeskInputs.done)) {
+            try await DeskPage.withWaiting(for: $0, database)
+        }
+        book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child"), inputs: DeskInputs.ofTopUp) {
             try await desk.topUp($0)
         }
-        book.post("/ledger/schools/{school}/staff-accounts/{number}/top-ups", .topUpAtDesk, about: ofSchool) {
+        book.post("/ledger/schools/{school}/staff-accounts/{number}/top-ups", .topUpAtDesk, about: ofSchool, inputs: DeskInputs.ofTopUp) {
             try await desk.topUpStaff($0)
         }
         StaffAccountPage.addRoutes(to: &book, database)
@@ -89,8 +97,9 @@ struct LedgerRoutes {
     /// Where terminals and banks knock (AC-03); whoever knocks proves who he is by a password and his address.
     private func addPartners(to book: inout RouteBook) {
         let door = PartnerDoor(database: database, outbox: outbox, logger: logger)
-        book.open(.get, "/ledger/partners/{partner}") { try await door.answer($0) }
-        book.open(.post, "/ledger/partners/{partner}") { try await door.answer($0) }
+        let fields: PartnerDoor.Fields = PartnerDoor.Fields()
+        book.open(.get, "/ledger/partners/{partner}", inputs: fields) { try await door.answer($0) }
+        book.open(.post, "/ledger/partners/{partner}", inputs: fields.and(fields.inQuery)) { try await door.answer($0) }
     }
 
     /// Receipts for cash, to print and to reverse (AC-04).
@@ -113,22 +122,25 @@ struct LedgerRoutes {
     private func addDeskDays(to book: inout RouteBook) {
         let database = database
         let days = DeskDayForm(database: database)
-        book.page("/ledger/desk/day", .topUpAtDesk, about: .anySchool) { try await DeskDayPage(for: $0, database) }
+        book.page("/ledger/desk/day", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.day) { try await DeskDayPage(for: $0, database) }
         book.post("/ledger/desk/day/{school}/{day}", .topUpAtDesk, about: .school(parameter: "school")) { try await days.close($0) }
         let settle = settle
-        book.page("/ledger/desk/cards", .topUpAtDesk, about: .anySchool) { try await CardDeskPage(for: $0, database) }
+        book.page("/ledger/desk/cards", .topUpAtDesk, about: .anySchool, inputs: CardRefundInputs.account) {
+            try await CardDeskPage(for: $0, database)
+        }
         book.page("/ledger/schools/{school}/card-payments/{payment}", .topUpAtDesk, about: .school(parameter: "school")) {
             try await CardDeskPaymentPage(for: $0, database, settle)
         }
         let refunds = CardRefundForm(database: database, outbox: outbox, settle: settle)
         book.form(
             "/ledger/schools/{school}/card-payments/{payment}/refunds", .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: CardRefundInputs.ofRefund,
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await refunds.giveBack($0) }
         let chargebacks = ChargebackForm(database: database, outbox: outbox, settle: settle)
         book.form(
-            "/ledger/schools/{school}/card-payments/{payment}/chargebacks", .topUpAtDesk,
-            about: .school(parameter: "school"), inputs: ChargebackForm.total.and(ChargebackForm.reason),
+            "/ledger/schools/{school}/card-payments/{payment}/chargebacks", .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: ChargebackForm.total.and(ChargebackForm.reason, FormKey.token),
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await chargebacks.enter($0) }
         book.askAgain(before: .post, "/ledger/schools/{school}/card-payments/{payment}/chargebacks")
@@ -168,15 +180,16 @@ struct LedgerRoutes {
             try await CardPage(for: $0, database, shops)
         }
         book.form(
-            "/ledger/children/{child}/top-up", .topUpByCard, about: .child(parameter: "child"),
-            inputs: CardInputs.amount.and(CardInputs.share).and(CardInputs.way),
+            "/ledger/children/{child}/top-up", .topUpByCard, about: .child(parameter: "child"), inputs: CardInputs.ofPayment,
             again: { try await CardPage(for: $0, database, shops, wrong: $1) }
         ) { try await cards.pay($0) }
         book.file(
             "/ledger/children/{child}/top-up/code.png", .topUpByCard, about: .child(parameter: "child"), holding: .noNames,
             inputs: CardInputs.amount
         ) { try await TransferCodePicture(database: database).download($0) }
-        book.get("/ledger/children/{child}/payments/{payment}", .topUpByCard, about: .child(parameter: "child")) {
+        book.get(
+            "/ledger/children/{child}/payments/{payment}", .topUpByCard, about: .child(parameter: "child"), inputs: CardInputs.isJustMade
+        ) {
             try await cards.show($0)
         }
         book.open(.post, "/ledger/acquiring/notifications") { try await cards.hear($0) }

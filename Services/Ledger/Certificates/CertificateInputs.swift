@@ -24,4 +24,6 @@ struct CertificateInputs: Inputs {
         return Input.day("chosen_on", .tr("A certified programme was chosen on"))
             .checked(error) { day, _ in day.year == year }.explained(error).optional
     }
+
+    var ofEntry: any Inputs { and(chosenOn(in: nil)) }
 }

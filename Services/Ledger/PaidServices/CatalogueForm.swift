@@ -8,7 +8,7 @@ import Web
 
 /// Entering a service, changing its price and terms, closing it; from the forms or by a program (ID-35).
 struct CatalogueForm {
-    private static let inputs = CatalogueInputs()
+    static let inputs = CatalogueInputs()
 
     let database: Database
     let outbox: Outbox

@@ -31,4 +31,6 @@ struct CatalogueInputs: Inputs {
     let audience = Input.raw(
         "audience", .tr("Grades and classes"), hint: .tr("For example 1–4, 7Б. Empty: the whole school.")
     ).or("")
+
+    var ofTerms: any Inputs { about.and(until, isPaidInHolidays, places, audience) }
 }

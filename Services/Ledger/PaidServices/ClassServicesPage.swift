@@ -148,7 +148,8 @@ extension ClassServicePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let classID = try visit.uuid("class")
         let serviceID = try visit.uuid("service")
-        let form = try await visit.formReader()
+        let sent: FormRenderer = try await FormRenderer(for: visit, errors: wrong)
+        let form: FormReader = sent.reader ?? FormReader(Form(values: [:]), for: visit)
         let asked = (form.has(ClassServiceForm.day) ? form : visit.queryReader)[ClassServiceForm.day] ?? visit.today
         let day = min(asked, visit.today)
         let read = try await database.read { tx -> Reading? in
@@ -198,7 +199,6 @@ extension ClassServicePage {
             children: children, hasChildren: !children.isEmpty, hasOpen: children.contains(where: \.isOpen),
             summary: returned == 0 ? counts : visit.tr("%@, refunded: %@", counts, returned), paid: paid, refused: refused)
         guard children.contains(where: \.mayBeMistake) else { return }
-        let sent = try await FormRenderer(for: visit, errors: wrong)
         mistake = Mistake(
             token: sent.token, path: Routes.address("/ledger/classes/{class}/services/{service}/mistakes", classID, serviceID),
             reason: sent.field(RefundInputs.reason), isUnfolded: visit.path.hasSuffix("/mistakes"))
@@ -207,9 +207,9 @@ extension ClassServicePage {
 
 /// Charging a class, from the page or by a program: each child by himself (D-02).
 struct ClassServiceForm {
-    fileprivate static let day = Input.day("day").explained(.tr("Enter a date."))
+    static let day = Input.day("day").explained(.tr("Enter a date."))
     /// The children who are ticked; a value that is no identifier is skipped.
-    fileprivate static let children = Input.raw("child").many
+    static let children = Input.raw("child").many
 
     let database: Database
     let outbox: Outbox

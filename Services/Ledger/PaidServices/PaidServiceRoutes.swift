@@ -21,6 +21,7 @@ struct PaidServiceRoutes {
         }
         book.form(
             "/ledger/children/{child}/services/{service}/subscription", .subscribeServices, about: .child(parameter: "child"),
+            inputs: SubscriptionForm.agreed.conditional.and(FormKey.token),
             again: { try await ServicePage(for: $0, database, wrong: $1) }
         ) { try await subscriptions.subscribe($0) }
         book.form(
@@ -34,9 +35,12 @@ struct PaidServiceRoutes {
     private func addCatalogue(to book: inout RouteBook) {
         let database = database
         let catalogue = CatalogueForm(database: database, outbox: outbox)
-        book.page("/ledger/catalogue", .manageServices, about: .anySchool) { try await CataloguePage(for: $0, database) }
+        book.page("/ledger/catalogue", .manageServices, about: .anySchool, inputs: CatalogueInputs.school) {
+            try await CataloguePage(for: $0, database)
+        }
         book.form(
             "/ledger/schools/{school}/services", .manageServices, about: .school(parameter: "school"),
+            inputs: CatalogueForm.inputs.and(FormKey.token),
             again: { try await CataloguePage(for: $0, database, wrong: $1) }
         ) { try await catalogue.offer($0) }
         book.page("/ledger/schools/{school}/services/{service}", .manageServices, about: .school(parameter: "school")) {
@@ -44,10 +48,12 @@ struct PaidServiceRoutes {
         }
         book.form(
             "/ledger/schools/{school}/services/{service}/price", .manageServices, about: .school(parameter: "school"),
+            inputs: CatalogueForm.inputs.price,
             again: { try await CatalogueServicePage(for: $0, database, wrong: $1) }
         ) { try await catalogue.changePrice($0) }
         book.form(
             "/ledger/schools/{school}/services/{service}/terms", .manageServices, about: .school(parameter: "school"),
+            inputs: CatalogueForm.inputs.ofTerms,
             again: { try await CatalogueServicePage(for: $0, database, wrong: $1) }
         ) { try await catalogue.changeTerms($0) }
         book.post("/ledger/schools/{school}/services/{service}/end", .manageServices, about: .school(parameter: "school")) {
@@ -59,11 +65,15 @@ struct PaidServiceRoutes {
         let database = database
         let lessons = ClassServiceForm(database: database, outbox: outbox)
         book.page("/ledger/class-services", .chargeServices, about: .anySchool) { try await ClassServicesPage(for: $0, database) }
-        book.page("/ledger/classes/{class}/services/{service}", .chargeServices, about: .schoolClass(parameter: "class")) {
+        book.page(
+            "/ledger/classes/{class}/services/{service}", .chargeServices, about: .schoolClass(parameter: "class"),
+            inputs: ClassServiceForm.day
+        ) {
             try await ClassServicePage(for: $0, database)
         }
         book.form(
             "/ledger/classes/{class}/services/{service}", .chargeServices, about: .schoolClass(parameter: "class"),
+            inputs: ClassServiceForm.day.and(ClassServiceForm.children),
             again: { try await ClassServicePage(for: $0, database, wrong: $1) }
         ) { try await lessons.charge($0) }
         let mistakes = LessonMistakeForm(database: database, outbox: outbox)

@@ -57,7 +57,7 @@ extension ServicePage {
         let known = reading.subscription(to: id)
         // What is offered to others is not there for him.
         guard known != nil || reading.offered.contains(id) else { throw Problem.notFound }
-        let form = try await visit.formReader()
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: wrong)
         let today = reading.account.today
         let running = known.flatMap { $0.endsOn == nil ? $0 : nil }
         let isFull = service.placesLeft == 0 && !(known?.isAlive(on: today) ?? false)
@@ -85,7 +85,7 @@ extension ServicePage {
                 visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm))
             },
             offer: closed == nil && running == nil
-                ? Self.offer(service, known, reading, form[FormKey.token], wrong, visit) : nil,
+                ? Self.offer(service, known, reading, form.reader?[FormKey.token], wrong, visit) : nil,
             leave: leave, closed: closed, wrong: wrong["id"] ?? wrong["agreed"] ?? wrong["service"],
             charges: charges.map { ServiceChargeShown($0, reading, mayAskRefund: mayAskRefund, for: visit) }, hasCharges: !charges.isEmpty,
             backPath: Routes.address("/ledger/children/{child}/services", child), balanceText: visit.money(reading.account.balance))
@@ -158,7 +158,7 @@ extension ServicePage {
 /// Subscribing and unsubscribing, from the page or by a program.
 struct SubscriptionForm {
     /// The sum that the page has shown. `SubscribeChild` compares it with what is due.
-    private static let agreed = Input.sum("agreed", in: (Money.zero - .mostWritten)...Money.mostWritten)
+    static let agreed = Input.sum("agreed", in: (Money.zero - .mostWritten)...Money.mostWritten)
 
     let database: Database
     let outbox: Outbox

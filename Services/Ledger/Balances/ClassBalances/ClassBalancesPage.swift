@@ -36,7 +36,7 @@ struct ClassBalancesPage: Page {
 }
 
 extension ClassBalancesPage {
-    private static let askedClass = Input.identifier("class")
+    static let askedClass = Input.identifier("class")
 
     init(for visit: Visit, _ database: Database) async throws {
         let asked = visit.query(Self.askedClass)

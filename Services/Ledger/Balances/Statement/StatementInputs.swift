@@ -9,4 +9,6 @@ enum StatementInputs {
     static let last = Input.day("to")
     static let kind = Input.choice("kind", of: StatementKind.allCases)
     static let method = Input.choice("method", of: TopUpMethod.allCases)
+
+    static let all: any Inputs = month.and(first, last, kind, method)
 }

@@ -16,4 +16,7 @@ enum CashOutInputs {
     static let answer = Input.recorded(
         "answer", .tr("Why not"), maximumLength: AskRefund.longestReason,
         error: .tr("Say in a sentence why the money is not paid out."))
+
+    /// Without a way the money is paid at the cash desk. Only a transfer needs an account, as one text or in separate fields.
+    static let ofRequest: any Inputs = amount.and(FormKey.token, way.and(details, FamilyBankInputs.all).conditional)
 }

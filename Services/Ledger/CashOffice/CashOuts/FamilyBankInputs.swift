@@ -5,6 +5,7 @@ import Web
 /// The fields in which a family names its bank account. A request keeps them as one text, as programs send it.
 enum FamilyBankInputs {
     private static let party = BankPartyInputs(isPerson: true)
+    static let all: any Inputs = party.name.and(party.account, party.bic, party.bank, party.correspondent)
 
     /// The fields, none of which a browser demands: the cash desk needs none.
     static func fields(_ form: FormRenderer) -> [Field] {

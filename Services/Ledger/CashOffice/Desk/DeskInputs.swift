@@ -10,4 +10,6 @@ enum DeskInputs {
     /// The top-up that was just made.
     static let done = Input.identifier("done")
     static let day = Input.day("day")
+
+    static let ofTopUp: any Inputs = amount.and(receipt, FormKey.token)
 }

@@ -57,18 +57,27 @@ struct FundingRoutes {
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in
             try await MonthlyRegisterPage(.payer, for: visit, database, errors: errors)
         }
-        book.form("\(register)/closing", .payCertificates, about: school, inputs: RegisterForms.seen, again: again) {
+        book.form(
+            "\(register)/closing", .payCertificates, about: school, inputs: RegisterForms.seen.conditional.and(month.inQuery),
+            again: again
+        ) {
             try await forms.close($0)
         }
         book.form(
-            "\(register)/corrections", .payCertificates, about: school, inputs: CorrectionPreview.inputs, again: again
+            "\(register)/corrections", .payCertificates, about: school,
+            inputs: CorrectionPreview.inputs.and(RegisterForms.seen.conditional, month.inQuery),
+            again: again
         ) { try await forms.correct($0) }
-        book.form("\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment, again: again) {
+        book.form(
+            "\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment.and(month.inQuery),
+            again: again
+        ) {
             try await forms.pay($0)
         }
         book.form(
             "\(register)/payments/{remittance}/reversal", .payCertificates, about: school,
-            inputs: RegisterForms.whyReversed, again: again
+            inputs: RegisterForms.whyReversed.and(month.inQuery),
+            again: again
         ) { try await forms.reverse($0) }
         book.file("\(register)/payments/{remittance}/order.txt", .payCertificates, about: school, holding: .noNames) {
             try await forms.order($0)
@@ -79,7 +88,7 @@ struct FundingRoutes {
         ) { try await RegisterDetailsPage(for: $0, database) }
         book.form(
             "\(register)/details", .payCertificates, about: school,
-            inputs: RegisterForms.side.and(RegisterForms.details).and(IncludedVAT.input),
+            inputs: RegisterForms.side.and(RegisterForms.details, IncludedVAT.input, month.inQuery),
             again: { try await RegisterDetailsPage(for: $0, database, errors: $1) }
         ) { try await forms.saveDetails($0) }
         book.askAgain(before: .post, "\(register)/details", "\(register)/payments")

@@ -20,8 +20,7 @@ struct RecountForm {
             try await RecountPage(for: $0, database)
         }
         book.form(
-            "/ledger/schools/{school}/recount", .closeMealMonth, about: school,
-            inputs: CorrectionPreview.inputs,
+            "/ledger/schools/{school}/recount", .closeMealMonth, about: school, inputs: CorrectionPreview.inputs.and(Self.month.inQuery),
             again: { try await RecountPage(for: $0, database, errors: $1) }
         ) { try await confirm($0) }
         book.awaitUpgrade(of: ["canteen", "notifier"], to: "0.5.0", at: "/ledger/schools/{school}/recount", database)

@@ -23,4 +23,6 @@ struct SubsidyInputs: Inputs {
         case .once: Phrase.tr("once")
         }
     }
+
+    var ofGrant: any Inputs { and(purpose.conditional, rhythm.conditional, FormKey.token) }
 }

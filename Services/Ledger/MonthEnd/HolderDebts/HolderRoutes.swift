@@ -17,7 +17,7 @@ struct HolderRoutes {
         let orders: String = "/ledger/schools/{school}/holders/debts/{debt}/orders"
         book.page(holders, .closeMealMonth, about: school, inputs: Input.saved) { try await HoldersPage(for: $0, database) }
         book.form(
-            holders, .closeMealMonth, about: school, inputs: HolderForm.inputs,
+            holders, .closeMealMonth, about: school, inputs: HolderForm.inputs.and(HolderForm.inputs.agent.conditional),
             again: { try await HoldersPage(for: $0, database, errors: $1) }
         ) { [outbox] in try await HolderForm.save($0, database, outbox) }
         book.page("\(holders)/name", .keepContracts, about: school) { try await HolderNamePage(for: $0, database) }

@@ -30,7 +30,8 @@ struct PayoutRoutes {
         ) { try await form.file($0) }
         book.form(
             "/ledger/schools/{school}/payouts/{payout}/payment", .closeMealMonth, about: school,
-            inputs: PayoutForm.marking, again: { try await PayoutPage(for: $0, database, errors: $1) }
+            inputs: PayoutForm.marking.and(PayoutForm.marking.paper.conditional),
+            again: { try await PayoutPage(for: $0, database, errors: $1) }
         ) { try await form.mark($0) }
         book.post("/ledger/schools/{school}/payouts/{payout}/unmarking", .closeMealMonth, about: school) {
             try await form.unmark($0)
@@ -53,7 +54,7 @@ struct PayoutRoutes {
             try await ProviderPage(for: $0, database)
         }
         book.form(
-            orders, .closeMealMonth, about: school, inputs: ProviderForm.ordering,
+            orders, .closeMealMonth, about: school, inputs: ProviderForm.ordering.and(ProviderForm.ordering.payee.conditional),
             again: { try await ProviderPage(for: $0, database, errors: $1) }
         ) { try await form.order($0) }
         book.file("\(orders)/{disbursement}/order.txt", .closeMealMonth, about: school, holding: .noNames) {

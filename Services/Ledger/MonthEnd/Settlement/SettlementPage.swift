@@ -87,6 +87,7 @@ struct SettlementPage: Page {
 extension SettlementPage {
     private static let askedSchool = Input.identifier("school")
     private static let askedMonth = Input.month("month")
+    static let query: any Inputs = askedSchool.and(askedMonth)
 
     private struct Reading: Sendable {
         let schools: [UUID]

@@ -48,7 +48,9 @@ struct SupplierRoutes {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
         let contracts: String = "/ledger/schools/{school}/supplier/contracts"
-        book.page(contracts, .closeMealMonth, about: school) { try await PartyPage(for: $0, database, isNew: true) }
+        book.page(contracts, .closeMealMonth, about: school, inputs: MealContract.input.and(Input.saved)) {
+            try await PartyPage(for: $0, database, isNew: true)
+        }
         book.form(
             contracts, .closeMealMonth, about: school, inputs: PartyForm.inputs,
             again: { try await PartyPage(for: $0, database, isNew: true, errors: $1) }

@@ -24,7 +24,9 @@ struct AutoTopUpForms: Sendable {
             inputs: AutoTopUpInputs().and(ConsentInputs()).and(FormKey.token),
             again: { try await AutoTopUpPage(for: $0, database, settle?.shops, errors: $1) }
         ) { try await agree($0) }
-        book.get("/ledger/children/{child}/auto-top-up/bank", .topUpByCard, about: child) { try await showLinking($0) }
+        book.get(
+            "/ledger/children/{child}/auto-top-up/bank", .topUpByCard, about: child, inputs: AutoTopUpInputs().and(CardInputs.isJustMade)
+        ) { try await showLinking($0) }
         book.post("/ledger/children/{child}/auto-top-up/stop", .topUpByCard, about: child) { try await stop($0) }
         book.post("/ledger/children/{child}/auto-top-up/resumption", .topUpByCard, about: child) {
             try await resume($0)

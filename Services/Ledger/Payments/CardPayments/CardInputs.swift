@@ -16,6 +16,8 @@ enum CardInputs {
         hint: .tr("The bank sends receipts there. We keep the address only as long as they are needed.")
     ).assisted(type: "email", autocomplete: "email")
     static let isJustMade = Input.tick("go", value: "1")
+
+    static let ofPayment: any Inputs = amount.and(share, way, fee.conditional, email.conditional, FormKey.token)
 }
 
 /// The fields in which the desk finds a card payment and returns it.
@@ -28,4 +30,6 @@ enum CardRefundInputs {
         error: .tr("Say in a sentence why the money goes back."))
     static let email = Input.raw("email", .tr("E-mail for the receipt of the return"), isTrimmed: true)
         .assisted(type: "email", autocomplete: "off")
+
+    static let ofRefund: any Inputs = amount.and(reason, email.conditional, FormKey.token)
 }

@@ -10,6 +10,17 @@ import Web
 ///
 /// Whatever fails here is answered with «ask again later», because the payer's cash is in the machine already.
 struct PartnerDoor {
+    /// The fields of all dialects, of which each request has a few. The row stands for any other name, because a signature covers
+    /// all that was sent, and names may come in capitals.
+    struct Fields: Inputs {
+        private static let names: [String] = [
+            "account", "action", "amount", "cancel_txn_id", "command", "date", "hash", "number", "pay_date", "pay_id", "receipt", "sum",
+            "txn_date", "txn_id", "{row}",
+        ]
+
+        let all: [Input<String>] = Fields.names.map { Input<String>.raw($0, isTrimmed: true).or("") }
+    }
+
     let database: Database
     let outbox: Outbox
     let logger: Logger

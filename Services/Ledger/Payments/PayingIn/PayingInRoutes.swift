@@ -27,7 +27,7 @@ struct PayingInRoutes {
             try await ShopPage(for: $0, database, shops)
         }
         book.form(
-            shop, .topUpAtDesk, about: school, inputs: ShopForm.inputs,
+            shop, .topUpAtDesk, about: school, inputs: ShopForm.ofSaving,
             again: { [database, shops] in try await ShopPage(for: $0, database, shops, errors: $1) }
         ) { [database, outbox, shops] in try await ShopForm.save($0, database, outbox, shops) }
         book.post(removal, .topUpAtDesk, about: school) { [database, outbox, shops] in

@@ -22,6 +22,7 @@ struct ShopForm: Inputs {
 
     /// Stands for the secret while the accountant proves who she is. It opens only for the same shop in the same session.
     private static let sealed: Input<String> = Input.raw("sealed")
+    static let ofSaving: any Inputs = inputs.number.and(inputs.secret.conditional, sealed.conditional)
 
     static func save(
         _ visit: Visit, _ database: Database, _ outbox: Outbox, _ shops: CardShops?

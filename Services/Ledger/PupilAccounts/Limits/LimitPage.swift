@@ -50,8 +50,8 @@ extension LimitPage {
 
 /// Setting the limit from the form or by a program.
 struct LimitForm {
-    private static let limit = Input.raw("limit", isTrimmed: true)
-    fileprivate static let below = Input.sum(
+    static let limit = Input.raw("limit", isTrimmed: true)
+    static let below = Input.sum(
         "below", .tr("Notify me when the balance falls below"), upTo: SetLowBalance.most,
         hint: .tr("Leave empty for no alert. We tell you once when a purchase takes the balance below it.")
     ).explained(

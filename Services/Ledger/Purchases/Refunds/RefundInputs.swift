@@ -14,4 +14,6 @@ enum RefundInputs {
     static let answer = Input.recorded(
         "answer", .tr("Why not"), maximumLength: AskRefund.longestReason,
         error: .tr("Say in a sentence why the money is not given back."))
+
+    static let ofRequest: any Inputs = amount.optional.and(lines, reason, FormKey.token)
 }

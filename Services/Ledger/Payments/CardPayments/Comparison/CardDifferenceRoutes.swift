@@ -27,7 +27,7 @@ struct CardDifferenceRoutes: Sendable {
         }
         book.form(
             "/ledger/schools/{school}/card-differences", .topUpAtDesk, about: school,
-            inputs: Self.difference.and(Self.decision).and(Self.account),
+            inputs: Self.difference.and(Self.decision, Self.account.conditional),
             again: { try await CardDifferencesPage(for: $0, database, shops, wrong: $1) }
         ) { try await decide($0) }
     }
