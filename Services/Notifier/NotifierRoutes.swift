@@ -17,24 +17,22 @@ struct NotifierRoutes {
         let (letters, unsubscribing) = (LetterForm(database: database), Unsubscribing(database: database))
         let outbox: Outbox = parts.outbox
         var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
-        book.start("/notifier/home", .seeHome) { try await HomePage(for: $0, database, pages.catalogue) }
+        book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) { try await HomePage(for: $0, database, pages.catalogue) }
         // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
-        book.page("/notifier/children", .seeHome, about: .oneself) {
+        book.page("/notifier/children", .seeHome, about: .oneself, inputs: HomePage.askedDay) {
             try await HomePage(for: $0, database, pages.catalogue)
         }
         book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/family-changes", .seeHome, about: .oneself) { try await FamilyChangesPage(for: $0, database, pages.catalogue) }
         // The other parent opens this page after an anonymous answer, and its size depends on the child's name.
         book.omitFromLog(pathsContaining: FamilyChanges.address)
-        book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child")) {
+        book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child"), inputs: HomePage.askedDay) {
             try await KidPage(for: $0, database, pages.catalogue)
         }
         book.live("/notifier/live", .seeHome, about: .oneself, inputs: LivePage.Shown()) {
             try await LivePage(database: database, pages: pages).events(ofFamily: $0)
         }
-        book.live(
-            "/notifier/children/{child}/live", .seeFeed, about: .child(parameter: "child"), inputs: LivePage.drawnAt
-        ) { visit in
+        book.live("/notifier/children/{child}/live", .seeFeed, about: .child(parameter: "child")) { visit in
             let child = try visit.uuid("child")
             return LivePage(database: database, pages: pages).events(of: child, for: visit)
         }

@@ -33,7 +33,9 @@ struct MessageRoutes: Sendable {
         book.form(
             "/notifier/messages", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: SendMessage.inputs,
             again: { try await WriteMessagePage(for: $0, database, errors: $1) }, { try await sending.send($0) })
-        book.post("/notifier/messages/marked", .readMessages, about: .oneself, inputs: Self.marking) { try await mark($0) }
+        book.post("/notifier/messages/marked", .readMessages, about: .oneself, inputs: Self.marking.and(Self.marking.place.conditional)) {
+            try await mark($0)
+        }
         book.page("/notifier/messages/log", .seeCorrespondence, about: .anySchool, inputs: CorrespondencePage.day) {
             try await CorrespondencePage(for: $0, database)
         }
@@ -41,9 +43,9 @@ struct MessageRoutes: Sendable {
             try await MessageHoursPage(for: $0, database)
         }
         book.form(
-            "/notifier/messages/hours", .readMessages, about: .oneself, inputs: SetMessageHours.inputs,
-            again: { try await MessageHoursPage(for: $0, database, errors: $1) }, { try await SetMessageHours(database: database).save($0) }
-        )
+            "/notifier/messages/hours", .readMessages, about: .oneself, inputs: SetMessageHours.inputs.conditional,
+            again: { try await MessageHoursPage(for: $0, database, errors: $1) },
+            { try await SetMessageHours(database: database).save($0) })
         let live: LiveThreads = LiveThreads(database: database, pages: copies.pages)
         book.live("/notifier/messages/live", .readMessages, about: .oneself, inputs: MailboxPlace.query) { live.list($0) }
         book.page("/notifier/messages/{message}", .readMessages, about: .oneself, inputs: Input<Bool>.done.and(MailboxPlace.query)) {
@@ -54,7 +56,8 @@ struct MessageRoutes: Sendable {
         }
         book.form(
             "/notifier/messages/{message}/replies", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
-            inputs: ReplyForm.Fields(), again: { try await sending.refusedReply($0, $1) }, { try await sending.reply($0) })
+            inputs: ReplyForm.Fields().and(SendMessage.inputs.subject, MailboxPlace.query.inQuery),
+            again: { try await sending.refusedReply($0, $1) }, { try await sending.reply($0) })
         book.get("/notifier/messages/{message}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 

@@ -224,7 +224,7 @@ struct KidPage: Page {
 
 extension HomePage {
     /// The day that is shown in place of today.
-    fileprivate static let askedDay = Input.day("day")
+    static let askedDay = Input.day("day")
 
     private struct Read: Sendable {
         let days: [ChildDay]

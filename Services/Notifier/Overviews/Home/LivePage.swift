@@ -14,8 +14,6 @@ struct LivePage: Sendable {
         let version: Input<String?> = Input.raw("version", cutTo: 100).optional
     }
 
-    /// Pages of release 1.0.0 send it to the stream of one child, which does not depend on it.
-    static let drawnAt: Input<Int?> = Input.whole("drawn", in: 0...9_999_999_999).optional
     /// An event without data makes the browser load the page again.
     private static let reload: ServerEvent = ServerEvent("kid", "")
 

@@ -29,7 +29,7 @@ struct EveningRoutes: Sendable {
             again: { try await staff.open($0, errors: $1) }, { try await family.propose($0) })
         book.form(
             "/notifier/evenings/{evening}/confirmation", .readMessages, about: .oneself,
-            inputs: MeetingInputs.held.and(MeetingInputs.pairs),
+            inputs: MeetingInputs.held,
             again: { try await staff.open($0, errors: $1) }, { try await family.confirm($0) })
         book.form(
             "/notifier/evenings/{evening}/move", .readMessages, about: .oneself,

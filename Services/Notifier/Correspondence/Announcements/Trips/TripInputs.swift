@@ -32,6 +32,13 @@ struct TripInputs: Inputs {
 
     /// The most days between the first day and the last.
     static let longest = 30
+
+    /// The classes of a published trip cannot be changed.
+    var ofChange: any Inputs {
+        headline.and(
+            destination, from, until, leavesAt, returnsAt, deadline, price, cancelsMeals, asksContact, notes, consent, allowsSecondStep,
+            rewording)
+    }
 }
 
 /// The fields of a parent's answer.

@@ -29,9 +29,8 @@ struct TripRoutes: Sendable {
             try await WriteTripPage(changing: $0.uuid("trip"), for: $0, database)
         }
         book.form(
-            "/notifier/trips/{trip}", .writeAnnouncements, about: .anySchool, inputs: WriteTrip.inputs,
-            again: { try await WriteTripPage(changing: $0.uuid("trip"), for: $0, database, errors: $1) },
-            { try await writing.change($0) })
+            "/notifier/trips/{trip}", .writeAnnouncements, about: .anySchool, inputs: WriteTrip.inputs.ofChange,
+            again: { try await WriteTripPage(changing: $0.uuid("trip"), for: $0, database, errors: $1) }, { try await writing.change($0) })
         book.post("/notifier/trips/{trip}/end", .writeAnnouncements, about: .anySchool) { try await writing.cancel($0) }
         book.post("/notifier/trips/{trip}/reminder", .writeAnnouncements, about: .anySchool) {
             try await writing.remind($0)
@@ -44,8 +43,8 @@ struct TripRoutes: Sendable {
             again: { try await TripPage(for: $0, database, catalogue, errors: $1) }, { try await answering.enterPaper($0) })
         book.form(
             "/notifier/children/{child}/trips/{trip}/answer", .answerQuestions, about: .child(parameter: "child"),
-            inputs: AnswerTrip.inputs, again: { try await TripPage(for: $0, database, catalogue, errors: $1) },
-            { try await answering.answer($0) })
+            inputs: AnswerTrip.inputs.and(AnswerTrip.inputs.terms.conditional),
+            again: { try await TripPage(for: $0, database, catalogue, errors: $1) }, { try await answering.answer($0) })
         book.file(
             "/notifier/trips/{trip}/consents.pdf", .writeAnnouncements, about: .anySchool, holding: .names(.tripPapers)
         ) { try await TripPapers(for: $0, database).consents() }
