@@ -50,7 +50,7 @@ extension UploadReceiver {
     public func addUploadRoutes(to book: inout RouteBook) {
         let endpoint = endpoint
         let permission = endpoint.permission
-        func withOwner(_ inputs: any Inputs) -> any Inputs { endpoint.ownerQuery.map { inputs.and($0) } ?? inputs }
+        func withOwner(_ inputs: any Inputs) -> any Inputs { endpoint.ownerQuery.map { inputs.and($0.inQuery) } ?? inputs }
         book.form(
             endpoint.path, permission, about: endpoint.subject, most: endpoint.maximumFormBytes,
             inputs: withOwner(endpoint.uploadInputs), again: { try await uploadPage($0, errors: $1) }
@@ -60,7 +60,7 @@ extension UploadReceiver {
             try await columnsPage($0, errors: FieldErrors())
         }
         book.form(
-            columns, permission, about: endpoint.subject, inputs: withOwner(ColumnQuestion.inputs),
+            columns, permission, about: endpoint.subject, inputs: withOwner(ColumnQuestion.inputs.conditional),
             again: { try await columnsPage($0, errors: $1) }
         ) { try await chooseColumns($0) }
         book.markImport(from: endpoint.path, database)

@@ -167,7 +167,11 @@ public struct ListDoor: Sendable {
         let inputs = ListInputs(self)
         var endpoint = ImportEndpoint(path, parameter: "list", permission, file: inputs.file)
         endpoint.query = inputs.about
-        endpoint.uploadInputs = reading.unpacking == nil ? inputs : inputs.and(SchoolInZip.input)
+        if let chosen = inputs.about {
+            endpoint.uploadInputs = about?.unchosen == nil ? inputs.file.and(chosen) : inputs.file.and(chosen.conditional)
+        } else if reading.unpacking != nil {
+            endpoint.uploadInputs = inputs.file.and(SchoolInZip.input)
+        }
         return endpoint
     }
 
