@@ -67,7 +67,7 @@ struct JournalRoutes {
         }
         book.post(
             "/journal/children/{child}/remarks/{remark}/withdrawal", .enterLessons, about: .child(parameter: "child"),
-            inputs: RemarkForm.inputs.lesson
+            inputs: RemarkForm.inputs.lesson.inQuery
         ) {
             try await remarks.withdraw($0)
         }

@@ -30,13 +30,16 @@ package enum ArchiveRoutes {
                 return try volume.answer(titled: other?.title(visit), visit, in: tx)
             }
         }
-        book.post("/journal/schools/{school}/archive/storing", .keepArchive, about: school, inputs: year) { try await forms.store($0) }
+        book.post("/journal/schools/{school}/archive/storing", .keepArchive, about: school, inputs: year.inQuery) {
+            try await forms.store($0)
+        }
         book.form(
-            "/journal/schools/{school}/archive/terms", .keepArchive, about: school, inputs: ArchiveInputs.terms.and(year),
+            "/journal/schools/{school}/archive/terms", .keepArchive, about: school, inputs: ArchiveInputs.terms.and(year.inQuery),
             again: { try await ArchivePage(for: $0, database, errors: $1) }
         ) { try await forms.setTerms($0) }
         book.form(
-            "/journal/schools/{school}/archive/removal", .keepArchive, about: school, inputs: ArchiveInputs.removal.and(year),
+            "/journal/schools/{school}/archive/removal", .keepArchive, about: school,
+            inputs: ArchiveInputs.removal.basis.and(ArchiveInputs.removal.kind.inQuery, year.inQuery),
             again: { try await ArchivePage(for: $0, database, errors: $1) }
         ) { try await forms.remove($0) }
     }

@@ -33,7 +33,7 @@ package struct GradebookForm: Sendable {
     /// Declares the form's route for one way of naming a lesson.
     package func add(to book: inout RouteBook, _ path: String, about subject: RouteSubject) {
         book.form(
-            path, .enterLessons, about: subject, most: AttachedFile.mostOfForm, inputs: Self.inputs.and(LessonLock.correction),
+            path, .enterLessons, about: subject, most: AttachedFile.mostOfForm, inputs: Self.inputs.and(LessonLock.correction.conditional),
             again: { try await refused($0, $1, at: nil) }
         ) { visit in try await save(visit, at: nil, leadingTo: nil) { $0 } }
     }

@@ -103,32 +103,37 @@ package enum ResultRoutes {
     {
         let results = SubjectResultForm(database: database, outbox: outbox)
         let query = SubjectResultForm.inputs.choice.and(Input.saved)
+        let fields: any Inputs = SubjectResultForm.inputs.and(SubjectResultForm.inputs.choice.conditional)
         book.page("/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"), inputs: query) {
             try await SubjectResultsPage(for: $0, database)
         }
         book.form(
-            "/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"), inputs: SubjectResultForm.inputs,
+            "/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"), inputs: fields,
             again: { try await SubjectResultsPage(for: $0, database, errors: $1) }
         ) { try await results.save($0) }
         book.page("/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: query) {
             try await SubjectResultsPage(for: $0, database)
         }
         book.form(
-            "/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: SubjectResultForm.inputs,
+            "/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: fields,
             again: { try await SubjectResultsPage(for: $0, database, errors: $1) }
         ) { try await results.save($0) }
         let periods = PeriodForms(database: database, copies: KeepReports(kinds: reports, database: database))
-        book.page("/journal/periods", .closePeriods, about: .anySchool, inputs: PeriodsPage.query.and(Input.saved)) {
+        book.page("/journal/periods", .closePeriods, about: .anySchool, inputs: PeriodsPage.query.ofPage) {
             try await PeriodsPage(for: $0, database)
         }
-        book.post("/journal/schools/{school}/closings", .closePeriods, about: .school(parameter: "school")) { try await periods.close($0) }
+        let period: any Inputs = PeriodsPage.query.ofForm
+        book.post("/journal/schools/{school}/closings", .closePeriods, about: .school(parameter: "school"), inputs: period) {
+            try await periods.close($0)
+        }
         book.form(
             "/journal/schools/{school}/closings/withdrawal", .closePeriods, about: .school(parameter: "school"),
-            inputs: PeriodForms.takingBack,
+            inputs: PeriodForms.takingBack.and(period),
             again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), errors: $1) }
         ) { try await periods.takeBack($0) }
         book.form(
-            "/journal/schools/{school}/openings", .closePeriods, about: .school(parameter: "school"), inputs: PeriodForms.opening,
+            "/journal/schools/{school}/openings", .closePeriods, about: .school(parameter: "school"),
+            inputs: PeriodForms.opening.and(period),
             again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), errors: $1) }
         ) { try await periods.open($0) }
         book.form(

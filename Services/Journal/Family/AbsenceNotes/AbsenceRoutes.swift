@@ -27,7 +27,7 @@ package enum AbsenceRoutes {
             try await forms.send($0)
         }
         book.form(
-            "/journal/children/{child}/absence/{note}", .sendAbsenceNotes, about: child, inputs: inputs.and(AbsenceInputs.note),
+            "/journal/children/{child}/absence/{note}", .sendAbsenceNotes, about: child, inputs: inputs.and(inputs.days.conditional),
             again: again
         ) { try await forms.correct($0) }
         book.post("/journal/children/{child}/absence/{note}/withdrawal", .sendAbsenceNotes, about: child) { try await forms.withdraw($0) }

@@ -25,11 +25,12 @@ package enum SchoolTodayRoutes {
         book.page("/journal/schools/{school}/absent", .seeSchoolToday, about: school, inputs: AbsentPupilsPage.grade) {
             try await AbsentPupilsPage(for: $0, database)
         }
-        book.page("/journal/schools/{school}/teachers", .seeSchoolToday, about: school, inputs: TeachersProgressPage.query) {
+        book.page("/journal/schools/{school}/teachers", .seeSchoolToday, about: school, inputs: TeachersProgressPage.query(at: .school)) {
             try await TeachersProgressPage(.school, for: $0, database)
         }
         book.page(
-            "/journal/classes/{class}/teachers", .seeClassToday, about: .schoolClass(parameter: "class"), inputs: TeachersProgressPage.query
+            "/journal/classes/{class}/teachers", .seeClassToday, about: .schoolClass(parameter: "class"),
+            inputs: TeachersProgressPage.query(at: .schoolClass)
         ) { try await TeachersProgressPage(.schoolClass, for: $0, database) }
         book.page("/journal/schools/{school}/search", .seeSchoolToday, about: school, inputs: SchoolSearchPage.typed) {
             try await SchoolSearchPage(for: $0, database)

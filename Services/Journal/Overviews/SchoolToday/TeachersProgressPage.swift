@@ -49,9 +49,10 @@ struct TeachersProgressPage: Page {
 }
 
 extension TeachersProgressPage {
-    static let query = ReportScope.query.and(RemindTeachers.reminded)
     private static let maximumShown = 20
     private static let maximumLate = 4
+
+    static func query(at door: ReportLevel.Kind) -> any Inputs { ReportScope.query.ofScope(at: door).and(RemindTeachers.reminded) }
 
     static func address(_ school: UUID, teacher: UUID? = nil) -> String {
         KeepingReport.address(ReportAddress(school: school, level: .school, filter: ReportFilter(teacher: teacher)))

@@ -11,7 +11,8 @@ enum GroupRoutes {
         let group = RouteSubject.group(parameter: "group")
         book.page("/journal/groups", .seeGroups, about: .anySchool) { try await GroupsPage(for: $0, database) }
         book.form(
-            "/journal/schools/{school}/groups", .manageGroups, about: .school(parameter: "school"), inputs: GroupInputs.founding,
+            "/journal/schools/{school}/groups", .manageGroups, about: .school(parameter: "school"),
+            inputs: GroupInputs.founding.and(Input.askedSubject),
             again: { try await GroupsPage(for: $0, database, errors: $1) }
         ) { try await forms.found($0) }
 
@@ -20,13 +21,16 @@ enum GroupRoutes {
         }
         let classAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await ClassGroupsPage(for: visit, database, errors: errors)
         }
-        book.form("/journal/classes/{class}/groups", .manageGroups, about: schoolClass, inputs: GroupInputs.placing, again: classAgain) {
+        let placing: any Inputs = GroupInputs.placing.and(GroupInputs.placing.subject.conditional)
+        book.form("/journal/classes/{class}/groups", .manageGroups, about: schoolClass, inputs: placing, again: classAgain) {
             try await forms.place($0)
         }
-        book.form("/journal/classes/{class}/divisions", .manageGroups, about: schoolClass, inputs: GroupInputs.dividing, again: classAgain)
-        { try await forms.divide($0) }
+        let dividing: any Inputs = GroupInputs.dividing.and(Input.askedSubject)
+        book.form("/journal/classes/{class}/divisions", .manageGroups, about: schoolClass, inputs: dividing, again: classAgain) {
+            try await forms.divide($0)
+        }
         book.form(
-            "/journal/classes/{class}/divided-lessons", .manageTimetable, about: schoolClass, inputs: DivideLessonsForm.inputs,
+            "/journal/classes/{class}/divided-lessons", .manageTimetable, about: schoolClass, inputs: DivideLessonsForm.inputs.conditional,
             again: classAgain
         ) { try await DivideLessonsForm(database: database, outbox: outbox).save($0) }
 
@@ -43,13 +47,14 @@ enum GroupRoutes {
         book.form("/journal/groups/{group}/purpose", .manageGroups, about: group, inputs: GroupPurposeForm.purpose, again: groupAgain) {
             try await GroupPurposeForm(database: database, outbox: outbox).save($0)
         }
-        book.form("/journal/groups/{group}/teachers", .manageGroups, about: group, inputs: GroupInputs.appointing, again: groupAgain) {
+        let appointing: any Inputs = GroupInputs.appointing.and(GroupInputs.appointing.subject.conditional, Input.askedSubject)
+        book.form("/journal/groups/{group}/teachers", .manageGroups, about: group, inputs: appointing, again: groupAgain) {
             try await forms.appoint($0)
         }
         book.form("/journal/groups/{group}/pupils", .manageGroups, about: group, inputs: GroupInputs.joining, again: groupAgain) {
             try await forms.join($0)
         }
-        book.post("/journal/groups/{group}/teachers/{person}/end", .manageGroups, about: group, inputs: GroupInputs.taughtSubject) {
+        book.post("/journal/groups/{group}/teachers/{person}/end", .manageGroups, about: group, inputs: GroupInputs.taughtSubject.inQuery) {
             try await forms.dismiss($0)
         }
         book.post("/journal/groups/{group}/pupils/{person}/end", .manageGroups, about: group) { try await forms.leave($0) }

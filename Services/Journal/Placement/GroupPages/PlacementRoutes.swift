@@ -20,7 +20,7 @@ struct PlacementRoutes: Sendable {
         book.page(path, .keepOrders, about: school, inputs: PlacementPage.pupil.and(Input.saved)) {
             try await PlacementPage(for: $0, database)
         }
-        book.post(path, .keepOrders, about: school, inputs: PlacementPage.pupil.and(GroupChoice.group)) {
+        book.post(path, .keepOrders, about: school, inputs: PlacementPage.pupil.inQuery.and(GroupChoice.group)) {
             try await place($0)
         }
         book.get(path + "/part", .keepOrders, about: school, inputs: PlacementPage.pupil) { try await ask($0) }

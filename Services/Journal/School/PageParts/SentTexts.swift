@@ -5,6 +5,11 @@ extension Input<String> {
     package static func storedName(_ name: String, _ label: Phrase? = nil) -> Input { .text(name, label, maximumLength: 500) }
 }
 
+extension Input<String?> {
+    /// The hidden field that `Visit.checkSpelling` reads: the subject about whose spelling the user has been asked.
+    package static var askedSubject: Input { Input<String>.raw("subject-asked").optional }
+}
+
 extension FormReader {
     /// Returns the raw submitted text of an input; nil when it was not sent.
     package func sentText<Value>(of input: Input<Value>) -> String? { has(input) ? FormRenderer(for: visit, typed: form).text(input) : nil }

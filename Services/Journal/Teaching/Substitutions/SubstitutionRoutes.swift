@@ -23,7 +23,7 @@ package enum SubstitutionRoutes {
         }
         book.form(
             "/journal/schools/{school}/substitutions", .manageTimetable, about: school,
-            inputs: SubstitutionForms.added.and(LessonEdit.inputs), again: dayAgain
+            inputs: SubstitutionForms.added.and(LessonEdit.inputs, Input.askedSubject), again: dayAgain
         ) { try await forms.add($0) }
         book.form(
             "/journal/schools/{school}/absent-teachers", .manageTimetable, about: school, inputs: SubstitutionForms.absence, again: dayAgain
@@ -37,7 +37,8 @@ package enum SubstitutionRoutes {
         book.form(absence, .manageTimetable, about: school, inputs: SubstitutionForms.decisions, again: absenceAgain) {
             try await forms.decide($0)
         }
-        book.form(absence + "/return", .manageTimetable, about: school, inputs: SubstitutionForms.firstDayBack, again: absenceAgain) {
+        let firstDayBack: any Inputs = SubstitutionForms.firstDayBack.conditional
+        book.form(absence + "/return", .manageTimetable, about: school, inputs: firstDayBack, again: absenceAgain) {
             try await forms.comeBack($0)
         }
         book.form(
@@ -67,7 +68,10 @@ package enum SubstitutionRoutes {
         book.page(lesson, .manageTimetable, about: school, inputs: LessonEdit.inputs.number.and(SubstitutionForms.changed.swap)) {
             try await LessonChangePage(for: $0, database)
         }
-        book.form(lesson, .manageTimetable, about: school, inputs: SubstitutionForms.changed, again: lessonAgain) {
+        // A group's meeting keeps its subject and its time, so its form needs neither.
+        let edit: LessonEdit.Fields = LessonEdit.inputs
+        let changed: any Inputs = SubstitutionForms.changed.and(edit.subject.and(edit.day, edit.number).conditional, Input.askedSubject)
+        book.form(lesson, .manageTimetable, about: school, inputs: changed, again: lessonAgain) {
             try await forms.edit($0)
         }
         book.form(lesson + "/cancellation", .manageTimetable, about: school, again: lessonAgain) { try await forms.cancel($0) }

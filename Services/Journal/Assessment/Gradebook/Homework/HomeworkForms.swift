@@ -36,7 +36,7 @@ package struct HomeworkForms {
             let path = lesson + "/homework"
             book.page(path, .enterLessons, about: about, inputs: Input.saved) { try await ExtraHomeworkPage(for: $0, database) }
             book.form(
-                path, .enterLessons, about: about, most: AttachedFile.mostOfForm, inputs: inputs,
+                path, .enterLessons, about: about, most: AttachedFile.mostOfForm, inputs: inputs.and(inputs.text.conditional),
                 again: { try await ExtraHomeworkPage(for: $0, database, errors: $1) }
             ) { try await forms.give($0) }
             book.post(path + "/{task}/withdrawal", .enterLessons, about: about) { try await forms.withdraw($0) }

@@ -19,9 +19,12 @@ package struct KeypadForm {
             ("/journal/groups/{group}/lessons/{day}/{number}/keypad", .group(parameter: "group")),
             ("/journal/lessons/{lesson}/keypad", Learners.substitute),
         ]
+        // A batch has no key of its own. A program's single press is answered with the page, which reads its query.
+        let inputs: any Inputs = PressKey.inputs.and(
+            PressKey.inputs.key.conditional, LessonLock.correction.conditional, KeypadPage.query.cells.inQuery, Input.saved.inQuery)
         for (path, about) in places {
             book.page(path, .enterLessons, about: about, inputs: KeypadPage.query) { try await KeypadPage(for: $0, database) }
-            book.post(path, .enterLessons, about: about, inputs: PressKey.inputs.and(LessonLock.correction)) { try await form.press($0) }
+            book.post(path, .enterLessons, about: about, inputs: inputs) { try await form.press($0) }
         }
     }
 

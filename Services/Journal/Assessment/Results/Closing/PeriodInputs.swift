@@ -9,6 +9,10 @@ struct PeriodQuery: Inputs {
     let grade = Input.whole("grade", in: 0...13)
     /// The part that the page showed. It differs from `part` for grades that have half-years.
     let shown = ResultPartInputs.key("shown")
+
+    var ofPage: any Inputs { school.and(chosen, shown, Input.saved) }
+    /// The parameters by which a form names the period that it closes or opens.
+    var ofForm: any Inputs { chosen.and(grade, shown).inQuery }
 }
 
 /// The form fields that say for which class, until when and why a closed period is reopened.

@@ -24,11 +24,12 @@ package struct RemindTeachers {
 
     package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let form = RemindTeachers(database: database, outbox: outbox)
-        let inputs = ReportScope.query.and(query)
-        book.post("/journal/schools/{school}/teachers/reminders", .closePeriods, about: .school(parameter: "school"), inputs: inputs) {
+        let ofSchool: any Inputs = ReportScope.query.ofScope(at: .school).and(query).inQuery
+        let ofClass: any Inputs = ReportScope.query.ofScope(at: .schoolClass).and(query).inQuery
+        book.post("/journal/schools/{school}/teachers/reminders", .closePeriods, about: .school(parameter: "school"), inputs: ofSchool) {
             try await form.remind(.school, $0)
         }
-        book.post("/journal/classes/{class}/teachers/reminders", .seeClassToday, about: .schoolClass(parameter: "class"), inputs: inputs) {
+        book.post("/journal/classes/{class}/teachers/reminders", .seeClassToday, about: .schoolClass(parameter: "class"), inputs: ofClass) {
             try await form.remind(.schoolClass, $0)
         }
         book.get("/journal/reminder", .enterLessons, about: .anySchool, inputs: reminder) { try await form.follow($0) }

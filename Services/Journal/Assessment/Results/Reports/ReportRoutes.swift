@@ -75,8 +75,9 @@ package struct ReportRoutes {
     ) {
         let kinds = kinds
         let database = database
-        let query = ReportScope.query
-        book.page(hub, permission, about: subject, inputs: query) { try await ReportHubPage.read(kinds, at: door, for: $0, database) }
+        let scope: any Inputs = ReportScope.query.ofScope(at: door)
+        let query: any Inputs = scope.and(ReportScope.query.kind)
+        book.page(hub, permission, about: subject, inputs: scope) { try await ReportHubPage.read(kinds, at: door, for: $0, database) }
         book.report("\(hub)/view", permission, about: subject, inputs: query) {
             try await ReportPage(kind(at: door, $0), at: door, for: $0, database)
         }

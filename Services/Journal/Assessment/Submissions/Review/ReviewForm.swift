@@ -39,7 +39,8 @@ package struct ReviewForm {
             try await WorkReviewPage(for: $0, database)
         }
         book.form(
-            "/journal/reviews/{assignment}", .enterLessons, about: Assignment.teachers, inputs: inputs,
+            "/journal/reviews/{assignment}", .enterLessons, about: Assignment.teachers,
+            inputs: inputs.and(inputs.version.conditional, WorkReviewPage.query.saved.inQuery),
             again: { try await WorkReviewPage(for: $0, database, errors: $1) }, { try await form.save($0) })
     }
 

@@ -19,7 +19,7 @@ struct PlanImporter: UploadReceiver {
     var endpoint: ImportEndpoint {
         var endpoint = ImportEndpoint(PlanRoutes.upload, parameter: "list", .enterLessons, file: Self.inputs.file)
         endpoint.subject = .group(parameter: "group")
-        endpoint.ownerQuery = PlannedBook.subject
+        endpoint.ownerQuery = PlannedBook.subject.inQuery
         endpoint.uploadInputs = Self.inputs
         return endpoint
     }

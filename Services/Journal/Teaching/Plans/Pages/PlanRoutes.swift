@@ -27,7 +27,7 @@ package enum PlanRoutes {
             try await PlanPreviewPage(for: $0, database)
         }
         book.form(
-            preview, .enterLessons, about: group, inputs: PlanInputs.taking.and(subject),
+            preview, .enterLessons, about: group, inputs: PlanInputs.taking.and(subject.inQuery),
             again: { try await PlanPreviewPage(for: $0, database, errors: $1) }
         ) { try await forms.take($0) }
         book.markImport(from: preview, database)
@@ -35,21 +35,23 @@ package enum PlanRoutes {
             try await PlanLinePage(for: $0, database)
         }
         book.form(
-            "/journal/groups/{group}/plan/line", .enterLessons, about: group, inputs: PlanInputs.correcting.and(subject),
+            "/journal/groups/{group}/plan/line", .enterLessons, about: group, inputs: PlanInputs.correcting.and(subject.inQuery),
             again: { try await PlanLinePage(for: $0, database, errors: $1) }
         ) { try await forms.correct($0) }
         book.form(
-            "/journal/groups/{group}/plan/place", .enterLessons, about: group, inputs: PlanInputs.placing.and(subject),
+            "/journal/groups/{group}/plan/place", .enterLessons, about: group, inputs: PlanInputs.placing.and(subject.inQuery),
             again: { try await PlanLinePage(for: $0, database, errors: $1) }
         ) { try await forms.place($0) }
-        book.post("/journal/groups/{group}/plan/joins", .enterLessons, about: group, inputs: PlanInputs.joining.and(subject)) {
+        book.post("/journal/groups/{group}/plan/joins", .enterLessons, about: group, inputs: PlanInputs.joining.and(subject.inQuery)) {
             try await forms.join($0)
         }
         let deletion = "/journal/groups/{group}/plan/deletion"
-        book.post(deletion, .enterLessons, about: group, inputs: PlanInputs.deleting.and(subject)) {
+        book.post(deletion, .enterLessons, about: group, inputs: PlanInputs.deleting.and(subject.inQuery)) {
             try await forms.delete($0)
         }
-        book.post("/journal/groups/{group}/plan/withdrawal", .enterLessons, about: group, inputs: subject) { try await forms.leave($0) }
+        book.post("/journal/groups/{group}/plan/withdrawal", .enterLessons, about: group, inputs: subject.inQuery) {
+            try await forms.leave($0)
+        }
         book.form(
             "/journal/schools/{school}/homework-limit", .closePeriods, about: .school(parameter: "school"), inputs: PlanInputs.firstGrade,
             again: { try await PlansPage(for: $0, database, errors: $1) }

@@ -22,13 +22,13 @@ struct MovementPage: Page {
             guard let first = own.first else { throw Problem.notFound }
             return .seeOther(Routes.address("/journal/schools/{school}/movement", first.id))
         }
-        book.report(path, .keepOrders, about: school, inputs: ReportScope.query) { visit in
+        book.report(path, .keepOrders, about: school, inputs: ReportScope.query.ofScope(at: .school)) { visit in
             try await database.read { try MovementPage(for: visit, in: $0) }
         }
         for file in Paper.File.allCases {
             book.file(
                 "\(path).\(file.rawValue)", .keepOrders, about: school, holding: .names(.report),
-                inputs: ReportScope.query
+                inputs: ReportScope.query.ofScope(at: .school)
             ) { try await ReportPage.file(file, of: MovementReport.self, at: .school, for: $0, database) }
         }
     }

@@ -56,6 +56,16 @@ struct ReportQuery: Inputs {
     let week = Input.day("week")
     let pupil = Input.identifier("pupil")
 
+    /// Returns the parameters that a ``ReportScope`` reads at one kind of address.
+    func ofScope(at door: ReportLevel.Kind) -> any Inputs {
+        let common: any Inputs = chosen.and(list, onlyStage, onlyGrade, onlyClass, subject, group, teacher, month, week, pupil)
+        switch door {
+        case .school, .parallel: return common.and(grade)
+        case .schoolClass: return common
+        case .own: return common.and(school)
+        }
+    }
+
     func filter(_ visit: Visit) -> ReportFilter {
         ReportFilter(
             list: visit.query(list), stage: visit.query(onlyStage).flatMap(SchoolStage.init(rawValue:)),
