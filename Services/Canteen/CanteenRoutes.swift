@@ -20,10 +20,10 @@ struct CanteenRoutes {
         let kitchen = KitchenForm(database: database)
         let presented: @Sendable (String) async throws -> PresentedDevice? = Till.door(database)
         var book = RouteBook(service: "/canteen", logFile: { [outbox] in try outbox.publish($0, in: $1) })
-        book.page("/canteen/meals", .seeMenu, about: .oneself, inputs: CanteenInputs.day.and(OrderDone.query)) {
+        book.page("/canteen/meals", .seeMenu, about: .oneself, inputs: MealsPage.query) {
             try await MealsPage(for: $0, children: nil, database)
         }
-        book.page("/canteen/children/{child}/menu", .seeMenu, about: .child(parameter: "child")) {
+        book.page("/canteen/children/{child}/menu", .seeMenu, about: .child(parameter: "child"), inputs: MealsPage.query) {
             try await MealsPage(for: $0, children: [$0.uuid("child")], database)
         }
         book.get("/canteen/children/{child}/today", .seeMeals, about: .child(parameter: "child")) {
@@ -35,26 +35,26 @@ struct CanteenRoutes {
         book.get("/canteen/family-in-short", .representChild, about: .oneself, inputs: FamilyMealsInShort.query) {
             try await FamilyMealsInShort.answer($0, database, pages)
         }
-        book.page("/canteen/children/{child}/purchases", .seePurchases, about: .child(parameter: "child")) {
-            try await PurchasesPage(for: $0, database)
-        }
+        book.page(
+            "/canteen/children/{child}/purchases", .seePurchases, about: .child(parameter: "child"), inputs: PurchasesPage.askedMonth
+        ) { try await PurchasesPage(for: $0, database) }
         let bans = BansForm(database: database, outbox: outbox)
         book.page("/canteen/children/{child}/bans", .seeBans, about: .child(parameter: "child")) { try await BansPage(for: $0, database) }
         book.form(
-            "/canteen/children/{child}/bans", .setBans, about: .child(parameter: "child"),
+            "/canteen/children/{child}/bans", .setBans, about: .child(parameter: "child"), inputs: BansForm.inputs,
             again: { try await BansPage(for: $0, database, wrong: $1) }
         ) { try await bans.set($0) }
         book.post("/canteen/children/{child}/bans/{ban}/end", .setBans, about: .child(parameter: "child")) { try await bans.lift($0) }
-        book.page("/canteen/schools/{school}/menu", .seeMenu, about: .school(parameter: "school")) {
+        book.page("/canteen/schools/{school}/menu", .seeMenu, about: .school(parameter: "school"), inputs: CanteenInputs.day) {
             try await MealsPage(for: $0, children: [], school: $0.uuid("school"), database)
         }
-        book.device(.get, "/canteen/tills/self/buyers", presented) { try await api.buyer($0) }
+        book.device(.get, "/canteen/tills/self/buyers", inputs: TillAPI.buyerQuery, presented) { try await api.buyer($0) }
         book.device(.get, "/canteen/tills/self/goods", presented) { try await api.goods($0) }
         book.device(.post, "/canteen/tills/self/sales", presented) { try await api.sell($0) }
         book.device(.get, "/canteen/tills/self/sales/{sale}", presented) { try await api.sale($0) }
         book.kiosk("/canteen/kiosk") { try await KioskMenuPage(for: $0, $1, database) }
-        book.page("/canteen/till", .sellAtTill, about: .anySchool) { try await TillPage(for: $0, database) }
-        book.post("/canteen/till/sales", .sellAtTill, about: .anySchool) { try await till.sell($0) }
+        book.page("/canteen/till", .sellAtTill, about: .anySchool, inputs: TillPage.query) { try await TillPage(for: $0, database) }
+        book.post("/canteen/till/sales", .sellAtTill, about: .anySchool, inputs: TillForm.saleInputs) { try await till.sell($0) }
         book.post("/canteen/till/scans", .sellAtTill, about: .anySchool, inputs: TillForm.scanInputs) {
             try await till.scan($0)
         }
@@ -64,17 +64,17 @@ struct CanteenRoutes {
         book.post("/canteen/till/sales/{sale}/undoing", .sellAtTill, about: .anySchool, inputs: TillForm.reason) {
             try await till.undo($0)
         }
-        book.post("/canteen/till/choice", .sellAtTill, about: .anySchool) { try await till.choose($0) }
-        book.page("/canteen/kitchen", .editMenu, about: .anySchool) { try await KitchenPage(for: $0, database) }
+        book.post("/canteen/till/choice", .sellAtTill, about: .anySchool, inputs: TillForm.till) { try await till.choose($0) }
+        book.page("/canteen/kitchen", .editMenu, about: .anySchool, inputs: KitchenPage.query) { try await KitchenPage(for: $0, database) }
         book.form(
-            "/canteen/kitchen/products", .editMenu, about: .anySchool,
+            "/canteen/kitchen/products", .editMenu, about: .anySchool, inputs: KitchenInputs.ofProduct,
             again: { try await KitchenPage(for: $0, database, errors: $1) }
         ) { try await kitchen.put($0) }
         book.post("/canteen/kitchen/products/{product}/end", .editMenu, about: .anySchool) { try await kitchen.set(isEnded: true, $0) }
         book.post("/canteen/kitchen/products/{product}/return", .editMenu, about: .anySchool) { try await kitchen.set(isEnded: false, $0) }
         for door in [ListDoor.menus, .products] { door.add(to: &book, database, outbox, pages) }
         book.form(
-            "/canteen/kitchen/lending", .editMenu, about: .anySchool,
+            "/canteen/kitchen/lending", .editMenu, about: .anySchool, inputs: KitchenInputs.lend,
             again: { try await KitchenPage(for: $0, database, errors: $1) }
         ) { try await kitchen.lend($0) }
         let rations = RationsForm(database: database)

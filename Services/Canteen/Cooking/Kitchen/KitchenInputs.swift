@@ -20,4 +20,7 @@ enum KitchenInputs {
         in: Money.zero...OfflineRules.maximumLend,
         hint: .tr("0: nothing is sold on trust. It becomes a debt on his account.")
     ).explained(Phrase { $0.tr("A sum from 0 to %@.", $0.format.money(OfflineRules.maximumLend)) })
+
+    /// The fields of the form that saves a product.
+    static let ofProduct: any Inputs = name.and(group, price, allergens)
 }

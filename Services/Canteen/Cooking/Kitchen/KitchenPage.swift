@@ -32,6 +32,7 @@ struct KitchenPage: Page {
 
     /// The product that a form has just changed.
     static let changed = Input.identifier("changed").optional
+    static let query: any Inputs = CanteenInputs.day.and(changed, KitchenInputs.product, Input.saved)
 
     static let template = "kitchen/show"
     let title: String

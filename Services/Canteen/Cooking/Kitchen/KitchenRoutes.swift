@@ -20,15 +20,15 @@ struct KitchenRoutes {
         book.form(DraftPage.path + "/cycle", .editMenu, about: .anySchool, inputs: DraftForm.cycle, again: again) {
             try await draft.compose($0)
         }
-        book.form(DraftPage.path + "/meals", .editMenu, about: .anySchool, inputs: DraftForm.meal, again: again) {
+        // A meal is dropped by its key alone.
+        let meal: any Inputs = DraftForm.meal.and(DraftForm.meal.kind.conditional)
+        book.form(DraftPage.path + "/meals", .editMenu, about: .anySchool, inputs: meal, again: again) {
             try await draft.save($0)
         }
         book.form(DraftPage.path + "/publication", .editMenu, about: .anySchool, inputs: CanteenInputs.day, again: again) {
             try await draft.publish($0)
         }
-        // The released description of this route lists `upload`, so generated clients have it. Its value is ignored.
-        let released = DraftForm.upload.and(Input.line("upload", maximumLength: 80).optional)
-        book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, inputs: released, again: again) {
+        book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, inputs: DraftForm.upload, again: again) {
             try await files.load($0)
         }
         book.markImport(from: "/canteen/kitchen/cycle", database)
@@ -41,7 +41,9 @@ struct KitchenRoutes {
         let columns = MenuFileForms.path + "/{list}/columns"
         book.page(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs.kind) { try await files.columns($0) }
         let askAgain: @Sendable (Visit, FieldErrors) async throws -> ColumnsPage = { try await files.columns($0, errors: $1) }
-        book.form(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs, again: askAgain) { try await files.name($0) }
+        book.form(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs.conditional, again: askAgain) {
+            try await files.name($0)
+        }
         book.markImport(from: MenuFileForms.path, database)
         book.post(DraftPage.path + "/{day}/withdrawal", .editMenu, about: .anySchool) { try await draft.withdraw($0) }
         book.post(DraftPage.path + "/{day}/end", .editMenu, about: .anySchool) { try await draft.drop($0) }
@@ -62,12 +64,14 @@ struct KitchenRoutes {
             "/canteen/kitchen/cyclic-menu/rations", .editMenu, about: .anySchool, inputs: CycleForm.ration,
             again: { try await CyclePage(for: $0, database, errors: $1) }
         ) { try await form.begin($0) }
-        book.post("/canteen/kitchen/cyclic-menu/end", .editMenu, about: .anySchool) { try await form.end($0) }
+        book.post("/canteen/kitchen/cyclic-menu/end", .editMenu, about: .anySchool, inputs: CyclePage.query.ration.inQuery) {
+            try await form.end($0)
+        }
         book.page("/canteen/kitchen/cyclic-menu/day", .editMenu, about: .anySchool, inputs: CycleDayPage.query) {
             try await CycleDayPage(for: $0, database)
         }
         book.form(
-            "/canteen/kitchen/cyclic-menu/meals", .editMenu, about: .anySchool, inputs: CycleForm.meal,
+            "/canteen/kitchen/cyclic-menu/meals", .editMenu, about: .anySchool, inputs: CycleForm.meal.and(CycleForm.meal.kind.conditional),
             again: { try await CycleDayPage(for: $0, database, errors: $1) }
         ) { try await form.save($0) }
     }

@@ -152,6 +152,8 @@ extension BansPage {
 struct BansForm {
     private static let product = Input.identifier("product")
     private static let group = Input.raw("group", isTrimmed: true)
+    /// A ban names either a product or a group.
+    static let inputs: any Inputs = product.and(group).conditional
 
     let database: Database
     let outbox: Outbox

@@ -10,6 +10,9 @@ import Web
 struct CategoryForm {
     static let inputs = CategoryInputs()
     static let rate = RateInputs()
+    private static let common: any Inputs = inputs.title.and(inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget)
+    static let making: any Inputs = common.and(inputs.token, inputs.kind, rate.amount, rate.from)
+    static let changing: any Inputs = common.and(inputs.until)
     let database: Database
     let outbox: Outbox
 

@@ -23,7 +23,7 @@ struct CategoryRoutes {
             try await CategoriesPage(for: $0, school: $0.uuid("school"), database)
         }
         book.form(
-            "/canteen/schools/{school}/categories", .keepMealCategories, about: school, inputs: CategoryForm.inputs.and(CategoryForm.rate),
+            "/canteen/schools/{school}/categories", .keepMealCategories, about: school, inputs: CategoryForm.making,
             again: { try await CategoriesPage(for: $0, school: $0.uuid("school"), database, errors: $1) }
         ) { try await form.make($0) }
         book.page(
@@ -31,11 +31,12 @@ struct CategoryRoutes {
             inputs: Input.saved.and(CategoryPage.given)
         ) { try await CategoryPage(for: $0, database) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}", .keepMealCategories, about: school, inputs: CategoryForm.inputs,
+            "/canteen/schools/{school}/categories/{category}", .keepMealCategories, about: school, inputs: CategoryForm.changing,
             again: { try await CategoryPage(for: $0, database, refused: .category, errors: $1) }
         ) { try await form.change($0) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}/rates", .keepMealCategories, about: school, inputs: CategoryForm.rate,
+            "/canteen/schools/{school}/categories/{category}/rates", .keepMealCategories, about: school,
+            inputs: CategoryForm.rate.conditional,
             again: { try await CategoryPage(for: $0, database, refused: .rate, errors: $1) }
         ) { try await form.setRate($0) }
         book.form(
@@ -51,7 +52,7 @@ struct CategoryRoutes {
         }
         book.form(
             "/canteen/schools/{school}/categories/{category}/documents/{document}", .giveMealCategories, about: school,
-            inputs: DocumentForm.inputs, again: { try await DocumentPage(for: $0, database, errors: $1) }
+            inputs: DocumentForm.correcting, again: { try await DocumentPage(for: $0, database, errors: $1) }
         ) { try await documents.correct($0) }
         book.post("/canteen/schools/{school}/categories/{category}/documents/{document}/deletion", .giveMealCategories, about: school) {
             try await documents.delete($0)

@@ -9,6 +9,7 @@ import Web
 /// Gives one child a category by his document, corrects the document, or deletes it.
 struct DocumentForm {
     static let inputs = DocumentInputs()
+    static let correcting: any Inputs = inputs.kind.and(inputs.number, inputs.from, inputs.until)
     let database: Database
     let outbox: Outbox
 

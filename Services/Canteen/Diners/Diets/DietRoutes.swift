@@ -12,10 +12,13 @@ struct DietRoutes {
         let database = database
         let form = DietForm(database: database)
         let child = RouteSubject.child(parameter: "child")
-        book.page("/canteen/diets", .confirmDiets, about: .anySchool, inputs: DietsPage.who.and(DietsPage.confirmedID)) {
+        let query: any Inputs = DietsPage.who.and(DietsPage.confirmedID)
+        book.page("/canteen/diets", .confirmDiets, about: .anySchool, inputs: query) {
             try await DietsPage(for: $0, database)
         }
-        book.page("/canteen/diets/waiting", .confirmDiets, about: .anySchool) { try await DietsWaitingPage(for: $0, database) }
+        book.page("/canteen/diets/waiting", .confirmDiets, about: .anySchool, inputs: query) {
+            try await DietsWaitingPage(for: $0, database)
+        }
         let school: RouteSubject = .school(parameter: "school")
         book.file("/canteen/schools/{school}/diets.zip", .confirmDiets, about: school, holding: .schoolData) {
             try await ExportDiets(database: database).answer($0)
@@ -26,7 +29,8 @@ struct DietRoutes {
             "/canteen/children/{child}/diet", .setDiet, about: child, inputs: DietForm.inputs,
             again: { try await DietPage(for: $0, database, errors: $1) }
         ) { try await form.say($0) }
-        book.post("/canteen/children/{child}/diet/{diet}/confirmation", .confirmDiets, about: child, inputs: DietForm.isFromList) {
+        let origin: any Inputs = DietForm.isFromList.and(DietForm.isFromList.inQuery)
+        book.post("/canteen/children/{child}/diet/{diet}/confirmation", .confirmDiets, about: child, inputs: origin) {
             try await form.confirm($0)
         }
         book.post("/canteen/children/{child}/diet/{diet}/end", .setDiet, about: child) { try await form.end($0) }

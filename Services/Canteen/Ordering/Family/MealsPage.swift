@@ -83,6 +83,9 @@ struct MealsPage: Page {
 }
 
 extension MealsPage {
+    /// The parameters of a page with children, whose rows tell of the last change to an order.
+    static let query: any Inputs = CanteenInputs.day.and(OrderDone.query)
+
     init(for visit: Visit, children: [UUID]?, school chosen: UUID? = nil, _ database: Database) async throws {
         // A program that names no day means today.
         let asked: Day? = visit.query(CanteenInputs.day) ?? (visit.wantsJSON ? visit.today : nil)

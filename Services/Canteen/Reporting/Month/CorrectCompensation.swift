@@ -52,6 +52,8 @@ struct CorrectCompensation {
     }
 
     static let choice = Choice()
+    /// The choice stands either in the form or in the query.
+    static let confirming: any Inputs = choice.conditional.and(choice.inQuery, CorrectionPreview.inputs)
 
     let database: Database
     let outbox: Outbox

@@ -51,7 +51,7 @@ struct MonthRoutes {
         ) { try await CompensationCorrectionsPage(for: $0, database) }
         book.form(
             "/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school,
-            inputs: CorrectCompensation.choice.and(CorrectionPreview.inputs),
+            inputs: CorrectCompensation.confirming,
             again: { try await CompensationCorrectionsPage(for: $0, database, errors: $1) }
         ) { try await corrections.confirm($0) }
         book.page("/canteen/sales/waiting", .topUpAtDesk, about: .anySchool) { try await WaitingCorrectionsPage(for: $0, database) }

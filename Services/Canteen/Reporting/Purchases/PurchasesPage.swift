@@ -67,7 +67,7 @@ struct PurchasesPage: Page {
 
 extension PurchasesPage {
     /// `2026-11`, read as the first day of that month.
-    private static let askedMonth = Input.line("month", maximumLength: 7)
+    static let askedMonth = Input.line("month", maximumLength: 7)
         .converted(.tr("Choose one."), read: { Day($0 + "-01") }, written: { String($0.iso.prefix(7)) })
 
     private struct Reading: Sendable {

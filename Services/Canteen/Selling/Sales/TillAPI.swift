@@ -9,6 +9,8 @@ import Web
 
 /// What a till asks and is told, as JSON over HTTPS.
 struct TillAPI {
+    static let buyerQuery: any Inputs = BuyerInputs.card.and(BuyerInputs.person, BuyerInputs.search)
+
     let database: Database
     let outbox: Outbox
 

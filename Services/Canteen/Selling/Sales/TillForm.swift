@@ -17,11 +17,12 @@ struct TillForm {
     /// The meals of which a second portion is confirmed, with spaces between them.
     private static let secondPortions: Input<String> = .raw("second")
     static let reason: Input<String> = .raw("reason", isTrimmed: true, cutTo: UndoSale.maximumReasonLength)
-    private static let till: Input<UUID> = .identifier("till")
+    static let till: Input<UUID> = .identifier("till")
     private static let meal: Input<MealKind> = .choice("meal", of: MealKind.allCases)
 
-    static let cashInputs: any Inputs = sale.and(BuyerInputs.person).and(quantity).and(given).and(secondPortions)
-    static let scanInputs: any Inputs = sale.and(BuyerInputs.card).and(meal)
+    static let cashInputs: any Inputs = sale.and(BuyerInputs.person.conditional, quantity, given, secondPortions.conditional)
+    static let saleInputs: any Inputs = cashInputs.and(BuyerInputs.card.conditional)
+    static let scanInputs: any Inputs = sale.and(BuyerInputs.card.conditional, meal)
 
     let database: Database
     let outbox: Outbox

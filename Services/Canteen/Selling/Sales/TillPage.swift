@@ -168,6 +168,7 @@ extension TillPage {
 
     /// Opens a bill for a buyer without a card.
     static let guest = Input.tick("cash", value: "1")
+    static let query: any Inputs = BuyerInputs.card.and(BuyerInputs.person, guest)
 
     init(for visit: Visit, _ database: Database, _ shown: Shown = Shown()) async throws {
         let code = (shown.card ?? visit.query(BuyerInputs.card) ?? "").trimmingCharacters(in: .whitespaces)

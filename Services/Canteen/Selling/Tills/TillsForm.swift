@@ -19,14 +19,16 @@ struct TillsForm {
         let again: @Sendable (Visit, FieldErrors) async throws -> TillsPage = { [database] in
             try await TillsPage(for: $0, school: $0.uuid("school"), database, errors: $1)
         }
-        book.page("/canteen/tills", .manageDevices, about: .anySchool) { [database] in
+        book.page("/canteen/tills", .manageDevices, about: .anySchool, inputs: Input.saved) { [database] in
             try await TillsPage(for: $0, school: nil, database)
         }
         book.page("/canteen/schools/{school}/tills", .manageDevices, about: subject, inputs: Input.saved) {
             [database] in
             try await TillsPage(for: $0, school: $0.uuid("school"), database)
         }
-        book.form("/canteen/schools/{school}/tills", .manageDevices, about: subject, inputs: Self.name, again: again) {
+        // The answer is the page of tills, which reads its query.
+        let registering: any Inputs = Self.name.and(Input.saved.inQuery)
+        book.form("/canteen/schools/{school}/tills", .manageDevices, about: subject, inputs: registering, again: again) {
             try await register($0)
         }
         book.form(
