@@ -18,10 +18,10 @@ struct AccessRoutes {
     var book: RouteBook {
         let (database, outbox, pages, users) = (parts.database, parts.outbox, parts.pages, users)
         var book = RouteBook(service: "/access", logFile: { [outbox] in try outbox.publish($0, in: $1) })
-        book.page("/access/attendance", .seeAttendance, about: .oneself, inputs: AttendanceMonth.asked) {
+        book.page("/access/attendance", .seeAttendance, about: .oneself, inputs: AttendancePage.query) {
             try await AttendancePage(for: $0, children: nil, database)
         }
-        book.page("/access/children/{child}/attendance", .seeAttendance, about: .child(parameter: "child"), inputs: AttendanceMonth.asked) {
+        book.page("/access/children/{child}/attendance", .seeAttendance, about: .child(parameter: "child"), inputs: AttendancePage.query) {
             try await AttendancePage(for: $0, children: [$0.uuid("child")], database)
         }
         book.live("/access/children/{child}/attendance/live", .seeAttendance, about: .child(parameter: "child")) { visit in

@@ -50,12 +50,13 @@ struct CardRoutes {
         let form = CardRowForm(database: database, outbox: outbox)
         let school: RouteSubject = .school(parameter: "school")
         let path = "/access/schools/{school}/card-row"
+        let row: any Inputs = CardRow.query.schoolClass.and(CardRow.query.isOfStaff).inQuery
         book.page(path, .manageCards, about: school, inputs: CardRow.query) { try await CardRowPage(for: $0, database) }
         book.form(
-            path, .manageCards, about: school, inputs: CardForm.inputs.number.and(CardRowForm.person),
+            path, .manageCards, about: school, inputs: CardForm.inputs.number.and(CardRowForm.person, row),
             again: { try await CardRowPage(for: $0, database, errors: $1) }
         ) { try await form.give($0) }
-        book.post(path + "/return", .manageCards, about: school, inputs: CardRowForm.card) {
+        book.post(path + "/return", .manageCards, about: school, inputs: CardRowForm.card.and(row)) {
             try await form.takeBack($0)
         }
     }

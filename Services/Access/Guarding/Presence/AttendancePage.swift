@@ -144,6 +144,7 @@ struct AttendancePage: Page {
 
 extension AttendancePage {
     private static let week = Input.day("week")
+    static let query: any Inputs = week.and(AttendanceMonth.asked)
 
     private static func records(of children: [UUID]?, _ visit: Visit, in tx: borrowing Transaction) throws -> [ChildRecord] {
         if let children { return try Directory.children(children, in: tx) }

@@ -15,9 +15,11 @@ struct RollCallRoutes {
         book.get("/access/roll-call/list", .callRoll, about: .anySchool, inputs: school) { visit in
             .json(try await database.read { try RollCallList(of: try RollCallSchool(for: visit, in: $0).record, for: visit, in: $0) })
         }
-        book.post("/access/roll-call/marks", .callRoll, about: .anySchool) { try await forms.merge($0) }
+        book.post("/access/roll-call/marks", .callRoll, about: .anySchool, inputs: school.inQuery) { try await forms.merge($0) }
         book.page("/access/roll-calls", .callRoll, about: .anySchool, inputs: school) { try await RollCallsPage(for: $0, database) }
-        book.post("/access/roll-calls", .callRoll, about: .anySchool) { try await forms.begin($0) }
+        book.post("/access/roll-calls", .callRoll, about: .anySchool, inputs: school.and(RollCallSchool.building).inQuery) {
+            try await forms.begin($0)
+        }
         book.page("/access/roll-calls/{call}", .callRoll, about: .anySchool) { try await RollCallResultPage(for: $0, database) }
         book.form(
             "/access/roll-calls/{call}/ticks", .callRoll, about: .anySchool, inputs: RollCallForms.ticks,

@@ -7,6 +7,8 @@ struct BookInputs: Inputs, ReadableInput {
     let author = Input.line("author", .tr("Author"), maximumLength: BookFacts.longest).or("")
     let kind = Input.choice("kind", .tr("Kind"), of: BookFacts.Kind.allCases) { kind in Phrase { $0.kind(of: kind) } }.or(.other)
     let subject = Input.line("subject", .tr("Subject"), maximumLength: 100, hint: .tr("Of a textbook.")).optional
+    /// The subject about whose spelling the form has asked, which `checkSpelling` reads.
+    let askedSubject = Input.raw("subject-asked").optional
     let grades = Input.line("grades", .tr("For class"), maximumLength: 100, hint: .tr("Of a textbook: 7 or 7-9."))
         .converted(.tr("Write it like 7 or 7-9."), read: { Grades($0) }, written: { $0.text }).optional
     let year = Input.whole("year", .tr("Year"), in: 1500...2100).explained(.tr("Write a year like 2023.")).optional

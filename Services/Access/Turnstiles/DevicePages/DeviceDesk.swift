@@ -29,12 +29,14 @@ struct DeviceDesk {
         book.page("/access/schools/{school}/devices", .manageDevices, about: school, inputs: Self.inputs.make) {
             try await DevicesPage(for: $0, desk)
         }
-        book.post("/access/schools/{school}/devices", .manageDevices, about: school, inputs: Self.inputs) { try await desk.register($0) }
+        // The answer is the page of devices, which reads the make from the query.
+        let registering: any Inputs = Self.inputs.and(Self.inputs.make.inQuery)
+        book.post("/access/schools/{school}/devices", .manageDevices, about: school, inputs: registering) { try await desk.register($0) }
         book.page("/access/devices/{device}", .manageDevices, about: device, inputs: Input<Bool>.saved) {
             try await DevicePage(for: $0, desk)
         }
         let again: @Sendable (Visit, FieldErrors) async throws -> DevicePage = { try await DevicePage(for: $0, desk, errors: $1) }
-        book.form("/access/devices/{device}", .manageDevices, about: device, inputs: Self.inputs, again: again) {
+        book.form("/access/devices/{device}", .manageDevices, about: device, inputs: Self.inputs.changeable, again: again) {
             try await desk.change($0)
         }
         book.form("/access/devices/{device}/reader", .manageDevices, about: device, inputs: ReaderForm.number, again: again) {

@@ -56,6 +56,12 @@ struct DeviceInputs: Inputs {
     let swapDirections = Input.tick("swap-directions")
     let localTime = Input.tick("local-time")
 
+    /// All fields but the make, which a registered device keeps.
+    var changeable: any Inputs {
+        let ticks: any Inputs = list.and(online, signsOfLife, passageSensor, reversed, swapDirections, localTime)
+        return name.and(place, building, direction, serial, server, addresses, notation, bits, poll, ticks)
+    }
+
     /// Reads a submitted form for a device of this make; throws `FieldErrors`.
     func read(_ sent: FormReader, of make: DeviceMake) throws -> Described {
         let (name, place, notation, bits, poll) = try sent.read(name, place, notation, bits, poll)

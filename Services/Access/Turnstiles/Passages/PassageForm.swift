@@ -58,7 +58,9 @@ struct PassageForm {
         let school = RouteSubject.school(parameter: "school")
         let path = "/access/schools/{school}/passages/{passage}"
         book.page(path, .watchGate, about: school, inputs: PassagePage.done) { try await PassagePage(for: $0, database) }
-        book.form(path, .watchGate, about: school, inputs: Self.inputs, again: { try await PassagePage(for: $0, database, errors: $1) }) {
+        // A passage is taken back without its direction and time.
+        let fields: any Inputs = Self.inputs.and(Self.inputs.direction.conditional, Self.inputs.time.conditional)
+        book.form(path, .watchGate, about: school, inputs: fields, again: { try await PassagePage(for: $0, database, errors: $1) }) {
             try await form.save($0)
         }
     }

@@ -19,8 +19,12 @@ struct FireRoutes {
             return .seeOther(Routes.address("/access/schools/{school}/fire", school.id))
         }
         book.page("/access/schools/{school}/fire", .switchFireMode, about: school) { try await FirePage(for: $0, database) }
-        book.post("/access/schools/{school}/fire/start", .switchFireMode, about: school) { try await change($0, isOn: true) }
-        book.post("/access/schools/{school}/fire/end", .switchFireMode, about: school) { try await change($0, isOn: false) }
+        book.post("/access/schools/{school}/fire/start", .switchFireMode, about: school, inputs: Self.back.inQuery) {
+            try await change($0, isOn: true)
+        }
+        book.post("/access/schools/{school}/fire/end", .switchFireMode, about: school, inputs: Self.back.inQuery) {
+            try await change($0, isOn: false)
+        }
     }
 
     private func change(_ visit: Visit, isOn: Bool) async throws -> Answer {
