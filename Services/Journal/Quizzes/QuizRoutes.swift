@@ -62,10 +62,10 @@ package enum QuizRoutes {
         book.form(list, .enterLessons, about: Quiz.own, most: most, inputs: inputs, again: again) { try await forms.addAtOnce($0) }
         book.page(upload, .enterLessons, about: Quiz.own) { try await QuestionPreviewPage(for: $0, database) }
         QuestionImporter(database: database).addUploadRoutes(to: &book)
-        book.form("\(list)/columns", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs, again: again) {
+        book.form("\(list)/columns", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs.conditional, again: again) {
             try await forms.chooseAmongRivals($0)
         }
-        book.post("\(list)/confirmation", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs.list) {
+        book.post("\(list)/confirmation", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs.list.conditional) {
             try await forms.confirm($0)
         }
         book.markImport(from: list, database)
@@ -80,7 +80,8 @@ package enum QuizRoutes {
         book.page(one, .enterLessons, about: AssignedQuiz.own, inputs: Input.saved) { try await QuizResultsPage(for: $0, database) }
         let results = { @Sendable (visit: Visit, errors: FieldErrors) in try await QuizResultsPage(for: visit, database, errors: errors) }
         book.form(one, .enterLessons, about: AssignedQuiz.own, inputs: AssignForm.inputs, again: results) { try await assigning.change($0) }
-        book.form("\(one)/marks", .enterLessons, about: AssignedQuiz.own, inputs: GiveMarks.inputs, again: results) {
+        let marking: any Inputs = GiveMarks.inputs.and(GiveMarks.inputs.lesson.conditional)
+        book.form("\(one)/marks", .enterLessons, about: AssignedQuiz.own, inputs: marking, again: results) {
             try await marks.save($0)
         }
         book.post("\(one)/withdrawal", .enterLessons, about: AssignedQuiz.own) { try await assigning.withdraw($0) }
@@ -88,10 +89,9 @@ package enum QuizRoutes {
             try await CheckAnswersPage(for: $0, database)
         }
         let checking = { @Sendable (visit: Visit, errors: FieldErrors) in try await CheckAnswersPage(for: visit, database, errors: errors) }
-        book.form(
-            "\(one)/answers", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswers.points().and(CheckAnswers.person.optional),
-            again: checking
-        ) { try await answers.save($0) }
+        book.form("\(one)/answers", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswers.points(), again: checking) {
+            try await answers.save($0)
+        }
         book.form(
             "\(one)/attempts", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswers.person.and(CheckAnswers.reason), again: checking
         ) { try await answers.allowMore($0) }

@@ -37,7 +37,9 @@ package enum TimetableRoutes {
         book.page(handovers, .manageTimetable, about: school, inputs: query) {
             try await HandoverPage(for: $0, database)
         }
-        book.form(handovers, .manageTimetable, about: school, inputs: HandoverForms.inputs, again: again) { try await forms.handOver($0) }
+        // A preview is the same page, which reads its notices from the query.
+        let handover: any Inputs = HandoverForms.inputs.and(Input.saved.inQuery, HandoverPage.undone.inQuery)
+        book.form(handovers, .manageTimetable, about: school, inputs: handover, again: again) { try await forms.handOver($0) }
         book.form(handovers + "/{handover}/undo", .manageTimetable, about: school, inputs: Input.anyway, again: again) {
             try await forms.undo($0)
         }
@@ -51,12 +53,15 @@ package enum TimetableRoutes {
         book.page(year, .manageTimetable, about: school, inputs: SchoolYearForms.bell.plan.and(Input.saved).and(SchoolYearPart.input)) {
             try await SchoolYearPage(for: $0, database)
         }
-        book.form(year + "/terms", .manageTimetable, about: school, inputs: SchoolYearForms.term, again: again) {
+        // A preview of terms is the whole page, which reads the query.
+        let bells: any Inputs = SchoolYearForms.bell.plan.shift.and(SchoolYearForms.bell.plan.weekday).inQuery
+        let terms: any Inputs = SchoolYearForms.term.and(Input.saved.inQuery)
+        book.form(year + "/terms", .manageTimetable, about: school, inputs: terms.and(bells), again: again) {
             try await forms.terms($0)
         }
         book.page(year + "/next", .manageTimetable, about: school, inputs: Input.saved) { try await NextTermsPage(for: $0, database) }
         book.form(
-            year + "/next", .manageTimetable, about: school, inputs: SchoolYearForms.term,
+            year + "/next", .manageTimetable, about: school, inputs: terms,
             again: { try await NextTermsPage(for: $0, database, errors: $1) }
         ) { try await forms.nextTerms($0) }
         book.form(year + "/days", .manageTimetable, about: school, inputs: SchoolYearForms.unusualDay, again: again) {
@@ -95,15 +100,16 @@ package enum TimetableRoutes {
         let line = lines + "/{line}"
         let lineAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await LinePage(for: visit, database, errors: errors) }
         let hour = LineEdit.inputs.weekday.and(LineEdit.inputs.number)
+        let edit: any Inputs = LineEdit.inputs.and(Input.askedSubject)
         book.page(lines, .manageTimetable, about: school, inputs: hour.and(WeekLessonsPage.schoolClass).and(Input.saved)) {
             try await WeekLessonsPage(for: $0, database)
         }
         book.form(
-            lines, .manageTimetable, about: school, inputs: LineForms.added.and(LineEdit.inputs),
+            lines, .manageTimetable, about: school, inputs: LineForms.added.and(edit, WeekLessonsPage.schoolClass.inQuery),
             again: { visit, errors in try await WeekLessonsPage(for: visit, database, errors: errors) }
         ) { try await forms.add($0) }
         book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }
-        book.form(line, .manageTimetable, about: school, inputs: LineEdit.inputs, again: lineAgain) { try await forms.change($0) }
+        book.form(line, .manageTimetable, about: school, inputs: edit, again: lineAgain) { try await forms.change($0) }
         book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last, again: lineAgain) { try await forms.end($0) }
     }
 }

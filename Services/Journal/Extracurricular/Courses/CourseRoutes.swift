@@ -12,14 +12,15 @@ package enum CourseRoutes {
         book.page("/journal/course-offers", .seeGroups, about: .anySchool) { try await OffersPage(for: $0, database) }
         book.page(new, .manageGroups, about: school) { try await NewOfferPage(for: $0, database) }
         book.form(
-            new, .manageGroups, about: school, inputs: OfferForm.inputs, again: { try await NewOfferPage(for: $0, database, errors: $1) }
+            new, .manageGroups, about: school, inputs: OfferForm.inputs.ofNewCourse,
+            again: { try await NewOfferPage(for: $0, database, errors: $1) }
         ) {
             try await offering.make($0)
         }
         let one = "/journal/course-offers/{offer}"
         book.page(one, .seeGroups, about: CourseOffer.readable, inputs: Input.saved) { try await OfferPage(for: $0, database) }
         book.form(
-            one, .manageGroups, about: CourseOffer.changeable, inputs: OfferForm.inputs.changeable,
+            one, .manageGroups, about: CourseOffer.changeable, inputs: OfferForm.inputs.changeable.conditional,
             again: { try await OfferPage(for: $0, database, errors: $1) }
         ) {
             try await offering.change($0)

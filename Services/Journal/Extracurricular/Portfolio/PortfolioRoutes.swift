@@ -11,7 +11,7 @@ package enum PortfolioRoutes {
         let forms = AchievementForms(database: database)
         let child = RouteSubject.child(parameter: "child")
         let most = AttachedFile.mostOfForm
-        let inputs = AchievementForms.inputs
+        let inputs: any Inputs = AchievementForms.inputs.and(Input.askedSubject)
         let done = PortfolioDone.input
         book.get("/journal/portfolio", .seePortfolio, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seePortfolio, database) { Routes.address("/journal/children/{child}/portfolio", $0, query: $1) }
@@ -30,10 +30,12 @@ package enum PortfolioRoutes {
         let one = "/journal/children/{child}/achievements/{achievement}"
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await AchievementPage(for: visit, database, errors: errors) }
         book.page(one, .seePortfolio, about: child, inputs: done) { try await AchievementPage(for: $0, database) }
-        book.form(one, .addAchievements, about: child, most: most, inputs: inputs, again: again) { try await forms.correct($0) }
+        book.form(one, .addAchievements, about: child, most: most, inputs: inputs.conditional, again: again) { try await forms.correct($0) }
         book.post("\(one)/rounds/{number}", .addAchievements, about: child, inputs: AchievementInputs.result) { try await forms.fill($0) }
         book.post("\(one)/withdrawal", .addAchievements, about: child) { try await forms.remove($0) }
-        book.post("\(one)/confirmation", .enterLessons, about: child, inputs: AchievementInputs.confirming) { try await forms.confirm($0) }
+        book.post("\(one)/confirmation", .enterLessons, about: child, inputs: AchievementInputs.confirming.conditional) {
+            try await forms.confirm($0)
+        }
         book.form("\(one)/return", .enterLessons, about: child, inputs: AchievementInputs.reason, again: again) {
             try await forms.giveBack($0)
         }

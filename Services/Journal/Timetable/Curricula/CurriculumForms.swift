@@ -31,12 +31,12 @@ struct CurriculumForms {
             try await OwnSubjectPage(for: $0, database)
         }
         book.form(
-            one + "/subject", .manageTimetable, about: school, inputs: Self.inputs,
+            one + "/subject", .manageTimetable, about: school,
+            inputs: Self.inputs.and(Self.inputs.subject.conditional, Input.askedSubject),
             again: { try await OwnSubjectPage(for: $0, database, errors: $1) }
         ) { try await enter($0) }
         book.form(
-            one + "/withdrawal", .manageTimetable, about: school,
-            inputs: Self.entry.and(Self.inputs.anyway).and(Self.inputs.subject.optional),
+            one + "/withdrawal", .manageTimetable, about: school, inputs: Self.entry.and(Self.inputs.anyway),
             again: { try await OwnSubjectPage(for: $0, database, withdrawing: $1) }
         ) { try await withdraw($0) }
     }

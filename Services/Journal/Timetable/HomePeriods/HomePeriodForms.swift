@@ -20,8 +20,8 @@ struct HomePeriodForms {
         let school: RouteSubject = RouteSubject.school(parameter: "school")
         let periods: String = "/journal/schools/{school}/home-periods"
         let inputs: HomePeriodInputs = Self.inputs
-        let query: any Inputs = inputs.kind.and(inputs.classes).and(inputs.everyone).and(inputs.pupil).and(inputs.isForPupil)
-            .and(inputs.days.first).and(inputs.days.last)
+        let query: any Inputs = inputs.kind.and(
+            inputs.days, inputs.everyone, inputs.grades, inputs.classes, inputs.pupil, inputs.isForPupil)
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await HomePeriodPage(for: visit, database, errors: errors) }
         book.page(periods, .manageTimetable, about: school) { try await HomePeriodsPage(for: $0, database) }
         book.page(periods + "/new", .manageTimetable, about: school, inputs: query) { try await NewHomePeriodPage(for: $0, database) }
@@ -31,10 +31,12 @@ struct HomePeriodForms {
         book.page(periods + "/{period}", .manageTimetable, about: school, inputs: Input.saved) {
             try await HomePeriodPage(for: $0, database)
         }
-        book.form(periods + "/{period}/last-day", .manageTimetable, about: school, inputs: Self.lastDay, again: again) {
+        // The preview of a change is the period's page, which reads its notice from the query.
+        let saved: any Inputs = Input.saved.inQuery
+        book.form(periods + "/{period}/last-day", .manageTimetable, about: school, inputs: Self.lastDay.and(saved), again: again) {
             try await setLastDay($0)
         }
-        book.form(periods + "/{period}/withdrawal", .manageTimetable, about: school, inputs: Self.lastDay.sure, again: again) {
+        book.form(periods + "/{period}/withdrawal", .manageTimetable, about: school, inputs: Self.lastDay.sure.and(saved), again: again) {
             try await withdraw($0)
         }
     }

@@ -70,6 +70,13 @@ struct OfferInputs: Inputs {
         PeriodInput(first, last, maximumDays: farthest, error: .tr("The last day: not before the first, and at most a year later."))
     }
 
+    /// The inputs of a new course, which takes its ``Defaults`` for those that are absent.
+    var ofNewCourse: any Inputs {
+        let defaulted: any Inputs = opensDay.and(
+            opensTime, changeable.closesDay, changeable.closesTime, changeable.smallest, changeable.largest)
+        return and(defaulted.conditional)
+    }
+
     /// Returns the form's fields: all for a new course (`known` is nil), only the editable ones for an existing one.
     func fields(_ form: FormRenderer, _ known: CourseOffer?, staff: [PersonRecord]) -> [Field] {
         let defaults = Defaults(known, form.visit)

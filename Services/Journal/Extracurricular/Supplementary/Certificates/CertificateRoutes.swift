@@ -24,7 +24,7 @@ package enum CertificateRoutes {
         book.form(page, .representChild, about: child, inputs: SettleCertificate.both, again: again) {
             try await settling.requestAndProtect($0)
         }
-        book.form("\(page)/request", .representChild, about: child, inputs: SettleCertificate.number, again: again) {
+        book.form("\(page)/request", .representChild, about: child, inputs: SettleCertificate.number.conditional, again: again) {
             try await settling.request($0)
         }
         book.form("\(page)/protection", .representChild, about: child, inputs: SettleCertificate.protection, again: again) {

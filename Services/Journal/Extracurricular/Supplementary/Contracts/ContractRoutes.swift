@@ -16,11 +16,11 @@ package enum ContractRoutes {
         let rating = RateProgramme(database: database)
         let child = RouteSubject.child(parameter: "child")
         let apply = "/journal/programmes/{programme}/apply"
-        let done = ContractWords.outcome
+        let done: any Inputs = ContractWords.query
         book.page(apply, .representChild, about: .oneself, inputs: ApplyForms.inputs) { try await ApplyPage(for: $0, database) }
         book.form(
             apply, .representChild, about: .oneself,
-            inputs: ApplyForms.inputs.and(GivenChild.inputs).and(ApplyForms.agreed).and(ApplyForms.withData),
+            inputs: ApplyForms.inputs.and(GivenChild.inputs.conditional, ApplyForms.agreed, ApplyForms.withData),
             again: { try await ApplyPage(for: $0, database, errors: $1) }
         ) { try await applying.apply($0) }
         book.page("/journal/contracts", .seeContracts, about: .oneself, inputs: ContractsPage.tab.and(done)) {
@@ -30,7 +30,7 @@ package enum ContractRoutes {
         book.page(application, .seeContracts, about: child, inputs: done) { try await ApplicationPage(for: $0, database) }
         book.post("\(application)/withdrawal", .representChild, about: child) { try await applying.withdraw($0) }
         let contract = "/journal/children/{child}/contracts/{contract}"
-        book.page(contract, .seeContracts, about: child, inputs: done.and(ContractWords.detail)) {
+        book.page(contract, .seeContracts, about: child, inputs: done) {
             try await ContractPage(for: $0, database)
         }
         book.post("\(contract)/refusal", .representChild, about: child) { try await refusing.refuse($0) }
@@ -54,7 +54,7 @@ package enum ContractRoutes {
             guard let first = own.first else { throw Problem.notFound }
             return .seeOther(Routes.address("/journal/schools/{school}/applications", first.id))
         }
-        let query = ContractWords.outcome.and(ApplicationDeskPage.page).and(ContractWords.detail)
+        let query: any Inputs = ContractWords.query.and(ApplicationDeskPage.page)
         book.page(applications, .manageGroups, about: school, inputs: query) {
             try await ApplicationDeskPage(for: $0, database)
         }
@@ -67,14 +67,15 @@ package enum ContractRoutes {
         }
         let contracts = "/journal/schools/{school}/study-contracts"
         book.page(contracts, .manageGroups, about: school, inputs: ContractBookPage.query) { try await ContractBookPage(for: $0, database) }
-        book.post("\(contracts)/prolongation", .manageGroups, about: school, inputs: KeepContracts.contract) {
+        let shownGroup: any Inputs = ContractBookPage.query.group.inQuery
+        book.post("\(contracts)/prolongation", .manageGroups, about: school, inputs: KeepContracts.contract.and(shownGroup)) {
             try await keeping.prolong($0)
         }
         book.form(
-            "\(contracts)/{contract}/end", .manageGroups, about: school, inputs: DecideApplications.reason,
+            "\(contracts)/{contract}/end", .manageGroups, about: school, inputs: DecideApplications.reason.and(shownGroup),
             again: { try await ContractBookPage(for: $0, database, errors: $1) }
         ) { try await keeping.end($0) }
-        book.page("\(contracts)/{contract}", .manageGroups, about: school, inputs: ContractWords.outcome) {
+        book.page("\(contracts)/{contract}", .manageGroups, about: school, inputs: ContractWords.query) {
             try await OwnContractPage(for: $0, database)
         }
         let recording = RecordUndelivered(database: database, outbox: outbox)

@@ -91,6 +91,9 @@ enum ContractWords {
     /// It accompanies `done=confirmed`, `terminated` or `closed`, the values that API clients read.
     static let detail = Input.choice("detail", of: [Outcome.held, .ending])
 
+    /// The query parameters that ``done(_:)`` reads.
+    static var query: any Inputs { outcome.and(detail) }
+
     /// Returns the message for the outcome in the request's query; nil when there is none.
     static func done(_ visit: Visit) -> String? { (visit.query(detail) ?? visit.query(outcome)).map { text($0, visit) } }
 

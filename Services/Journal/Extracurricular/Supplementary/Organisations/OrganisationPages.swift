@@ -30,10 +30,7 @@ struct OrganisationsPage: Page {
 }
 
 extension OrganisationsPage {
-    static var query: any Inputs {
-        let search = SearchFields.inputs
-        return ChosenChild.input.and(search.words).and(search.direction).and(search.municipality).and(search.within)
-    }
+    static var query: any Inputs { ChosenChild.input.and(SearchFields.inputs) }
 
     init(for visit: Visit, _ database: Database) async throws {
         let (chosen, form, found, municipalities) = try await database.read { tx in

@@ -51,7 +51,8 @@ package enum ProgrammeRoutes {
         form("\(root)/organisation", DescribeOrganisation.inputs, { try await DescribeOrganisationPage(for: $0, database, errors: $1) }) {
             try await describing.save($0)
         }
-        form("\(root)/new-programme", ProgrammeForms.programme, { try await EditProgrammePage(for: $0, database, errors: $1) }) {
+        let new = "\(root)/new-programme"
+        form(new, ProgrammeForms.programme, query: Input.saved, { try await EditProgrammePage(for: $0, database, errors: $1) }) {
             try await forms.make($0)
         }
         let one = "\(root)/programmes/{programme}"

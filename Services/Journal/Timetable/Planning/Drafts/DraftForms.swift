@@ -15,7 +15,7 @@ struct DraftForms: Sendable {
         let path: String = "/journal/schools/{school}/planning/draft"
         func form(_ end: String, _ inputs: any Inputs, _ handle: @escaping @Sendable (Visit) async throws -> Answer) {
             book.form(
-                path + end, .manageTimetable, about: school, inputs: inputs.and(DraftInputs.owner).and(PlanningYear.input),
+                path + end, .manageTimetable, about: school, inputs: inputs,
                 again: { try await DraftPage(for: $0, database, errors: $1) }
             ) { try await handle($0) }
         }
@@ -23,14 +23,15 @@ struct DraftForms: Sendable {
             try await DraftPage(for: $0, database)
         }
         book.live(path + "/progress", .manageTimetable, about: school) { try RunProgress.live($0, database, pages) }
-        let settings: any Inputs = DraftInputs.from.and(DraftInputs.keepsPresent).and(DraftInputs.seconds)
-        form("", settings.and(DraftInputs.seed).and(Input.anyway), compose)
+        let settings: any Inputs = DraftInputs.from.and(DraftInputs.keepsPresent, DraftInputs.owner, PlanningYear.input)
+        form("", settings.and(DraftInputs.seconds, DraftInputs.seed, Input.anyway), compose)
         form("/present", settings, copyPresent)
-        form("/move", DraftInputs.version.and(DraftInputs.lesson).and(DraftInputs.hour), move)
-        form("/pins", DraftInputs.version.and(DraftInputs.lesson).and(DraftInputs.pinned), pin)
-        form("/undo", DraftInputs.version, undo)
-        form("/preview", DraftInputs.version, preview)
-        book.post(path + "/stop", .manageTimetable, about: school) { try await stop($0) }
+        let draft: any Inputs = DraftInputs.version.and(DraftInputs.ofYear)
+        form("/move", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.hour), move)
+        form("/pins", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.pinned), pin)
+        form("/undo", draft.and(DraftInputs.owner), undo)
+        form("/preview", draft, preview)
+        book.post(path + "/stop", .manageTimetable, about: school, inputs: PlanningYear.input.inQuery) { try await stop($0) }
     }
 
     /// Queues a run. Where counting finds the school impossible, the page first says why (TT-5).

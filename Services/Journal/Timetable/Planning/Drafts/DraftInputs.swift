@@ -32,6 +32,9 @@ enum DraftInputs {
             return parts.count == 2 ? SchoolWeek.Hour(weekday: parts[0], number: parts[1]) : nil
         }, written: { "\($0.weekday)/\($0.number)" })
 
+    /// What ``year(_:_:)`` reads of a request whose form may lack the day.
+    static var ofYear: any Inputs { from.conditional.and(PlanningYear.input, PlanningYear.input.inQuery) }
+
     /// Returns the school year of the draft that a request is about: that of the form's day, or else the one that it names.
     static func year(_ sent: FormReader?, _ visit: Visit) -> PlanningYear {
         let day: Day? = sent?[from]
