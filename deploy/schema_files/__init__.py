@@ -1,0 +1,1 @@
+"""Generates the `schema.sql` files from a migrated database: `deploy/schema`."""

@@ -1,0 +1,60 @@
+"""Reads one service's schema from PostgreSQL's catalog. PostgreSQL itself prints every definition (`catalog.sql`)."""
+
+import json
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+from stack.servers import Failed
+
+QUERY = Path(__file__).with_suffix(".sql")
+
+
+@dataclass(frozen=True)
+class Part:
+    """A column, constraint, index or trigger of a table or view, or a field of a type."""
+
+    kind: str
+    name: str
+    definition: str
+    #: The text of its `comment on`.
+    comment: str | None
+
+
+@dataclass(frozen=True)
+class Entry:
+    """A table, view, type, domain, sequence, function or procedure."""
+
+    kind: str
+    name: str
+    #: What follows the name in its `create` statement, apart from its parts. For a function, its arguments and result.
+    definition: str
+    #: What follows the signature of a function, or the query of a view.
+    body: str
+    #: The text of its `comment on`.
+    comment: str | None
+    parts: tuple[Part, ...]
+
+
+@dataclass(frozen=True)
+class Schema:
+    entries: list[Entry]
+    #: The series, name and checksum of every SQL file that the program has applied.
+    applied: set[tuple[str, str, str]]
+
+    @property
+    def series(self) -> set[str]:
+        """The service itself and the shared modules whose migrations it runs, in small letters."""
+        return {series for series, _, _ in self.applied}
+
+
+def read(connection: str) -> Schema:
+    """Reads the schema on the search path of a service's own role."""
+    done = subprocess.run(["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-f", QUERY, connection], capture_output=True, encoding="utf-8")
+    if done.returncode != 0:
+        raise Failed(f"psql: {done.stderr}")
+    found = json.loads(done.stdout)
+    if found["unsupported"]:
+        raise Failed(f"deploy/schema cannot print {', '.join(found['unsupported'])} yet: extend {QUERY}")
+    entries = [Entry(**{**entry, "parts": tuple(Part(**part) for part in entry["parts"])}) for entry in found["entries"]]
+    return Schema(entries, {(series, name, checksum) for series, name, checksum in found["applied"]})
