@@ -76,7 +76,7 @@ def by_file(entries: list[Entry], notes: Annotations) -> list[str]:
         groups.setdefault(notes.origins.get(key(entry)), []).append(entry)
     sections: list[str] = []
     for file, group in groups.items():
-        title = str(file.path.relative_to(sources.folder_of(file.series))) if file else "Renamed, or created by dynamic SQL"
+        title = str(file.path.relative_to(sources.folder_of(file.series))) if file else "Renamed, or created indirectly"
         introduction = notes.introductions.get(file, []) if file else []
         sections.append("\n".join([f"-- ---- {title} ".ljust(WIDTH, "-"), *commented(introduction)]))
         sections += [statement(entry, notes) for entry in group]
