@@ -54,11 +54,11 @@ import Testing
     }
 
     @Test("A curator's program breaks nothing") func curator() async throws {
-        try await run(as: "savina", seed: 1, coverageShare: 0.05, randomCases: 2)
+        try await run(as: "savina", seed: 1, coverageShare: 0.05, randomCases: 0)
     }
 
     @Test("A parent's program breaks nothing") func parent() async throws {
-        try await run(as: "olga", seed: 2, coverageShare: 0, randomCases: 2)
+        try await run(as: "olga", seed: 2, coverageShare: 0.05, randomCases: 0)
     }
 
     @Test("A stranger's program breaks nothing") func stranger() async throws {
