@@ -1,4 +1,4 @@
-"""A list of ten times the usual size costs at most twelve times as much, from its upload to its preview."""
+"""A list of ten times the usual size takes at most twelve times as long from its upload to its preview, and limited memory per row."""
 
 import statistics
 
@@ -7,6 +7,8 @@ from conftest import Clerk, Meter, Site
 from lists import IMPORTS, Import
 
 USUAL_ROWS = 1000
+#: At this rate the longest list, of 50,000 rows, takes about 300 MB. Beside an idle service, that fits into the unit's MemoryMax.
+KILOBYTES_PER_ROW = 6
 
 
 def cost(site: Site, clerk: Clerk, kind: Import, rows: int) -> tuple[float, float]:
@@ -25,4 +27,4 @@ def test_a_tenfold_list(site: Site, clerks: list[Clerk], kind: Import) -> None:
     long_seconds, long_memory = cost(site, clerks[0], kind, 10 * USUAL_ROWS)
     print(f"\n{kind}: {seconds:.2f} s and {long_seconds:.2f} s, {memory:.1f} MB and {long_memory:.1f} MB")
     assert long_seconds <= 12 * seconds
-    assert long_memory <= 12 * memory
+    assert long_memory * 1024 / (10 * USUAL_ROWS) <= KILOBYTES_PER_ROW
