@@ -134,6 +134,11 @@ private struct Writer {
         let seen = route.shape.map { shapes.schema(of: $0) }
         if case .live = route.act {
             responses["200"] = ["description": "Events, until the reader's token is over.", "content": ["text/event-stream": [:]]]
+        } else if route.file != nil {
+            responses["200"] = [
+                "description": "The file.",
+                "content": ["*/*": [:], "application/json": [:], "text/html": [:]],
+            ]
         } else if route.method == .get {
             responses["200"] = [
                 "description": "The page, or its JSON.",
