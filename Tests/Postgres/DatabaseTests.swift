@@ -188,9 +188,8 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
         try await database.transaction { $0.afterCommit(kept); try $0.execute("insert into thing values (1, 1)") }
         struct Stop: Error {}
         await #expect(throws: Stop.self) { try await database.transaction { $0.afterCommit(lost); throw Stop() } }
-        let clock = ContinuousClock()
-        await expect(clock.measure { await kept.wait(upTo: .seconds(5)) } < .seconds(2))
-        await expect(clock.measure { await lost.wait(upTo: .milliseconds(100)) } >= .milliseconds(90))
+        await expect(kept.wait(upTo: .seconds(5)))
+        await expect(!lost.wait(upTo: .milliseconds(100)))
     }
 
     @Test("a listener hears what is said after a commit, also after its connection broke") func listens() async throws {
