@@ -16,7 +16,7 @@ import Testing
     private func files() throws -> [String: String] {
         let found = try [Self.service, Self.directory].flatMap { folder in
             try FileManager.default.subpathsOfDirectory(atPath: folder.path)
-                .filter { $0.hasSuffix(".sql") && !$0.hasPrefix("Migrations/") }.map { folder.appending(path: $0) }
+                .filter { $0.hasSuffix(".sql") && !$0.hasPrefix("Migrations/") && $0 != "schema.sql" }.map { folder.appending(path: $0) }
         }
         return try Dictionary(
             uniqueKeysWithValues: found.map { ($0.deletingPathExtension().lastPathComponent, try String(contentsOf: $0, encoding: .utf8)) })
