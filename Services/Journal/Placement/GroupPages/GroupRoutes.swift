@@ -1,4 +1,5 @@
 import Directory
+import JournalCore
 import Messaging
 import Postgres
 import Web
