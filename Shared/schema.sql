@@ -5,8 +5,9 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
@@ -18,6 +19,7 @@
 -- Whom and what a service knows from Identity's events. Every row keeps the epoch and version it was told with, and
 -- when; only newer ones replace it. Ended things stay: an event about them may still be on its way.
 
+-- One row is a copy of a school or municipality, as Identity has last published it.
 create table directory_school (
     id uuid primary key,
     name text not null,
@@ -39,6 +41,7 @@ create table directory_school (
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;
 
+-- One row is a copy of a class, as Identity has last published it.
 create table directory_class (
     id uuid primary key,
     school_id uuid not null,
@@ -76,6 +79,7 @@ create index directory_person_list_numbers on directory_person using gin (list_n
 create index directory_person_roster_number on directory_person (roster_number);
 create index directory_person_school on directory_person (school_id);
 
+-- One row is a copy of a pupil's school, class and account numbers, as Identity has last published them; `id` is the person's id.
 create table directory_pupil (
     id uuid primary key,
     school_id uuid not null,
@@ -131,6 +135,7 @@ create table directory_guardianship (
 );
 create index directory_guardianship_child on directory_guardianship (child_id);
 
+-- One row is a public key of Identity, with which the service verifies tokens.
 create table directory_signing_key (
     id uuid primary key,
     algorithm text not null,
@@ -143,6 +148,7 @@ create table directory_signing_key (
     told_at timestamptz not null
 );
 
+-- One row is a recently ended session, whose tokens the service refuses even if they have not expired.
 create table directory_ended_session (
     id uuid primary key,
     person_id uuid not null,
@@ -180,6 +186,7 @@ create table directory_group_member (
 create index directory_group_member_group on directory_group_member (group_id);
 create index directory_group_member_person on directory_group_member (person_id);
 
+-- One row says that a teacher teaches one subject to one group for a span of days, as Journal has published it.
 create table directory_group_teacher (
     group_id uuid not null references directory_group (id),
     person_id uuid not null,
@@ -589,6 +596,7 @@ create index web_deferred_response_running on web_deferred_response (request) wh
 -- Postgres: in every service, where `migrate` records the SQL files that it has applied
 -- =========================================================================================================================================
 
+-- One row is a repeatable migration, the SQL file of a function or view, with the revision that was last applied to this schema.
 create table living_text (
     series text not null,
     name text not null,
@@ -600,6 +608,7 @@ create table living_text (
     primary key (series, name)
 );
 
+-- One row is a numbered migration that has been applied to this schema; `series` is the service or shared module that it belongs to.
 create table migration (
     series text not null,
     number integer not null,

@@ -5,14 +5,17 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
 -- ---- Migrations/001-access.sql ----------------------------------------------------------------------------------------------------------
 -- What Access owns: devices, cards, the raw readings of hardware, passages and who is inside.
 
+-- One row is a device that reports passages at a school, such as a turnstile, or the stand-in for a guard's desk, to which passages entered
+-- by hand belong.
 create table device (
     id uuid primary key,
     school_id uuid not null,
@@ -55,6 +58,7 @@ create trigger list_of_changed_device after update of school_id, name, ended, se
     for each row execute function note_list_change();
 create trigger list_of_device after insert on device for each row execute function note_list_change();
 
+-- One row is a card, bracelet or fob that was given to one person, with its present status.
 create table card (
     id uuid primary key,
     person_id uuid not null,
@@ -141,6 +145,7 @@ create index reading_of_person on reading (person_id, occurred_at) where person_
 create index reading_received on reading (received_at);
 create index reading_unknown_card on reading (device_id, received_at) where outcome = 'unknownCard';
 
+-- One row is one passage of a known person into or out of a school, read by a device or entered by a guard.
 create table passage (
     id uuid primary key,
     school_id uuid not null,
@@ -162,6 +167,7 @@ create index passage_changed on passage (id) where version > 0;
 create index passage_of_person on passage (person_id, day, occurred_at);
 create index passage_of_school on passage (school_id, day) where school_id is not null;
 
+-- One row is the latest known state of one person: at which school, whether inside, and since when.
 create table presence (
     person_id uuid primary key,
     school_id uuid not null,
@@ -203,6 +209,7 @@ create table library_rules (
     constraint library_month_exists check (year_ends_month >= 1 and year_ends_month <= 12)
 );
 
+-- One row is a title in a school's library, whose physical copies are rows of `library_copy`.
 create table library_book (
     id uuid primary key,
     school_id uuid not null,
@@ -238,6 +245,7 @@ create index library_copy_by_digits on library_copy (school_id, regexp_replace(n
 create unique index library_copy_number_is_one on library_copy (school_id, number) where number is not null;
 create index library_copy_of_book on library_copy (book_id);
 
+-- One row is a loan of one copy of a book to one reader, which is open while `returned_on` is null.
 create table library_loan (
     id uuid primary key,
     copy_id uuid not null references library_copy (id),
@@ -290,6 +298,7 @@ create table wardrobe (
     constraint wardrobe_hooks_make_sense check (hooks >= 1 and hooks <= 5000)
 );
 
+-- One row is a person's latest use of a school's cloakroom: the hook that holds the coat, or that the coat was collected.
 create table wardrobe_coat (
     school_id uuid not null,
     person_id uuid not null,
@@ -305,6 +314,7 @@ create unique index wardrobe_hook_has_one_coat on wardrobe_coat (school_id, hook
 -- ---- Migrations/170-temporary-cards.sql -------------------------------------------------------------------------------------------------
 -- Cards that a school keeps for whoever has forgotten his own, and two more kinds of card (AC-16).
 
+-- One row is a card that a school keeps to lend to people who have forgotten their own.
 create table spare_card (
     id uuid primary key,
     school_id uuid not null,
@@ -473,6 +483,7 @@ create table allow_list_version (
     primary key (list_id, version)
 );
 
+-- One row is one card of one user in an allow-list for gates, or the record that the card was removed from that list.
 create table allow_list_entry (
     list_id uuid not null references allow_list (id) on delete cascade,
     user_number integer not null,

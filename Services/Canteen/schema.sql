@@ -5,14 +5,16 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
 -- ---- Migrations/001-canteen.sql ---------------------------------------------------------------------------------------------------------
 -- What Canteen owns: menus, products, tills and sales; and what it remembers of cards and accounts of others.
 
+-- One row is a school's menu for one day, whose meals are rows of `meal`.
 create table menu (
     id uuid primary key,
     school_id uuid not null,
@@ -36,6 +38,7 @@ create table meal (
     constraint meal_known check (meal in ('breakfast', 'secondBreakfast', 'lunch', 'snack', 'dinner', 'secondDinner'))
 );
 
+-- One row is one dish of a meal on a menu, with its portion, nutrients and price.
 create table dish (
     meal_id uuid not null references meal (id) on delete cascade,
     position integer not null,
@@ -55,6 +58,7 @@ create table dish (
     constraint dish_price_not_negative check (price_kopecks >= 0)
 );
 
+-- One row is a product that a school's canteen sells by the piece, with its present price.
 create table product (
     id uuid primary key,
     school_id uuid not null,
@@ -68,6 +72,7 @@ create table product (
     constraint product_price_positive check (price_kopecks > 0)
 );
 
+-- One row is a till in a school's canteen, which authenticates with its own key.
 create table till (
     id uuid primary key,
     school_id uuid not null,
@@ -117,6 +122,7 @@ create table account_hint (
 );
 create index account_hint_of_school on account_hint (school_id);
 
+-- One row is a sale to one person, at a till or as part of a class's meal, including a sale that is pending, was refused or was undone.
 create table sale (
     id uuid primary key,
     school_id uuid not null,
@@ -200,6 +206,7 @@ create table child_bans (
     version bigint not null
 );
 
+-- One row is a ban on selling one product or one group of products to one child.
 create table ban (
     -- Follows from child, scope and name, so that the same ban is one row.
     id uuid primary key,
@@ -251,8 +258,13 @@ create table order_rules (
     is_second_day_before boolean
 );
 
--- Who wants which meal: the class's request, and what the family says of its own child. The newest word of each side holds; a word for one
--- day goes before one for every day.
+-- One row is an order for one meal of one person, or its cancellation, given by the class or by the family (`side`). It is for the day
+-- `from_on` alone, or is standing from that day on. Of one side's rows that apply to a day, the latest `from_on` decides, and with equal
+-- days the row for one day does.
+--
+-- A cancellation is a row with `is_wanted` false. It overwrites an order with the same primary key. A standing order with an earlier
+-- `from_on` keeps its row, so earlier days read as before. An overwritten order of another relative or at another school is kept in
+-- `replaced_wish`.
 create table meal_wish (
     person_id uuid not null,
     school_id uuid not null,
@@ -666,6 +678,7 @@ create table meal_category (
 );
 create index meal_category_of_school on meal_category (school_id);
 
+-- One row is the daily rate of a category of free or subsidised meals, from `from_on` until the category's next rate begins.
 create table meal_rate (
     category_id uuid not null references meal_category (id),
     from_on date not null,
@@ -674,6 +687,7 @@ create table meal_rate (
     constraint meal_rate_positive check (amount_kopecks > 0)
 );
 
+-- One row is a pupil's right to a category of free or subsidised meals, with the document that grants it and its term.
 create table meal_entitlement (
     id uuid primary key,
     category_id uuid not null references meal_category (id),
@@ -746,6 +760,7 @@ create table booked_month (
     primary key (school_id, month)
 );
 
+-- One row holds the totals of one person's meal account at one school for one month, as Ledger has published them.
 create table month_account (
     school_id uuid not null,
     month date not null,
@@ -818,6 +833,7 @@ create table noted_lesson (
 );
 create index noted_lesson_of_person on noted_lesson (person_id, day);
 
+-- One row holds the numbers of one class's lessons on one day, copied from Journal to find the pupils who missed the whole day.
 create table class_lessons (
     class_id uuid not null,
     day date not null,

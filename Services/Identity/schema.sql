@@ -5,8 +5,9 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
@@ -14,6 +15,7 @@
 -- Schools, classes, people and what they may do. Every aggregate counts its changes in `version`: the number
 -- travels with its events, and the newest wins wherever they are heard.
 
+-- One row is a school, or a municipality if `is_municipality` is set.
 create table school (
     id uuid primary key,
     code text not null,
@@ -43,6 +45,7 @@ create table school (
 );
 create index school_by_municipality on school (municipality_id) where municipality_id is not null;
 
+-- One row is a class of a school, named by its grade and letter.
 create table class (
     id uuid primary key,
     school_id uuid not null references school (id),
@@ -56,6 +59,7 @@ create table class (
     constraint class_grade_of_a_school check (grade >= 1 and grade <= 12)
 );
 
+-- One row is a pupil, a guardian or a member of staff, whether or not that person has a login.
 create table person (
     id uuid primary key,
     -- The number by which the roster and every importer name a person; people who came by a code have none.
@@ -109,7 +113,8 @@ create table pupil (
     pupil_code text not null,
     version bigint not null default 1,
     ended boolean not null default false,
-    -- From which day to which a pupil was in each of his classes. A first day is null where he came before the school's records began.
+    -- The pupil's first day in the present class. It is null if that day is unknown, or if the pupil has left or has no class. Earlier
+    -- stays are in `past_class`.
     since_on date,
     -- When the row was made; null for rows that are older than this column.
     added_on date default current_date,
@@ -128,6 +133,7 @@ create trigger pupil_changes_class before update on pupil
 create trigger pupil_comes_to_school after update of school_id on pupil
     for each row when (old.school_id <> new.school_id) execute function person_comes_to_school();
 
+-- One row is a role that a person holds or held at a school, for some roles in one class or subject.
 create table role_held (
     id uuid primary key,
     person_id uuid not null references person (id),
@@ -149,6 +155,7 @@ create index role_held_by_school on role_held (school_id, role);
 create trigger staff_comes_to_school after insert or update of person_id, school_id on role_held
     for each row execute function person_comes_to_school();
 
+-- One row is the present or ended access of one adult to one child, with the topics that it covers.
 create table guardianship (
     guardian_id uuid not null references person (id),
     child_id uuid not null references person (id),
@@ -208,6 +215,7 @@ create index contact_by_email on contact (lower(email)) where email_confirmed;
 -- ---- Migrations/002-sign-in.sql ---------------------------------------------------------------------------------------------------------
 -- How people come in: invitations, logins, sessions, the keys that sign tokens, and the count of wrong guesses.
 
+-- One row is a single-use code by which a person registers or gains access to a child.
 create table invitation (
     id uuid primary key,
     kind text not null,
@@ -243,6 +251,7 @@ create index invitation_ever_by_class on invitation (class_id);
 -- What a school's pages read.
 create index invitation_of_staff on invitation (school_id) where kind = 'staff';
 
+-- One row holds the login name and the password hash of one person.
 create table login (
     person_id uuid primary key references person (id),
     name text not null,
@@ -259,6 +268,7 @@ create table login (
     constraint login_name_once unique (name_key)
 );
 
+-- One row is a session that a person opened by signing in, which is kept for a time after it has ended or expired.
 create table session (
     id uuid primary key,
     person_id uuid not null references person (id),
@@ -310,6 +320,7 @@ create table password_ticket (
 );
 create index password_ticket_by_person on password_ticket (person_id);
 
+-- One row is a key pair that signs tokens during one period.
 create table signing_key (
     id uuid primary key,
     private_key text not null,
@@ -386,6 +397,7 @@ create table look (
 );
 create index look_by_day on look (day_on);
 
+-- One row is a merger of two accounts of one guardian, in which `extra_id` was merged into `kept_id`.
 create table merging (
     id uuid primary key,
     kept_id uuid not null references person (id),
@@ -414,6 +426,8 @@ create unique index merging_of_an_account_once on merging (extra_id) where undon
 create table audit (
     id uuid primary key,
     at timestamptz not null,
+    -- What was done, as a fixed code such as 'role-given', 'password-changed' or 'order-cancelled'. `AuditAction` in
+    -- Records/Audit/Audit.swift lists all codes.
     action text not null,
     -- Nobody: the installation itself, or its operator at the command line.
     by_person_id uuid,
@@ -452,6 +466,7 @@ create table second_factor (
     codes_key bytea
 );
 
+-- One row is a single-use code that a person can give instead of the second factor when signing in.
 create table recovery_code (
     person_id uuid not null references person (id),
     -- Keyed by the installation's key: ten signs are too few for a plain hash.
@@ -533,6 +548,7 @@ create unique index deletion_request_one_open on deletion_request (person_id)
 -- A pupil's move to another class or school (SC-01, SC-02): asked by the first parent, decided by the receiving side.
 -- Until it is confirmed nothing of it is anywhere but here (D-09).
 
+-- One row is a request to move a pupil to another class or school, with its decision and progress.
 create table transfer (
     id uuid primary key,
     child_id uuid not null references person (id),
@@ -651,6 +667,7 @@ create index terminal_visit_by_terminal on terminal_visit (terminal_id, touched_
 -- Sign-in through Gosuslugi finds a person by his СНИЛС, which staff enter. The number itself is not here: a hash under a
 -- key of the installation finds it, its last digits let its owner recognise it.
 
+-- One row holds the keyed hash and the last digits of one person's СНИЛС, the state insurance number.
 create table snils (
     person_id uuid primary key references person (id) on delete cascade,
     keyed_hash bytea not null,
@@ -763,6 +780,8 @@ create index list_upload_by_time on list_upload (uploaded_at);
 
 -- ---- Migrations/210-days-in-classes.sql -------------------------------------------------------------------------------------------------
 
+-- One row is a finished stay of a pupil in a class, with both days included and a null `from_on` if the beginning is unknown; the present
+-- stay is in `pupil`.
 create table past_class (
     person_id uuid not null references person (id),
     school_id uuid not null references school (id),
@@ -854,7 +873,12 @@ create table pupil_order (
 create index pupil_order_by_school on pupil_order (school_id, signed_on);
 create trigger paper_takes_head before insert or update of names_at on pupil_order for each row execute function paper_takes_head();
 
--- One movement of one pupil.
+-- One row is one movement of one pupil, such as an enrolment or a change of class, as a line of an order (`pupil_order`).
+--
+-- A cancelled line has the state 'cancelled'. Who cancelled it and when is not stored with it, and why is stored nowhere. Cancelling an
+-- order or a line by hand writes an `audit` row with the action 'order-cancelled', which has the user, the time, the school and the number
+-- of lines, but names no order, line or pupil. Lines that are cancelled as a side effect, such as by a pupil's erasure, get no such row.
+-- `pupil_order.cancelled_at` says when an order lost its last line.
 create table order_line (
     id uuid primary key,
     school_id uuid not null references school (id),
@@ -866,6 +890,7 @@ create table order_line (
     order_id uuid references pupil_order (id),
     from_class_id uuid references class (id),
     to_class_id uuid references class (id),
+    -- Why the pupil leaves. It is not the reason for a cancellation.
     reason text,
     elsewhere text,
     -- The school year that a promotion, repeating or graduation concludes.
@@ -967,6 +992,7 @@ create table year_change_teacher (
 );
 create index year_change_teacher_by_person on year_change_teacher (person_id);
 
+-- One row is what a school has chosen for one pupil in a change of year, instead of the proposed decision.
 create table year_change_decision (
     change_id uuid not null references year_change (id),
     person_id uuid not null references person (id),
@@ -1031,6 +1057,7 @@ create table year_change_role (
     primary key (change_id, role_id)
 );
 
+-- One row is a service's confirmation that it has followed a change of year, up to that change's `version`.
 create table year_change_part (
     change_id uuid not null references year_change (id),
     service text not null,

@@ -5,14 +5,17 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
 -- ---- Migrations/001-journal.sql ---------------------------------------------------------------------------------------------------------
 -- What Journal owns: bells, terms, the calendar, the timetable, lessons and what is written about them.
 
+-- One row holds the times of one lesson number in a school's everyday bell schedule for the first shift; other shifts and single weekdays
+-- are in `special_bell`.
 create table bell (
     school_id uuid not null,
     number integer not null,
@@ -24,6 +27,7 @@ create table bell (
 );
 create trigger stamps_timetable after insert or delete or update on bell for each row execute function stamp_timetable();
 
+-- One row is a grading term of a school, such as a quarter or a half-year, for all grades or for those in `grades`.
 create table term (
     id uuid primary key,
     school_id uuid not null,
@@ -52,6 +56,8 @@ create table unusual_day (
 );
 create trigger stamps_timetable after insert or delete or update on unusual_day for each row execute function stamp_timetable();
 
+-- One row is a weekly lesson of a class in an obsolete form of the timetable, which the service neither reads nor writes; the timetable is
+-- in `timetable_line`.
 create table timetable_slot (
     school_id uuid not null,
     class_id uuid not null,
@@ -147,19 +153,26 @@ create trigger sums_of_changed_lesson after update on lesson
     new.number or old.school_id is distinct from new.school_id) execute function stale_sums_of_lesson('id');
 alter table lesson enable always trigger sums_of_changed_lesson;
 
+-- One row is the current state of one pupil's mark for one attempt at one part of one work in a lesson; a removed mark keeps its row, with
+-- `ended` set.
 create table mark (
     id uuid primary key,
     lesson_id uuid not null references lesson (id),
     person_id uuid not null,
     value text not null,
     comment text,
+    -- The value that the mark had before the latest change of `value`. It is null if the value never changed, and becomes null when a
+    -- removed mark is given anew. `mark_change` has the history.
     previous text,
     given_by uuid,
     given_by_name text not null,
     given_at timestamptz not null,
     version bigint not null default 1,
     ended boolean not null default false,
+    -- Which work (graded assignment) of the lesson the mark is for: 1 is the work in the row of `lesson`, and 2 to 6 are
+    -- `further_work.place`.
     place integer not null default 1,
+    -- Which part of the work the mark is for, from 1. A work that is marked «4/3» has two parts, and so two rows.
     part integer not null default 1,
     attempt integer not null default 1,
     -- A mark as it was typed, where it has a plus or a minus: «5-». `value` and `previous` stay plain, and only they are counted.
@@ -216,6 +229,7 @@ alter table mark enable always trigger sums_of_changed_mark;
 alter table mark enable always trigger sums_of_deleted_marks;
 alter table mark enable always trigger sums_of_new_marks;
 
+-- One row says whether one pupil was present, absent, late or excused at one lesson.
 create table attendance (
     id uuid primary key,
     lesson_id uuid not null references lesson (id),
@@ -224,11 +238,11 @@ create table attendance (
     late_minutes integer,
     noted_at timestamptz not null,
     version bigint not null default 1,
-    -- Why somebody was not at a lesson. Until now only a valid reason was written down.
+    -- Why the pupil was absent: illness, another valid reason, or no valid reason. It is null if no reason is recorded.
     reason text,
     -- The note whose confirmation gave this absence its reason.
     note_id uuid,
-    -- A change of type writes the table once, where an update would leave as many dead rows.
+    -- A copy of `lesson.day`, which triggers keep current, so that a pupil's attendance can be found by date.
     lesson_day date not null,
     constraint attendance_one_per_pupil_and_lesson unique (lesson_id, person_id),
     constraint attendance_known check (state in ('present', 'absent', 'late', 'excused')),
@@ -374,6 +388,7 @@ create unique index study_group_member_once on study_group_member (group_id, per
 create index study_group_member_person on study_group_member (person_id);
 create trigger stamps_rolls after insert or delete or update on study_group_member for each row execute function stamp_rolls();
 
+-- One row is an appointment of a teacher to teach one subject to one study group for a span of days.
 create table study_group_teacher (
     group_id uuid not null references study_group (id),
     person_id uuid not null,
@@ -646,7 +661,10 @@ create table result_change (
 -- For the export of a person's data.
 create index result_change_of_person on result_change (person_id);
 
--- What a corrected mark of a lesson was, each time.
+-- One row is one state of a mark in its history, with who wrote it and when. A write to `mark` adds its new state here if the mark then has
+-- a `previous` value, if it is removed, or if a reason is given. A write that changes `mark.given_at` also adds the state that it replaces,
+-- unless that is here already. Writes with the same `given_at` share a row. A mark that was given once, without a reason, and never changed
+-- has no row.
 create table mark_change (
     mark_id uuid not null references mark (id),
     person_id uuid not null,
@@ -679,6 +697,7 @@ create table closed_period (
 create trigger submissions_follow after insert or delete or update on closed_period
     for each row execute function check_submissions_of_school();
 
+-- One row reopens a closed grading period until a given day, for one class or for all classes of a grade.
 create table period_opening (
     id uuid primary key,
     school_id uuid not null,
@@ -887,6 +906,7 @@ create index lesson_release_of_person on lesson_release (person_id, until_on);
 -- ---- Migrations/065-works.sql -----------------------------------------------------------------------------------------------------------
 -- A lesson has several works, a work several parts, and a part several attempts. The first work stands in the lesson itself.
 
+-- One row is a work (graded assignment) of a lesson other than its first, which is stored in `lesson` itself.
 create table further_work (
     lesson_id uuid not null references lesson (id),
     place integer not null,
@@ -977,6 +997,7 @@ create table bell_variant (
 create index bell_variant_of_school on bell_variant (school_id);
 create trigger stamps_timetable after insert or delete or update on bell_variant for each row execute function stamp_timetable();
 
+-- One row holds the times of one lesson number of one shift in a bell schedule for single days (`bell_variant`).
 create table variant_bell (
     variant_id uuid not null references bell_variant (id) on delete cascade,
     shift integer not null,
@@ -1071,7 +1092,8 @@ create index homework_task_pupil_of_person on homework_task_pupil (person_id);
 
 -- ---- Migrations/088-earlier-marks.sql ---------------------------------------------------------------------------------------------------
 
--- The marks with which a pupil came from a school that has no journal here. They count in his averages.
+-- One row holds the marks in one subject that a pupil brought from another school, which keeps no gradebook in this installation. They
+-- count in the pupil's averages. The earlier values of a corrected mark are not here but in `mark_change`.
 create table earlier_mark (
     person_id uuid not null,
     subject text not null,
@@ -1155,6 +1177,7 @@ create table achievement_section (
 );
 create index achievement_section_of_school on achievement_section (school_id);
 
+-- One row is an achievement of a pupil outside lessons, such as taking part in a competition, with its confirmation if it has one.
 create table achievement (
     id uuid primary key,
     person_id uuid not null,
@@ -1185,6 +1208,7 @@ create index achievement_of_teacher on achievement (prepared_by);
 -- Diplomas hang on an achievement and go with it, as certificates do with a note.
 create trigger achievement_takes_files_along after delete on achievement for each row execute function forget_files_of_note();
 
+-- One row is the result of one round of an achievement: a place from 1 to 3, or participation ('у').
 create table achievement_result (
     achievement_id uuid not null references achievement (id) on delete cascade,
     -- Of the round, from 1.
@@ -1221,6 +1245,7 @@ create table quiz (
 );
 create index quiz_of_teacher on quiz (made_by);
 
+-- One row is one question of a quiz, with its options and points.
 create table quiz_question (
     id uuid primary key,
     quiz_id uuid not null references quiz (id) on delete cascade,
@@ -1239,6 +1264,7 @@ create table quiz_question (
 );
 create index quiz_question_of_quiz on quiz_question (quiz_id);
 
+-- One row is an assignment of a quiz to a class or study group, with the time during which it is open.
 create table assigned_quiz (
     id uuid primary key,
     quiz_id uuid not null references quiz (id),
@@ -1270,6 +1296,7 @@ create table assigned_quiz_pupil (
 );
 create index assigned_quiz_pupil_of_person on assigned_quiz_pupil (person_id);
 
+-- One row is one attempt of one pupil at an assigned quiz.
 create table quiz_attempt (
     id uuid primary key,
     assigned_id uuid not null references assigned_quiz (id) on delete cascade,
@@ -1285,6 +1312,7 @@ create table quiz_attempt (
 );
 create index quiz_attempt_of_person on quiz_attempt (person_id);
 
+-- One row is the saved answer to one question in one attempt at a quiz.
 create table quiz_answer (
     attempt_id uuid not null references quiz_attempt (id) on delete cascade,
     question_id uuid not null,
@@ -1316,6 +1344,7 @@ create table quiz_extra_attempt (
 );
 create index quiz_extra_attempt_of_person on quiz_extra_attempt (person_id, assigned_id);
 
+-- One row is the mark that a teacher gave one pupil for an assigned quiz, whether or not it has gone into the gradebook.
 create table quiz_mark (
     assigned_id uuid not null references assigned_quiz (id) on delete cascade,
     person_id uuid not null,
@@ -1390,6 +1419,7 @@ create index course_period_of_offer on course_period (offer_id);
 create index course_period_undecided on course_period (offer_id) where decided_at is null;
 create trigger stamps_timetable after insert or delete or update on course_period for each row execute function stamp_timetable();
 
+-- One row is a pupil's sign-up for an offered course, with the chosen period and the pupil's seat or place in the queue.
 create table course_sign_up (
     -- By which others know it; follows from offer and pupil.
     id uuid not null,
@@ -1441,6 +1471,7 @@ create table organisation (
         check (longitude >= '-180'::integer::double precision and longitude <= 180::double precision)
 );
 
+-- One row is a programme of supplementary education that an organisation offers.
 create table programme (
     id uuid primary key,
     organisation_id uuid not null references organisation (id),
@@ -1470,6 +1501,7 @@ create table programme (
 create index programme_by_words on programme using gin (words) with (fastupdate=off);
 create index programme_of_organisation on programme (organisation_id);
 
+-- One row is a group that studies a programme of supplementary education between two dates, with a limited number of places.
 create table programme_group (
     -- That of the learning group of kind `supplementary`, once it has a journal: whoever is in that one has a place in this.
     id uuid primary key,
@@ -1559,6 +1591,7 @@ create table presence_try (
     ends_at timestamptz not null
 );
 
+-- One row is an application for a child's place in a group of supplementary education, with its decision.
 create table study_application (
     id uuid primary key,
     group_id uuid not null references programme_group (id),
@@ -1591,6 +1624,7 @@ create index study_application_of_organisation on study_application (organisatio
 create index study_application_of_person on study_application (person_id);
 create unique index study_application_once on study_application (group_id, person_id) where state = 'filed';
 
+-- One row is a contract for one child's study in a group of supplementary education, within one calendar year.
 create table study_contract (
     id uuid primary key,
     group_id uuid not null references programme_group (id),
@@ -1889,6 +1923,7 @@ create index contract_funding_not_told on contract_funding (contract_id) where t
 -- ---- Migrations/390-copies-of-certificates.sql ------------------------------------------------------------------------------------------
 -- Ledger owns the certificate (CE-2), Identity the data for applications (ID-39). Journal keeps a copy of each.
 
+-- One row is a copy of one child's certificate of supplementary education, as Ledger has last published it.
 create table certificate_account (
     person_id uuid primary key,
     -- All three are null when the child has been forgotten.
@@ -1899,6 +1934,7 @@ create table certificate_account (
 );
 create index certificate_account_number on certificate_account (number);
 
+-- One row is a copy of the terms of one register of certificates, as Ledger has last published them.
 create table certificate_terms (
     register_id uuid primary key,
     -- Null when they have ended.
@@ -1906,6 +1942,7 @@ create table certificate_terms (
     version bigint not null
 );
 
+-- One row is a copy of the address and documents that one guardian keeps in Identity for applications about one child.
 create table application_data (
     guardian_id uuid not null,
     child_id uuid not null,
@@ -2011,6 +2048,7 @@ create table lesson_plan (
 );
 create index lesson_plan_of_subject on lesson_plan (school_id, year, grade, subject);
 
+-- One row is one numbered topic of a lesson plan, with its planned work and homework.
 create table plan_line (
     plan_id uuid not null references lesson_plan (id) on delete cascade,
     number integer not null,
@@ -2201,7 +2239,8 @@ create table new_class (
 
 -- ---- Migrations/515-orders.sql ----------------------------------------------------------------------------------------------------------
 
--- A pupil's line in an order, as Identity tells it. It explains a movement; where he is, Directory says.
+-- One row is a copy of one line of an order in Identity: `id` is Identity's `order_line.id`, not its `pupil_order.id`. It explains a
+-- pupil's movement; `directory_stay` says where the pupil is.
 create table pupil_order (
     id uuid primary key,
     version bigint not null,
@@ -3062,6 +3101,7 @@ create index submission_of_person on submission (person_id, handed_at);
 create index submission_of_school on submission (school_id, handed_at);
 create trigger submission_changed after insert or update on submission for each row execute function check_submissions_of_task('task_id');
 
+-- One row is one version of a pupil's handed-in work, with its text and files.
 create table submission_version (
     submission_id uuid not null references submission (id) on delete cascade,
     number integer not null,
@@ -3112,6 +3152,7 @@ create index submission_file_of_person on submission_file (person_id);
 create index submission_file_of_school on submission_file (school_id) include (size);
 create index submission_file_of_work on submission_file (task_id, person_id);
 
+-- One row holds the bytes of one file of a pupil's handed-in work.
 create table submission_content (
     file_id uuid primary key references submission_file (id) on delete cascade,
     content bytea not null
@@ -3218,6 +3259,7 @@ create table curriculum_item (
 );
 create index curriculum_item_school on curriculum_item (school_id, year);
 
+-- One row holds the weekdays on which one class learns in one school year.
 create table class_weekdays (
     school_id uuid not null,
     year integer not null,

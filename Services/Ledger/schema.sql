@@ -5,8 +5,9 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
@@ -18,18 +19,23 @@
 -- is a lock that everyone waits for. Its entries are appended, noted in one line per batch in
 -- organisation_movement, and rolled up into organisation_balance by a background job.
 
+-- One row is an account in the double-entry books, which belongs to a person or to an organisation.
 create table account (
     id uuid primary key,
-    -- 'meals': a child's personal account for meals (AC-01)
-    -- 'supplier': the supplier of meals of a school
-    -- 'cashDesk', 'acquiring', 'terminal', 'bankRegister': where money comes in, by method
+    -- 'meals': the personal account of a pupil or a member of staff, whose balance is in `meals_account`.
+    -- 'subsidy': the municipality's money for one child.
+    -- 'supplier': the school's supplier of meals.
+    -- 'provider': a provider of paid services.
+    -- 'municipality': the budget, which pays for subsidies and free meals.
+    -- 'cashDesk', 'acquiring', 'terminal', 'bankRegister': where money comes in, by method.
+    -- 'payouts': what a bank pays out for the school.
+    -- 'writeOffs': the debts that the school writes off.
+    -- 'till': the source from which cash that the supplier took at a till comes to a child's account.
     kind text not null,
     school_id uuid not null,
     person_id uuid,
     opened_at timestamptz not null,
-    -- What a bank pays out for the school.
-    -- The school's account that bears the debts it writes off.
-    -- The account from which cash that the supplier took at a till comes to a child's account.
+    -- The comment on `kind` explains the values.
     constraint account_kind_known
         check (kind in ('meals', 'subsidy', 'supplier', 'cashDesk', 'acquiring', 'terminal', 'bankRegister', 'payouts', 'municipality',
         'provider', 'writeOffs', 'till')),
@@ -69,6 +75,8 @@ create table meals_account (
     is_open boolean not null,
     -- kopecks; below zero only by settled offline sales
     balance bigint not null default 0,
+    -- The kopecks within `balance` that are reserved: for a sale at a till without a connection (`allowance`), for a requested payout, or
+    -- for a refund to a bank card that is under way. Reserving them is no movement and does not change `balance`.
     held bigint not null default 0,
     daily_limit bigint,
     spent sum_spent not null default 0,
@@ -82,8 +90,8 @@ create table meals_account (
     subsidised boolean not null default false,
     -- Below this sum the guardians are told, once each time the balance passes it.
     low_below bigint,
-    -- of the child's school, as in school_books
-    -- A school that changes its zone changes it for its accounts in the same statement.
+    -- The account of the supplier of meals at the holder's school. It is a copy of `school_books.supplier_id`, which the foreign key below
+    -- keeps current, as it does `time_zone`.
     supplier_id uuid not null,
     -- of its business day (D-01)
     time_zone text not null,
@@ -112,9 +120,20 @@ create trigger meals_account_has_right_sums after insert or update of held, dail
 create trigger meals_account_never_deleted before delete or truncate on meals_account for each statement execute function refuse_change();
 create trigger meals_account_opened before insert on meals_account for each row execute function follow_school();
 
--- A movement. Its id is the key of idempotence: the charge's id, the top-up's id, or derived from them.
+-- One row is a movement of money whose legs are rows of `entry`; the view `movement` adds the charges that are movements by themselves. Its
+-- id is the idempotency key: the charge's id, the top-up's id, or one derived from them.
 create table transfer (
     id uuid primary key,
+    -- 'charge': a purchase that is not stored in `charge` alone, such as one that a subsidy or the budget helps to pay.
+    -- 'reversal': the cancellation of the charge `reverses`.
+    -- 'refund': money given back for the charge `refunds`, in part or in full.
+    -- 'topUp': money paid in by `method`.
+    -- 'return': money of the top-up `returns` that goes back the way it came.
+    -- 'payout': money paid out of the account on request.
+    -- 'familyTransfer': money moved within a family, to the account `other_id`.
+    -- 'accrual': money credited to a subsidy.
+    -- 'expiry': the unspent rest of a subsidy, which goes back to the municipality.
+    -- 'correction': a correcting entry, which the row of `correction` with the same id explains.
     kind text not null,
     -- the child's account it is about
     account_id uuid not null,
@@ -169,8 +188,13 @@ create trigger transfer_noted_for_desk after insert on transfer
 create trigger transfer_noted_for_meals after insert on transfer for each row execute function note_meal_transfer();
 create trigger transfer_returns_within after insert on transfer for each row when (new.kind = 'return') execute function check_return();
 
--- One leg of a movement. A child's leg knows its place in the account and the balance after it. What it refers to is
--- checked once per statement by the triggers below: foreign keys check row by row and cost a third of the rate, and
+-- One row is one leg of a `transfer`: the amount that one account gains, or loses if it is negative. A leg on a person's account has its
+-- position in that account and the balance after it.
+--
+-- This table does not hold all legs. A `charge` with a `payee_id` is a movement too, and has no rows here or in `transfer`. Read the view
+-- `leg` for all legs, and the view `movement` for all movements.
+--
+-- The triggers below check the references once per statement, because foreign keys check row by row and cost a third of the rate, and
 -- neither transfers nor accounts are ever deleted.
 create table entry (
     transfer_id uuid not null,
@@ -192,8 +216,7 @@ create table receipt (
     desk_id uuid not null references account (id),
     number text not null,
     transfer_id uuid not null references transfer (id) deferrable initially deferred,
-    -- The desk's pages begin at its newest receipts, and do not read all that it has ever given.
-    -- The default serves copies of the version before, which name no time.
+    -- When the receipt was recorded. The desk's pages use it to begin at the newest receipts without reading all others.
     taken_at timestamptz not null default now(),
     constraint receipt_used_once primary key (desk_id, number),
     constraint receipt_number_given check (number <> '')
@@ -210,13 +233,19 @@ create table organisation_movement (
     amount bigint not null
 );
 
+-- One row is the balance of an organisation's account as far as a background job has rolled it up, so it can lack the latest movements.
 create table organisation_balance (
     account_id uuid primary key references account (id),
     balance bigint not null default 0,
     rolled_at timestamptz
 );
 
--- Every attempt to charge and its one end. A charge that was posted may still be reversed; nothing else changes.
+-- One row is an attempt to charge an account, with its outcome, or a placeholder that reserves the id of a `transfer`. A posted charge may
+-- still be refunded or reversed; nothing else changes.
+--
+-- A charge with a `payee_id` is a movement by itself, without rows in `transfer` and `entry`; the views `movement` and `leg` include it. A
+-- posted charge without one moves its money by the `transfer` of kind 'charge' that has the same id. Every other transfer has a placeholder
+-- here, so that this primary key keeps the ids of all movements unique.
 create table charge (
     id uuid primary key,
     sale_id uuid,
@@ -232,6 +261,11 @@ create table charge (
     sold_at timestamptz,
     decided_at timestamptz not null,
     business_on date,
+    -- 'posted': it was paid; `refunded` says how much of it was given back since.
+    -- 'declined': it was refused for `reason`, and no money moved.
+    -- 'withdrawn': it was cancelled before Ledger saw it, and no money moved.
+    -- 'reversed': it was posted and then cancelled by a transfer of kind 'reversal'.
+    -- 'transfer': the row is no charge but the placeholder of the transfer with this id; leave it out when you count charges.
     state text not null,
     reason text,
     -- what could have been spent, of a declined one
@@ -397,6 +431,7 @@ create table register_day (
     constraint register_day_once primary key (partner_id, day)
 );
 
+-- One row is one payment as a partner, such as a bank or an operator of terminals, reports it in a register.
 create table register_line (
     partner_id uuid not null,
     day date not null,
@@ -415,6 +450,7 @@ create index register_line_of_school on register_line (school_id, day);
 -- The certificate of supplementary education: what it can pay in a year (SE-02). Its nominal is no money yet: it is a right
 -- that shrinks until a programme is chosen (SE-03), so it stands beside the books, not in them.
 
+-- One row is the nominal value that staff entered for one child's certificate of supplementary education for one year.
 create table certificate (
     person_id uuid not null,
     year integer not null,
@@ -701,6 +737,7 @@ create table bank_details (
 -- ---- Migrations/015-desk-days.sql -------------------------------------------------------------------------------------------------------
 -- A cash desk's day is closed when it has been counted; nothing more is taken on it then (AC-04).
 
+-- One row says that one day of a cash desk has been counted and closed.
 create table desk_day (
     desk_id uuid not null references account (id),
     day date not null,
@@ -714,6 +751,7 @@ create trigger desk_day_never_changes before delete or update or truncate on des
 -- Paid services (ID-35, AC-13): what a school offers for money besides meals, who is subscribed, and what is owed for which
 -- period. Whoever provides a service has an account of his own, so that the settlement counts him (SC-08, AC-14).
 
+-- One row is a provider of paid services at one school, identified by its account.
 create table provider (
     account_id uuid primary key references account (id),
     school_id uuid not null,
@@ -723,6 +761,8 @@ create table provider (
 create unique index provider_one_of_a_name on provider (school_id, lower(name));
 create trigger provider_never_deleted before delete or truncate on provider for each statement execute function refuse_change();
 
+-- One row is a service other than meals that is charged once, monthly or per visit: an offer of a school, or one child's payment for a
+-- contract or a trip.
 create table paid_service (
     id uuid primary key,
     school_id uuid not null references school_books (school_id),
@@ -771,6 +811,7 @@ create table service_price (
 create trigger service_price_never_changes before delete or update or truncate on service_price
     for each statement execute function refuse_change();
 
+-- One row is a subscription of one account to a paid service, from its first day to its last.
 create table subscription (
     -- made by the form
     id uuid primary key,
@@ -1139,6 +1180,7 @@ create table subsidy_review (
 -- `certificate` keeps the nominals that staff enters for single children. `school_id` of `certificate_cap` and `certificate_regulation`
 -- is a register's id.
 
+-- One row is one child's certificate of supplementary education across all years, or has the state 'none' if none is issued.
 create table certificate_account (
     person_id uuid primary key,
     -- both as they were last published; null until Ledger has heard of the pupil
@@ -1211,6 +1253,7 @@ create table certificate_told (
     is_usable boolean not null
 );
 
+-- One row is a register of certificates, of a municipality or of a school that lies in none, with the version of its terms.
 create table certificate_register (
     register_id uuid primary key,
     -- of its terms; 0 until they are published
@@ -1237,6 +1280,7 @@ create table certificate_terms (
     constraint certificate_terms_programmes_not_negative check (programmes >= 0)
 );
 
+-- One row is the hourly rate that a register of certificates sets for one direction of study in one year.
 create table certificate_rate (
     register_id uuid not null,
     year integer not null,
@@ -1375,6 +1419,7 @@ create table meal_category (
 );
 create index meal_category_of_school on meal_category (school_id);
 
+-- One row is a copy of one pupil's right to a category of free or subsidised meals, as Canteen has last published it.
 create table meal_entitlement (
     id uuid primary key,
     category_id uuid not null,
@@ -1411,6 +1456,7 @@ create index budget_part_of_school on budget_part (school_id, month);
 create trigger budget_part_never_changed before delete or update or truncate on budget_part
     for each statement execute function refuse_change();
 
+-- One row is a school's closed accounting month of meals, with the wording and sums that were frozen at its closing.
 create table closed_month (
     school_id uuid not null,
     month date not null,
@@ -1438,6 +1484,7 @@ create type budget_share as (
 -- ---- Migrations/480-meal-months.sql -----------------------------------------------------------------------------------------------------
 -- A school's month of meals (SM-7, SM-12): who signs its papers, what was told of it, and what a closing keeps.
 
+-- One row names the people who sign one school's monthly papers about meals.
 create table meal_signers (
     school_id uuid primary key,
     head text not null,
@@ -1662,6 +1709,7 @@ create index closed_register_of_organisation on closed_register (organisation_id
 create trigger closed_register_never_changes before delete or update or truncate on closed_register
     for each statement execute function refuse_change();
 
+-- One row is one contract's line in an organisation's closed monthly register, as it was at the closing.
 create table closed_register_line (
     contract_id uuid not null,
     month date not null,

@@ -5,16 +5,20 @@
 -- Each table is shown as it is today, under the name of the migration that created it. Storage settings are left out. A function that has
 -- a file of its own is shown by its signature, under the name of that file.
 --
--- A comment is the object's `comment on`, or else the comments that stand beside it in the SQL files, which a later migration may have
--- outdated. In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
+-- A comment is the object's `comment on`, from a migration or from deploy/schema_files/comments/. Otherwise it is the comments that stand
+-- beside the object in the SQL files, which a later migration may have outdated.
+-- In them, to «tell» or «say» is to publish an event, to «hear» is to consume one, and a «copy» of a service is a replica.
 -- A «wish» is a user's request, such as an order or its cancellation. Shared/README.md has the whole glossary, and Tests/rules.md explains
 -- rule numbers such as BY-09.
 
 -- ---- Migrations/001-notifier.sql --------------------------------------------------------------------------------------------------------
 -- What Notifier owns: notices, the day of every class as last heard, contacts, the choice of letters, and letters.
 
--- One notice per happening and child. The feed, alerts and letters are views of this table, so they can never disagree.
+-- One row is one happening that concerns one child, such as a mark or a purchase. The feed, alerts and digests are all built from these
+-- rows.
 create table notice (
+    -- It is usually not the id of the source record but a hash of that id and a label, so that a repeated event finds the same row: a
+    -- mark's notice has `UUID.derived(from: markID, "notice")`. Some notices get a new id instead.
     id uuid primary key,
     child_id uuid not null,
     school_id uuid,
@@ -24,6 +28,8 @@ create table notice (
     -- Who may read it: a remark is for guardians only (JR-15).
     audience text not null,
     topic text not null,
+    -- The details of the happening as a JSON object, such as a mark's `subject`, `value` and `previous`, or a purchase's `amount`. Pages
+    -- and letters put them into the reader's language. The keys depend on `kind`; `StoredFacts` in the Swift code defines them.
     facts jsonb not null,
     version bigint not null,
     -- A notice that was corrected or taken back after a letter told of it is told again, as a correction.
@@ -31,15 +37,19 @@ create table notice (
     ended boolean not null default false,
     -- A notice that only the adults named in its facts may read. The previous release skips it.
     constraint notice_audience_known check (audience in ('family', 'guardians', 'pupil', 'named')) not valid,
-    -- Money that runs low is told of (AC-15).
-    -- A pupil who moves to another class or school (SC-01, SC-02): his guardians read it in his day, the staff concerned in theirs.
-    -- Paid services are told of (ID-35).
-    -- Money that moves without a purchase is told of: to another child of the family, paid out, back the way it came.
-    -- A book of the library that is due, and what the canteen has answered to a complaint of the family.
-    -- What has become of a pupil's wish to learn in a course: for him alone.
-    -- What organisations of supplementary education decide about a child's place.
-    -- A period that is heading for a failing mark; the eve of an unusual day.
-    -- Who took a child from his extended-day group.
+    -- The less obvious kinds:
+    -- 'lesson': a lesson is cancelled, moved, or as in the timetable again.
+    -- 'transfer': a pupil's move to another class or school, and other school records, such as a new year or a parent's rights.
+    -- 'movement': money moves without a purchase, such as to another child of the family, or by a recount.
+    -- 'service': news of a paid service, the end of a document for free meals, or a meal order that the pupil changed.
+    -- 'loan': a library book is due.
+    -- 'answer': the canteen has answered a complaint.
+    -- 'course': what has become of a pupil's sign-up for a course.
+    -- 'enrolment': news of a child's place or certificate in supplementary education.
+    -- 'termRisk': a grading period is heading for a failing mark.
+    -- 'unusualDay': changed bells, holidays, the first day back, or days at home.
+    -- 'pickup': a child has left the extended-day group.
+    -- 'returnedWork': a teacher has returned handed-in work.
     constraint notice_kind_known
         check (kind in ('entered', 'left', 'mark', 'absence', 'late', 'lesson', 'remark', 'comment', 'purchase', 'refusal', 'topUp',
         'lowBalance', 'transfer', 'service', 'movement', 'loan', 'answer', 'course', 'enrolment', 'termRisk', 'unusualDay', 'pickup',
@@ -60,6 +70,7 @@ create index notice_of_enrolment on notice (day) where kind = 'enrolment';
 -- What waits on a home page is a few of a child's thousands of notices.
 create index notice_waiting on notice (child_id, kind, day) where (kind in ('lowBalance', 'loan', 'course')) and not ended;
 
+-- One row is a copy of one class's lessons on one day, as Journal has last published them.
 create table class_day (
     class_id uuid not null,
     day date not null,
@@ -74,6 +85,7 @@ create table class_day (
     primary key (class_id, day)
 );
 
+-- One row is a copy of one lesson's topic and homework, as Journal has last published them.
 create table lesson_record (
     lesson_id uuid primary key,
     class_id uuid not null,
@@ -99,6 +111,7 @@ create index lesson_record_due_of_group on lesson_record (group_id, due_on) wher
 create index lesson_record_of_class on lesson_record (class_id, day);
 create index lesson_record_of_group on lesson_record (group_id, day) where group_id is not null;
 
+-- One row is a copy of one child's balance, daily limit and spending on `day`, as Ledger has last published them.
 create table child_account (
     child_id uuid primary key,
     balance_kopecks bigint not null,
@@ -110,6 +123,7 @@ create table child_account (
     held_kopecks bigint not null default 0
 );
 
+-- One row holds one person's e-mail address, telephone number and language for notifications.
 create table contact (
     person_id uuid primary key,
     email text,
@@ -144,7 +158,7 @@ create table letter_choice (
     -- In the one-click address of every letter (RFC 8058); unguessable, and good for nothing else.
     unsubscribe_token uuid not null unique,
     changed_at timestamptz not null default now(),
-    -- Beside the daily letter he gets the weekly one. A copy of the version before does not know this, and sends the daily one.
+    -- Whether the guardian gets the weekly letter in addition to the daily one.
     with_weekly boolean not null default false,
     constraint letter_choice_rhythm check (rhythm in ('daily', 'weekly', 'never')),
     constraint letter_choice_weekday check (weekday >= 1 and weekday <= 7)
@@ -152,7 +166,8 @@ create table letter_choice (
 create trigger letter_choice_changed after insert or delete or update on letter_choice
     for each row execute function look_at_reader_again();
 
--- A letter from its claim to its end. One per guardian, kind and day; its identifier makes its Message-ID.
+-- One row is one guardian's daily or weekly summary for one day. Its e-mail is the `letter` of kind 'digest' with the same `id`. An empty
+-- digest has no letter, and neither has one that another reader's letter to the same address covers.
 create table digest (
     id uuid primary key,
     person_id uuid not null,
@@ -176,7 +191,8 @@ create table digest (
     -- What the letter told, to be read again in the cabinet.
     content jsonb,
     constraint digest_one_per_day unique (person_id, rhythm, day),
-    -- A copy of the version before sends on what is 'frozen' or 'sending' in its tables; it leaves alone what is in the queue.
+    -- 'queued': its letter is in the queue. 'empty': there was nothing to report. The service does not write 'frozen' or 'sending'; the job
+    -- `LettersOfBefore` moves rows in these states into the queue.
     constraint digest_state_known check (state in ('frozen', 'sending', 'queued', 'sent', 'empty', 'refused'))
 );
 -- Of which children a letter told, in their own parts and in the lines for staff.
@@ -261,6 +277,7 @@ create trigger consent_changed after insert or delete or update on consent for e
 -- ---- Migrations/015-letter-queue.sql ----------------------------------------------------------------------------------------------------
 -- One queue for letters of every kind: claimed, sent and settled in one place.
 
+-- One row is one e-mail to one address in the outgoing queue, with the state of its delivery.
 create table letter (
     id uuid primary key,
     person_id uuid not null,
@@ -341,6 +358,7 @@ create index announcement_current on announcement (school_id, last_on);
 create index announcement_of_school on announcement (school_id, published_at);
 create index announcement_of_writer on announcement (written_by);
 
+-- One row says when one person first read one announcement, and when the person confirmed that, if at all.
 create table announcement_reading (
     announcement_id uuid not null references announcement (id) on delete cascade,
     person_id uuid not null,
@@ -425,7 +443,10 @@ create table alert_reader (
     seen_at timestamptz
 );
 
--- A notice on its way to one adult by mail: one for each happening, however often the broker says it.
+-- One row is the delivery of one notice to one adult by one channel, however often its event arrives.
+--
+-- No key links an alert to its message. Due alerts of one person are gathered into a `letter` of kind 'alert', or into rows of `ping` for
+-- the other channels. That letter has the same `person_id`, and its `queued_at` is the alerts' `ended_at`.
 create table alert (
     notice_id uuid not null,
     person_id uuid not null,
@@ -434,9 +455,13 @@ create table alert (
     happened_at timestamptz not null,
     -- Not before; what comes in the meantime goes along.
     due_at timestamptz not null,
+    -- 'waiting': it has not been handed on yet.
+    -- 'told': it was released to the queue `letter` or `ping`, which does not mean that it arrived. It may have no letter of its own,
+    -- for example if another reader at the same address gets the same words.
+    -- 'dropped': it was not sent, for example because it was outdated or the adult may no longer read it.
     state text not null default 'waiting',
     ended_at timestamptz,
-    -- An alert goes its way by each channel alone; those from before go by mail.
+    -- 'email', 'push' (web push to a browser) or 'gateway' (the operator's gateway to SMS or a messenger).
     channel text not null default 'email',
     -- The version of the notice for which an alert was last planned: a repeated event neither delays nor revives it.
     notice_version bigint not null default 0,
@@ -475,6 +500,7 @@ create table appeal (
 create index appeal_of_person on appeal (written_by, asked_at);
 create index appeal_of_school on appeal (school_id, state, due_on);
 
+-- One row is one message in an appeal, from the person who appeals or from the one who answers.
 create table appeal_entry (
     id uuid primary key,
     appeal_id uuid not null references appeal (id) on delete cascade,
@@ -540,8 +566,7 @@ create table ping (
     claimed_until timestamptz,
     last_error text,
     ended_at timestamptz,
-    -- The columns of `contact` stay for copies of the version before.
-    -- Whose news a ping tells: the number from an application gets that school's only.
+    -- The school whose news the ping carries. A telephone number from an application to a school gets only that school's news.
     school_id uuid,
     -- Pings are claimed for each service apart: 'gateway', or the last two labels of a push service's host.
     service text not null default '',
@@ -1151,6 +1176,7 @@ create table evening_offer (
     primary key (evening_id, teacher_person_id)
 );
 
+-- One row is a booked or proposed meeting of one teacher with one child's family at a parents' evening.
 create table evening_meeting (
     id uuid primary key,
     evening_id uuid not null references evening (id) on delete cascade,
@@ -1247,6 +1273,7 @@ create table meal_category (
 );
 create index meal_category_of_school on meal_category (school_id);
 
+-- One row is a copy of one child's right to a category of free or subsidised meals, as Canteen has last published it.
 create table meal_entitlement (
     id uuid primary key,
     category_id uuid not null,
@@ -1312,6 +1339,7 @@ create table busy_school (
     version bigint not null
 );
 
+-- One row is a span of time in which a teacher cannot meet parents, because of an absence or a lesson.
 create table busy_time (
     school_id uuid not null references busy_school (school_id) on delete cascade,
     teacher_person_id uuid not null,

@@ -2,13 +2,15 @@
 
 import sys
 
+import pytest
 from repository import ROOT
 
 sys.path.append(str(ROOT / "deploy"))
 
-from schema_files import annotations, documents, spelling, statements  # noqa: E402
+from schema_files import annotations, documents, spelling, statements, supplements  # noqa: E402
 from schema_files.catalog import Entry, Part, Schema  # noqa: E402
 from schema_files.sources import SourceFile  # noqa: E402
+from stack.servers import Failed  # noqa: E402
 
 FIRST = """\
 -- compatible with 1.1.0
@@ -65,6 +67,27 @@ def test_a_comment_on_replaces_the_migrations_comment(tmp_path):
     parts = (Part("column", "id", "uuid not null", None), Part("constraint", "loan_pkey", "PRIMARY KEY (id)", None))
     assert statements.statement(Entry("table", "loan", "", "", "One row is a loan.", parts), annotated(tmp_path, FIRST)) == (
         "-- One row is a loan.\ncreate table loan (\n    -- Printed on the slip; it isn't secret.\n    id uuid primary key\n);")
+
+
+def loans(on_table=None, on_column=None, definition="uuid"):
+    return Schema([Entry("table", "loan", "", "", on_table, (Part("column", "id", definition, on_column),))], set())
+
+
+def test_a_comment_file_adds_what_the_migrations_lack():
+    commented = loans("One row is a loan.", "On the slip.")
+    assert supplements.checked("access", loans(), commented) == Schema(commented.entries, set(), frozenset({"loan"}))
+    assert supplements.checked("access", loans("One row is a loan."), commented) == commented
+
+
+@pytest.mark.parametrize(("commented", "refusal"), [
+    (loans("Other.", "Column."), "its own `comment on` loan:"),
+    (loans(None, "Column."), "its own `comment on` loan:"),
+    (loans("Table.", "Other."), "its own `comment on` loan.id:"),
+    (loans("Table.", "Column.", "bigint"), "they change the schema"),
+])
+def test_a_comment_file_changes_nothing_that_a_migration_made(commented, refusal):
+    with pytest.raises(Failed, match=refusal):
+        supplements.checked("access", loans("Table.", "Column."), commented)
 
 
 def test_quoted_text_is_neither_respelled_nor_wrapped():

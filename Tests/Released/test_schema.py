@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from installation import ROOT
-from schema_files import database, documents
+from schema_files import database, documents, supplements
 from schema_files.catalog import Entry, Schema
 
 #: Release 1.1.0, whose tables need no `comment on table`.
@@ -31,9 +31,11 @@ def unexplained_tables(schemas: dict[str, Schema], released_tables: set[str]) ->
     # A released table of a shared module is not new in a service that begins to use the module.
     shared = set(re.findall(r"(?m)^create table (\w+)", documents.SHARED.read_text()))
     exempt = shared & {name.partition(".")[2] for name in released_tables}
+    # Only a migration's comment counts, and not one from deploy/schema_files/comments/.
+    supplemented = {f"{service}.{name}" for service, schema in schemas.items() for name in schema.supplemented}
     return [
         name for name, table in tables.items()
-        if name not in released_tables and table.name not in exempt and not (table.comment or "").strip()]
+        if name not in released_tables and table.name not in exempt and (name in supplemented or not (table.comment or "").strip())]
 
 
 def test_the_schema_files_are_current(schemas):
@@ -53,3 +55,10 @@ def test_only_a_new_table_without_a_comment_is_reported(released_tables):
     comments = {"sale": None, "attached_file": None, "visitor": None, "voucher": "One row is a voucher.", "coupon": None}
     canteen = Schema([Entry("table", name, "", "", comment, ()) for name, comment in comments.items()], set())
     assert unexplained_tables({"canteen": canteen}, released_tables) == ["canteen.visitor", "canteen.coupon"]
+
+
+def test_a_comment_file_does_not_explain_a_new_table(released_tables):
+    migrated, commented = (
+        Schema([Entry("table", name, "", "", comment, ()) for name in ("sale", "voucher")], set()) for comment in (None, "One row is one."))
+    canteen = supplements.checked("canteen", migrated, commented)
+    assert unexplained_tables({"canteen": canteen}, released_tables) == ["canteen.voucher"]

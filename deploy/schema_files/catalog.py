@@ -41,6 +41,8 @@ class Schema:
     entries: list[Entry]
     #: The series, name and checksum of every SQL file that the program has applied.
     applied: set[tuple[str, str, str]]
+    #: The tables whose own comment comes from `comments/`, and not from a migration.
+    supplemented: frozenset[str] = frozenset()
 
     @property
     def series(self) -> set[str]:
@@ -48,12 +50,18 @@ class Schema:
         return {series for series, _, _ in self.applied}
 
 
-def read(connection: str) -> Schema:
-    """Reads the schema on the search path of a service's own role."""
-    done = subprocess.run(["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-f", QUERY, connection], capture_output=True, encoding="utf-8")
+def run_file(path: Path, connection: str) -> str:
+    """Runs a SQL file up to its first error, and returns what it prints."""
+    command = ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-c", "set client_encoding = 'UTF8'", "-f", str(path), connection]
+    done = subprocess.run(command, capture_output=True, encoding="utf-8")
     if done.returncode != 0:
         raise Failed(f"psql: {done.stderr}")
-    found = json.loads(done.stdout)
+    return done.stdout
+
+
+def read(connection: str) -> Schema:
+    """Reads the schema on the search path of a service's own role."""
+    found = json.loads(run_file(QUERY, connection))
     if found["unsupported"]:
         raise Failed(f"deploy/schema cannot print {', '.join(found['unsupported'])} yet: extend {QUERY}")
     entries = [Entry(**{**entry, "parts": tuple(Part(**part) for part in entry["parts"])}) for entry in found["entries"]]

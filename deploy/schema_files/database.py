@@ -11,21 +11,24 @@ from stack import secrets_file, servers, services
 from stack.layout import ROOT, SERVICES, Layout, Ports
 from stack.supervisor import Supervisor
 
-from . import catalog, sources
+from . import catalog, sources, supplements
 
 #: Moves the server to port `base + 92`, which belongs to the installation at `base` and which that installation does not use.
 PORT_SHIFT = 60
 
 
 def migrated_schemas(base_port: int) -> dict[str, catalog.Schema]:
-    """Returns the schema of each service, by the service's name."""
+    """Returns the schema of each service, by the service's name, with the comments of `comments/`."""
     with temporary_server(Ports(base_port + PORT_SHIFT)) as (layout, secrets):
         services.make_database(layout, secrets)
         services.write_configuration(layout, secrets)
         services.migrate(layout, secrets)
-        schemas = {name: catalog.read(services.connection(layout, name, secrets[f"postgres.{name}"])) for name in SERVICES}
-    for name, schema in schemas.items():
-        refuse_stale_program(name, schema)
+        schemas = {}
+        for name in SERVICES:
+            connection = services.connection(layout, name, secrets[f"postgres.{name}"])
+            migrated = catalog.read(connection)
+            refuse_stale_program(name, migrated)
+            schemas[name] = supplements.apply(name, migrated, connection)
     return schemas
 
 
