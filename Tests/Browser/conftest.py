@@ -7,20 +7,25 @@ import contextlib
 import email
 import email.policy
 import json
-import os
 import re
 import subprocess
 import sys
 import time
 import types
 import uuid
+from collections.abc import Generator, Iterator
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Locator, expect, sync_playwright
+from playwright.sync_api import ConsoleMessage, Locator, expect, sync_playwright
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "deploy" / "demo"))
+sys.path.append(str(ROOT / "Tests" / "Deploy"))
+import another_clock  # noqa: E402
+from faults import Fault, Faults  # noqa: E402
+from guard import Guard, report  # noqa: E402
 from letters import inbox  # noqa: E402
 from school import Demo, LISTS, rows, write  # noqa: E402
 
@@ -39,9 +44,25 @@ SWITCHED_OFF = [
 
 def pytest_addoption(parser):
     parser.addoption("--one-width", action="store_true", help="a journey with the cases `phone` and `desk` is made only in the first")
+    parser.addoption("--fresh-demo", action="store_true", help="the demo was started for this run, so the faults of its loading count too")
+    parser.addoption("--no-skips", action="store_true", help="a test that skips itself fails")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "provokes(*patterns): the faults that the test causes, as regular expressions for their beginnings")
+    config.addinivalue_line("markers", "last: the test runs after all others")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    made = yield
+    if made.skipped and item.config.getoption("--no-skips"):
+        made.outcome, made.longrepr = "failed", f"no test may skip on the fixed school day: {made.longrepr}"
+    return made
 
 
 def pytest_collection_modifyitems(config, items):
+    items.sort(key=lambda item: item.get_closest_marker("last") is not None)
     if not config.getoption("--one-width"):
         return
     first = {}
@@ -53,6 +74,31 @@ def pytest_collection_modifyitems(config, items):
 @pytest.fixture(scope="session")
 def demo():
     return Demo(stays_connected=True)
+
+
+@pytest.fixture(scope="session")
+def faults(demo: Demo, pytestconfig: pytest.Config) -> Faults:
+    return Faults(demo, skips_earlier=not pytestconfig.getoption("--fresh-demo"))
+
+
+@pytest.fixture(scope="session")
+def guard(faults: Faults) -> Iterator[Guard]:
+    """Fails the run at its end for the faults that no test has failed for."""
+    made = Guard()
+    yield made
+    made.begin("after the last test", [], time.time())
+    if found := made.judge(faults.remaining()) + made.late:
+        pytest.fail(report(found), pytrace=False)
+
+
+@pytest.fixture(autouse=True)
+def seen_faults(request: pytest.FixtureRequest, guard: Guard, faults: Faults) -> Iterator[list[Fault]]:
+    """Fails a test for the undeclared faults that the logs show, or that its browsers add to this list."""
+    guard.begin(request.node.nodeid, [pattern for mark in request.node.iter_markers("provokes") for pattern in mark.args], time.time())
+    seen: list[Fault] = []
+    yield seen
+    if found := guard.judge(seen + faults.logged()):
+        pytest.fail(report(found), pytrace=False)
 
 
 @pytest.fixture(autouse=True)
@@ -72,22 +118,11 @@ def clicks_wait_for_their_page(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Locator, "click", click_and_wait)
 
 
-@contextlib.contextmanager
-def real_clock():
-    """What starts within keeps the machine's clock under `deploy/test --at`: by another one Chromium's waiting threads spin."""
-    libraries = os.environ.pop("LD_PRELOAD", None)
-    try:
-        yield
-    finally:
-        if libraries:
-            os.environ["LD_PRELOAD"] = libraries
-
-
 @pytest.fixture(scope="session")
 def launch():
     """Starts a Chromium by the name of its program, with further switches."""
     with contextlib.ExitStack() as running:
-        with real_clock():
+        with another_clock.for_browsers():
             driver = running.enter_context(sync_playwright())
 
         def start(program, *switches):
@@ -121,9 +156,16 @@ class Visitor:
             ignore_https_errors=True, locale=language, viewport=size, storage_state=state, base_url=demo.facts["address"])
         self.context.set_default_timeout(20_000)
         self.complaints = []
+        self.faults: list[Fault] = []
+        self.context.on("console", self.note_server_error)
         self.page = self.context.new_page()
         self.page.on("console", lambda said: self.complaints.append(said.text) if said.type == "error" else None)
         self.page.on("pageerror", lambda error: self.complaints.append(str(error)))
+
+    def note_server_error(self, said: ConsoleMessage) -> None:
+        """The proxy's log lacks polls, and the responses of other servers."""
+        if status := re.search(r"the server responded with a status of (5\d\d)", said.text):
+            self.faults.append(Fault.now(f"{status[1]} in a browser {urlsplit(said.location['url']).path}"))
 
     def go(self, path, status=200):
         answer = self.page.goto(path)
@@ -132,7 +174,7 @@ class Visitor:
 
 
 @pytest.fixture
-def visitor(demo, chromium, states):
+def visitor(demo, chromium, states, seen_faults):
     """Makes browsers: `visitor("guardian")` is somebody of demo.json, `visitor()` nobody."""
     made = []
 
@@ -149,8 +191,9 @@ def visitor(demo, chromium, states):
     complaints = [text for one in made for text in one.complaints]
     for one in made:
         one.context.close()
+        seen_faults.extend(one.faults)
     # A page that breaks its own content security policy, or fails in a script, is broken however it looks. (A browser reports
-    # every answer of 400 and more, also where a test asks for one.)
+    # every answer of 400 and more, also where a test asks for one. Those of 500 and more are the guard's to judge.)
     assert [text for text in complaints if "the server responded with a status of" not in text] == []
 
 

@@ -1,9 +1,5 @@
 """The demo school as it was loaded and played, at whatever hour that was."""
 
-import sys
-from pathlib import Path
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "Deploy"))
 import implausible
 
 

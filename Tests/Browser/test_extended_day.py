@@ -30,6 +30,7 @@ def mother(demo: Any, guardian: Any) -> Iterator[Any]:
     demo.send(deputy, f"{group}/end", {})
 
 
+@pytest.mark.provokes("502 in a browser .*/extended-day/")
 def test_an_afternoon_at_the_door(demo: Any, visitor: Any, mother: Any, gate: Any) -> None:
     """AF-5 to AF-9: a pickup outlives a lost network, its undo reaches the mother, and an exit without one alarms the teacher."""
     child, family = mother.children[0], visitor(size=PHONE)

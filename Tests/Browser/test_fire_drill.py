@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from chaos import stopped
 from conftest import DESK, PHONE, fits, sign_in, submit, wait_for
 from playwright.sync_api import expect
@@ -23,6 +24,7 @@ def box(page, name):
     return page.get_by_role("checkbox", name=name)
 
 
+@pytest.mark.provokes("503 (GET|HEAD|in a browser) /access/")
 def test_a_fire_drill_with_the_network_off(visitor, demo):
     """BY-09: ticks outlive a reload without a network, a tick taken back undoes nobody else's, and the list leaves at sign-out."""
     phone, desk = prepared(visitor, demo, "class-teacher", PHONE), prepared(visitor, demo, "guard", DESK)

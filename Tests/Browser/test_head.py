@@ -47,6 +47,7 @@ def test_the_notices_of_two_services_are_one_list(visitor):
     expect(page.locator(".pending li:visible")).to_have_text(["Дело"] * 4)
 
 
+@pytest.mark.provokes("503 in a browser .*/today/line")
 def test_a_service_that_is_down_leaves_a_link(visitor):
     head = visitor("director")
     head.page.route("**/today/line", lambda route: route.fulfill(status=503, body=""))

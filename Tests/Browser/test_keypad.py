@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from conftest import DESK, PHONE
 from playwright.sync_api import Locator, Page, Route, expect
 
@@ -45,6 +46,7 @@ def test_the_class_and_its_keys_are_on_one_screen_and_a_press_can_be_undone(visi
     expect(pupil(page, 20)).to_contain_text("4")
 
 
+@pytest.mark.provokes("502 in a browser .*/keypad")
 def test_presses_outlive_a_lost_answer_and_a_closed_page(visitor: Any, demo: Any) -> None:
     """The school gets a press and its answer is lost; the next ones wait, and the first page sends them, each once."""
     one = visitor("class-teacher", PHONE)

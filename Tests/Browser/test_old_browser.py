@@ -5,7 +5,8 @@ import subprocess
 import uuid
 from pathlib import Path
 
-from conftest import PASSWORD, real_clock
+from another_clock import for_browsers
+from conftest import PASSWORD
 
 SEEN = """({
     knowsLayers: "CSSLayerBlockRule" in window, paper: getComputedStyle(document.body).backgroundColor, id: crypto.randomUUID(),
@@ -25,7 +26,7 @@ def send(**fields):
 
 def walk(steps):
     """Returns what is seen after each step."""
-    with real_clock():
+    with for_browsers():
         done = subprocess.run(
             ["/usr/bin/python3", Path(__file__).with_name("old_browser.py"), SEEN], input=json.dumps(steps),
             stdout=subprocess.PIPE, text=True, check=True, timeout=180)

@@ -1,9 +1,11 @@
 """What people see while services are down. `deploy/test Outage` stops each in turn, for every role."""
+import pytest
 from chaos import stopped
 from conftest import PHONE, fits
 from playwright.sync_api import expect
 
 
+@pytest.mark.provokes("503 (GET|HEAD|in a browser) /($|notifier/|identity/)")
 def test_everybody_is_led_to_what_works(demo, visitor, states):
     # Without Identity a token cannot be renewed, so these must be new.
     for who in ("guardian", "cashier"):

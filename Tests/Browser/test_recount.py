@@ -8,9 +8,22 @@ from playwright.sync_api import expect
 SCHOOL = "(select id from canteen.directory_school where name = 'Школа «Набережная»')"
 
 
+def close_last_month(demo):
+    """Closes the last month unless it is closed already, as it is after test_month.py."""
+    [[school]] = demo.ask(f"select {SCHOOL}")
+    accountant, address = demo.signed_in("accountant"), f"/ledger/schools/{school}/month"
+    shown = demo.send(accountant, address)
+    if shown["kopecks"] and "closed" not in shown:
+        signers = {"head": "И. П. Соколова", "chief-accountant": "О. Н. Белова", "author": "О. Н. Белова", "telephone": "84951234567"}
+        demo.send(accountant, f"{address}/signers", signers)
+        demo.send(accountant, f"{address}/closing", {"month": shown["month"]})
+
+
 @pytest.mark.parametrize("is_closed", [False, True], ids=["open month", "closed month"])
 def test_a_late_document_is_recounted(visitor, demo, is_closed):
     """SM-3, SM-12: her first page and an open month's check name it; one press repays the family, not the supplier."""
+    if is_closed:
+        close_last_month(demo)
     lunches = demo.ask(f"""
         select s.person_id, s.school_id, s.day, s.id from canteen.sale s
         join canteen.directory_pupil p on p.id = s.person_id join canteen.directory_class c on c.id = p.class_id
@@ -23,7 +36,7 @@ def test_a_late_document_is_recounted(visitor, demo, is_closed):
             and {is_closed} = exists (
                 select from ledger.closed_month m where m.school_id = s.school_id and m.month >= date_trunc('month', s.day))
         order by s.day desc, s.person_id desc limit 1""")
-    # test_month.py closes the last month, and on a month's first school day the open one has no such lunch yet.
+    # On a month's first school day the open month has no such lunch yet, and no meals were served in a summer month.
     if not lunches:
         pytest.skip(f"no family has paid for a lunch in {'a closed' if is_closed else 'an open'} month")
     [[child, school, day, sale]] = lunches

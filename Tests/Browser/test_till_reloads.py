@@ -4,7 +4,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from conftest import real_clock, wait_for
+from another_clock import for_browsers
+from conftest import wait_for
 from playwright.sync_api import expect
 from test_old_browser import SEEN, send
 from test_till import button, hungry, opened, read, switch_on
@@ -231,7 +232,7 @@ def test_a_till_sells_and_reloads_in_a_browser_of_2020(demo):
     steps = [
         f"{address}/identity/sign-in", send(login=cashier["login"], password=cashier["password"]), f"{address}/canteen/till?cash=1",
         "for (const one of ['.tile', '.pay']) document.querySelector(one).click();", "location.reload();"]
-    with real_clock():
+    with for_browsers():
         done = subprocess.run(
             ["/usr/bin/python3", Path(__file__).with_name("old_browser.py"), SEEN], input=json.dumps(steps),
             stdout=subprocess.PIPE, text=True, check=True, timeout=180)

@@ -120,3 +120,17 @@ def test_an_installation_keeps_its_programs_while_a_build_replaces_them(tmp_path
     for program in programs:
         program.write_text("")
     assert {subprocess.check_output([copy / program.name]) for program in programs} == {b"texts"}
+
+
+@pytest.mark.parametrize("has_own_clock", [False, True], ids=["fixed day", "--at"])
+def test_the_demo_and_the_browser_tests_share_the_fixed_day_unless_another_is_named(run, monkeypatch, has_own_clock):
+    started = []
+    monkeypatch.setattr(run, "phase", lambda _, command, environment, *__, **___: started.append((command, environment)) or True)
+    monkeypatch.delenv("FAKETIME", raising=False)
+    if has_own_clock:
+        monkeypatch.setenv("FAKETIME", "+0")
+    parts.browser(run, ["Tests/Browser"])
+    (_, of_demo), (command, of_tests) = started
+    assert of_demo.get("FAKETIME") == of_tests.get("FAKETIME")
+    assert "--fresh-demo" in command
+    assert ("FAKETIME" in of_tests) == ("--no-skips" in command) == (not has_own_clock)

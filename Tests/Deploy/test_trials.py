@@ -20,6 +20,8 @@ def test_every_file_with_tests_belongs_to_everything_or_to_a_trial():
     folders = [*OF_EVERYTHING, *(trial.name for trial in TRIALS if trial.installed)]
     played = {file for folder in folders for file in (ROOT / "Tests" / folder).glob("test_*.py")}
     played |= {ROOT / word for trial in TRIALS for word in trial.program}
+    # Browser/test_guard.py runs these and expects them to fail.
+    played.add(ROOT / "Tests" / "Browser" / "faulty_run.py")
     written = {file for file in files("Tests/*.py") if file.name == "trial.py" or re.search(r"(?m)^def test_", file.read_text())}
     assert written - played == set()
 

@@ -15,7 +15,7 @@ from pathlib import Path
 from stack.layout import ROOT, SERVICES, TOOLS
 from stack.supervisor import is_alive
 
-from testing import lanes, processor
+from testing import fixed_day, lanes, processor
 from testing.costs import Cost
 from testing.lanes import Lane
 from testing.phases import Meter, Outcome, Run
@@ -206,10 +206,12 @@ def long_lists(run: Run, choice: list[str]) -> None:
 
 
 def browser(run: Run, choice: list[str]) -> None:
-    place = installation(run, "browser", run.ports + 100)
-    if run.phase("demo for the browser", ["deploy/up", "--detach"], place):
+    """On the fixed school day, on which no test may skip, unless `--at` has set another clock."""
+    clock = {} if "FAKETIME" in os.environ else fixed_day.clock()
+    if run.phase("demo for the browser", ["deploy/up", "--detach"], installation(run, "browser", run.ports + 100) | clock):
         folder = run.folder / "browser"
-        pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(folder / "demo.json")}, folder / "supervisor.pid")
+        options = ["--fresh-demo", *(["--no-skips"] if clock else [])]
+        pytest(run, "browser tests", [*choice, *options], {"ZVONOK_DEMO": str(folder / "demo.json")} | clock, folder / "supervisor.pid")
 
 
 def stop_installation(folder: Path) -> None:

@@ -18,6 +18,8 @@ from testing.trials import TRIALS
 
 #: Long walks that are not part of everything; the trial `Browser` has them.
 LONG_IN_BROWSER = ["Tests/Browser/test_pages.py", "Tests/Browser/test_reach.py", "Tests/Browser/test_uploads.py"]
+#: The browser tests that are part of everything, as pytest is told.
+DEFAULT_IN_BROWSER = ["Tests/Browser", "--one-width", *(f"--ignore={file}" for file in LONG_IN_BROWSER)]
 #: Tests that start an installation of their own, from the six programs.
 INSTALLED = {"Browser": parts.browser, "Released": parts.released} | {trial.name: trial.installed for trial in TRIALS if trial.installed}
 #: The other trials that have a command of their own.
@@ -42,7 +44,7 @@ def everything(run: Run) -> None:
             parts.pytest(run, "commands and demo", ["Tests/Deploy"])
 
     def installed() -> None:
-        parts.browser(run, ["Tests/Browser", "--one-width", *(f"--ignore={file}" for file in LONG_IN_BROWSER)])
+        parts.browser(run, DEFAULT_IN_BROWSER)
         # An installation at rest still takes a tenth of a core.
         parts.stop_installation(run.folder / "browser")
         parts.released(run, ["Tests/Released", "--only-newest-installed"])
