@@ -88,11 +88,14 @@ def test_a_message_outlasts_a_lost_network_and_a_broken_request(visitor, demo):
 def of_a_missing_child(demo, guardian):
     """A parent of one child who has not come in by any gate today, and of whom nobody has said why.
 
-    The child learns at school in the first shift, whose lessons have begun at any hour at which the demo runs.
+    The child learns at school in the first shift, whose lessons have begun at any hour at which the demo runs. The first grade has a
+    week of holidays of its own, so its children are left out.
     """
     return guardian(where=f"""exists (
         select from identity.guardianship g where g.guardian_id = p.id
             and not exists (select from identity.pupil join journal.class_shift using (class_id) where person_id = g.child_id and shift > 1)
+            and exists (select from identity.pupil u join identity.class c on c.id = u.class_id
+                        where u.person_id = g.child_id and c.grade > 1)
             and not exists (select from journal.own_subject where person_id = g.child_id)
             and not exists (select from journal.gate_passage where person_id = g.child_id and day = '{demo.today}')
             and not exists (select from journal.absence_note where person_id = g.child_id))""")

@@ -1,5 +1,6 @@
 """`deploy/test Year`: the first command, and another played day, on dates that schools know for trouble.
 
+The browser tests of the default run are repeated on two more dates, on which they may skip what the day does not allow.
 Each date has its own hour, so that morning, afternoon and evening are tried as well. Everything runs on the other date's clock.
 """
 
@@ -16,8 +17,11 @@ import another_clock
 import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy" / "demo"))
+from opening import first_grade_holidays
 from stack import layout, up
 from stack.layout import ROOT
+from testing.run import DEFAULT_IN_BROWSER
 
 NOW = datetime.datetime.now(datetime.UTC)
 
@@ -39,11 +43,20 @@ def next_sunday_in_july() -> datetime.datetime:
     return first + datetime.timedelta(days=6 - first.weekday())
 
 
+def wednesday_of_first_grade_holidays() -> datetime.datetime:
+    february = after(2, 1, 12)
+    return february.replace(day=first_grade_holidays(february.date())[2].day)
+
+
 MOMENTS = {
     "31 December, in the evening": after(12, 31, 18),
     "29 February, at noon in the far east": after(2, 29, 0),
     "1 September, after the lessons": after(9, 1, 6),
     "a Sunday in July, after the lessons": next_sunday_in_july(),
+}
+BROWSER_MOMENTS = {
+    "the first grade's holidays in February": wednesday_of_first_grade_holidays(),
+    "11 January, the first day of a term": after(1, 11, 9),
 }
 
 
@@ -84,3 +97,11 @@ def test_start_demo_and_day(programs, moment):
         run("deploy/up", "--detach")
         run("deploy/day", "--pupils", "40")
         run(sys.executable, "Tests/Deploy/look.py")
+
+
+@pytest.mark.parametrize("moment", BROWSER_MOMENTS.values(), ids=BROWSER_MOMENTS.keys())
+def test_browser(programs, moment):
+    print(f"\n=== {moment:%A, %d %B %Y, %H:%M} UTC")
+    with installation("year", programs, another_clock.environment(moment)) as run:
+        run("deploy/up", "--detach")
+        run(sys.executable, "-m", "pytest", "-v", "-rfEs", "-p", "no:cacheprovider", *DEFAULT_IN_BROWSER, "--fresh-demo")
