@@ -20,7 +20,7 @@ import Web
         try await divided.school.serve { [school = divided.school] client in
             let deputy = try await school.reader(school.director, client)
             let root = "/journal/schools/\(school.school.text)"
-            func expect(_ address: String, says text: String, _ isSaid: Bool = true) async throws {
+            func expectPage(_ address: String, says text: String, _ isSaid: Bool = true) async throws {
                 // The first request after a change reloads the timetable's cache.
                 _ = try await deputy.get("/journal/timetable")
                 let log = StatementLog()
@@ -29,23 +29,23 @@ import Web
                 expect(page.status == .ok && page.body.replacing("\u{A0}", with: " ").contains(text) == isSaid, "\(address): \(text)")
             }
             try await expectEqual(deputy.post("\(root)/planning/curriculum/proposal", [:]).status, .seeOther)
-            try await expect("\(root)/planning/check", says: "в учебном плане", false)
+            try await expectPage("\(root)/planning/check", says: "в учебном плане", false)
             let wish = ["teacher": school.biologist.text, "blocked": "2-0-0"]
             try await expectEqual(deputy.post("\(root)/planning/wishes", wish).status, .seeOther)
-            try await expect("\(root)/timetable-lines", says: "Английский язык (1 группа) стоит вопреки пожеланию учителя")
+            try await expectPage("\(root)/timetable-lines", says: "Английский язык (1 группа) стоит вопреки пожеланию учителя")
             let list = (["класс;день;урок;предмет"] + (1...9).map { "7Б;пн;\($0);Биология" }).joined(separator: "\n")
             let sent = try await deputy.post(
                 "\(root)/timetable-files", ["from": "2026-11-23"], file: "file", named: "a.csv", Data(list.utf8))
             let preview = try #require(sent.location)
-            try await expect(preview, says: "7 «Б», понедельник: 9 уроков при норме 7.")
-            try await expect(preview, says: "Биология: в расписании 9 ч, в учебном плане")
+            try await expectPage(preview, says: "7 «Б», понедельник: 9 уроков при норме 7.")
+            try await expectPage(preview, says: "Биология: в расписании 9 ч, в учебном плане")
             try await expectEqual(deputy.post(preview, ["from": "2026-11-23", "take": "yes"]).status, .seeOther)
             let tenth = ["group": school.schoolClass.text, "from": "2026-11-30", "weekday": "1", "number": "10", "subject": "История"]
             let editor = try #require(try await deputy.post("\(root)/timetable-lines", tenth).location)
-            try await expect(editor, says: "С 30 ноября — 7 «Б», понедельник: 10 уроков при норме 7.")
-            try await expect("\(root)/planning/check", says: "при норме", false)
+            try await expectPage(editor, says: "С 30 ноября — 7 «Б», понедельник: 10 уроков при норме 7.")
+            try await expectPage("\(root)/planning/check", says: "при норме", false)
             let (check, norms) = ("\(root)/planning/check?day=2026-11-30", "\(root)/planning/norms")
-            try await expect(check, says: "понедельник 69, вторник 0")
+            try await expectPage(check, says: "понедельник 69, вторник 0")
 
             let biology = NormsForms.ofGrade.points(of: "Биология", at: school.school).name
             let refused = try await deputy.post("\(norms)/grade", ["grade": "7", "daily": "0", biology: "19"])
@@ -54,9 +54,9 @@ import Web
             try await expectEqual(deputy.post(norms, ["light": "1", "latest": "7:00"]).status, .unprocessableContent)
             try await expectEqual(deputy.post(norms, ["light": "1", "latest": "10:00"]).status, .seeOther)
             for text in ["10 уроков при норме 8", "понедельник 15,", "без облегчённого дня", "позже 10:00"] {
-                try await expect(check, says: text)
+                try await expectPage(check, says: text)
             }
-            try await expect("\(norms)?grade=7", says: "По умолчанию: 7.")
+            try await expectPage("\(norms)?grade=7", says: "По умолчанию: 7.")
             try await expectEqual(deputy.post("\(norms)/grade", ["grade": "7", "daily": "", biology: ""]).status, .seeOther)
             try await expectEqual(
                 school.database.read { try WeekNorms.of(school: school.school, in: $0) }, WeekNorms(latestEnd: 600, lightWeekdays: [1]))
