@@ -1,6 +1,6 @@
 """`deploy/test Packages`: a school that was set up from a release's packages installs today's over them.
 
-The tests are one story, in their order. It is played for each of the last two releases.
+The tests are one story, in their order. It is played for 1.0.0 and for 0.3.0.
 """
 
 import json
@@ -32,7 +32,7 @@ def released_packages(commit: str) -> list[Path]:
     return sorted((sources / ".build" / "packages").glob("*.deb"))
 
 
-@pytest.fixture(scope="module", params=[release.COMMITS[-1], release.COMMITS[-2]])
+@pytest.fixture(scope="module", params=["fcc944b0", "840b9156"])
 def commit(request: pytest.FixtureRequest) -> str:
     return request.param
 

@@ -52,11 +52,9 @@ def test_a_trial_still_loads(trial):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_the_cluster_is_upgraded_from_the_last_three_releases():
+def test_the_cluster_is_upgraded_from_every_release_but_the_first():
     notes = (ROOT / "deploy" / "manual" / "upgrading.md").read_text()
-    [present] = re.findall(r'let version.* = "(.+)"', (ROOT / "Shared" / "Service" / "Release.swift").read_text())
-    earlier = [commit for version, commit in re.findall(r"(?m)^\| ([\d.]+) \| \d+ \| `(\w+)` \|$", notes) if version != present]
-    assert earlier[-3:] == release.COMMITS
+    assert re.findall(r"(?m)^\| [\d.]+ \| \d+ \| `(\w+)` \|$", notes)[1:] == release.COMMITS
 
 
 def test_a_release_has_at_most_ten_notes_and_none_republishes():

@@ -2,7 +2,7 @@
 
   deploy/cluster                     kills, freezes and cuts off one machine after another
   deploy/cluster freeze-primary …    only these faults: kill-, freeze- or cut-, then broker, primary, standby or services
-  deploy/cluster upgrade             starts each of the last three releases and upgrades it to this checkout, in a random order of services
+  deploy/cluster upgrade             starts each release from 0.2.0 on and upgrades it to this checkout, in a random order of services
 
 It ends with 1 when something was lost or done twice, or did not recover; a missed goal is marked in the table. Logs and configurations
 stay in .run-cluster. ZVONOK_BIN names a folder of ready programs; without it they are built. ZVONOK_SEED repeats an order.

@@ -10,7 +10,7 @@ from stack.layout import ROOT, SERVICES
 from stack.servers import Failed
 
 #: Oldest first.
-COMMITS = ["3a52811", "840b9156", "fcc944b0"]
+COMMITS = ["3a52811", "840b9156", "fcc944b0", "38ea97fa"]
 
 
 def verify(folder: Path, commits: list[str] = COMMITS) -> None:
