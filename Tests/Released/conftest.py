@@ -21,7 +21,8 @@ def is_installed(released: Path, config: pytest.Config) -> bool:
 
 
 def is_left_out(item: pytest.Function, config: pytest.Config) -> bool:
-    if "whole_school" in item.fixturenames and config.getoption("--only-newest-installed"):
+    is_long = "whole_school" in item.fixturenames or item.path.name == "test_released_programs.py"
+    if is_long and config.getoption("--only-newest-installed"):
         return True
     if item.originalname == "test_the_whole_school_has_the_figures_that_it_had":
         # Format 1 has no averages, reports or acts.

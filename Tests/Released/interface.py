@@ -20,10 +20,13 @@ METHODS = ("get", "post", "put", "patch", "delete")
 class Interface:
     offers: set[str] = field(default_factory=set)
     demands: set[str] = field(default_factory=set)
+    #: The values of each input that takes only some. A later version may take more, or any.
+    choices: dict[str, set[str]] = field(default_factory=dict)
 
     def broken_by(self, later: Interface) -> list[str]:
         """What somebody who was written against this version would miss in a later one."""
         gone = [f"gone: {line}" for line in self.offers - later.offers]
+        gone += [f"gone: {name} = {value}" for name, values in self.choices.items() for value in values - later.choices.get(name, values)]
         # Whatever is new altogether may demand what it likes.
         known = {line.split(" needs ")[0] for line in self.demands | self.offers}
         # So may a new part of a message, of those who send it. Whether the part itself is demanded has a line of its own.
@@ -62,6 +65,16 @@ def fields(
         inner = resolved(value, document)
         yield f"{place}.{key}", str(inner.get("type", "any")), key in schema.get("required", [])
         yield from fields(value, document, f"{place}.{key}", above)
+
+
+def choices(inputs: dict[str, dict[str, Any]]) -> Iterator[tuple[str, set[str]]]:
+    """The inputs that take only some values, and those values. Releases up to 1.1.0 list most of them in a description only."""
+    for name, schema in inputs.items():
+        one = schema.get("items", schema)
+        if listed := re.fullmatch(r"one of: (.+?)(?:; not empty)?", one.get("description", "")):
+            yield name, set(one.get("enum", listed[1].split(", ")))
+        elif "enum" in one:
+            yield name, set(one["enum"])
 
 
 def absent(value: Any, schema: dict[str, Any], document: dict[str, Any], place: str = "") -> Iterator[str]:
@@ -107,8 +120,12 @@ def of_openapi(document: dict[str, Any]) -> Interface:
                 found.offers.add(line)
                 if parameter.get("required"):
                     found.demands.add(f"{call} needs {parameter['in']} {parameter['name']}")
+                found.choices.update(choices({line: parameter.get("schema", {})}))
             for kind, body in operation.get("requestBody", {}).get("content", {}).items():
-                for place, _, is_required in fields(body.get("schema", {}), document):
+                schema = body.get("schema", {})
+                inputs = schema.get("properties", {}) | schema.get("patternProperties", {})
+                found.choices.update(choices({f"{call} takes {kind} .{name}": one for name, one in inputs.items()}))
+                for place, _, is_required in fields(schema, document):
                     found.offers.add(f"{call} takes {kind} {place}")
                     if is_required:
                         found.demands.add(f"{call} needs {kind} {place}")

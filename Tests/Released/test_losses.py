@@ -2,8 +2,11 @@
 
 import corrections
 import figures
+import interface
+import misdescribed
 import pages
 from corrections import Correction
+from misdescribed import Excuse
 
 MARKS, HOME = "guardian /journal/children/1/marks", "guardian /notifier/home"
 
@@ -34,3 +37,31 @@ def test_an_exception_excuses_what_it_names_and_needs_its_reason():
     assert corrections.unexplained(losses, [Correction("It was a stranger's.", ["* /notifier/home: no field .rows[].note"])]) == losses[1:]
     assert corrections.unexplained([], [Correction("Why.", losses[:1])]) == [f"corrected.toml names what is not lost: {losses[0]}"]
     assert corrections.unexplained(losses[:1], [Correction("", losses[:1])]) == [f"corrected.toml gives no reason for: {losses[0]}"]
+
+
+def form(required=(), **inputs):
+    body = {"content": {"application/json": {"schema": {"properties": inputs, "required": list(required)}}}}
+    return {"paths": {"/ledger/{child}/limit": {"post": {"requestBody": body, "responses": {}}}}}
+
+
+def changes(before, after):
+    return interface.of_openapi(before).broken_by(interface.of_openapi(after))
+
+
+def test_an_input_may_take_more_values_but_not_fewer():
+    for before in form(way={"enum": ["cash", "card"]}), form(way={"description": "one of: cash, card; not empty"}):
+        assert changes(before, form(way={"enum": ["cash", "card", "bank"]})) == changes(before, form(way={})) == []
+        assert changes(before, form(way={"enum": ["cash"]})) == ["gone: POST /ledger/{}/limit takes application/json .way = card"]
+
+
+def test_only_a_refused_or_ignored_input_is_excused():
+    route = "POST /ledger/{}/limit"
+    before = form(sum={"description": "a sum; not empty"}, note={"description": "a line"}, fields={}, way={"enum": ["cash", "card"]})
+    broken = changes(before, form(["sum", "note"], sum={}, note={}, way={"enum": ["cash"]}))
+    excuses = {Excuse("refused_without", route, "sum"), Excuse("ignored", route, "fields"), Excuse("ignored", route, "way")}
+    assert misdescribed.unexcused(broken, excuses) == [
+        f"demanded now: {route} needs application/json .note", f"gone: {route} takes application/json .way = card"]
+    assert misdescribed.idle(broken, excuses) == {Excuse("ignored", route, "way")}
+    untrue = Excuse("refused_without", route, "note")
+    assert misdescribed.contradicted([before], excuses | {untrue}) == {untrue}
+    assert misdescribed.unexcused(changes(before, {"paths": {}}), excuses)[0] == f"gone: {route}"

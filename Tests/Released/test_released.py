@@ -13,6 +13,7 @@ from typing import Any
 import corrections
 import figures
 import interface
+import misdescribed
 import pages
 import pytest
 from installation import ROOT, SERVICES, VERSIONS, Demo, Installation, StoredData
@@ -38,8 +39,15 @@ def answers(installation: Installation, released: Path) -> dict[str, Any]:
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_programs_find_their_routes(documents: dict[str, Any], released: Path, service: str) -> None:
-    broken = interface.of_openapi(kept(released, f"openapi-{service}")).broken_by(interface.of_openapi(documents[service]))
-    assert not broken, "\n".join(broken)
+    before = kept(released, f"openapi-{service}")
+    broken = interface.of_openapi(before).broken_by(interface.of_openapi(documents[service]))
+    # A release describes all that the earlier ones did, their mistakes included.
+    excuses = {excuse for version in VERSIONS[VERSIONS.index(released) :] for excuse in misdescribed.of(version)}
+    left = misdescribed.unexcused(broken, excuses)
+    assert not left, "\n".join(left)
+    own = {excuse for excuse in misdescribed.of(released) if f" /{service}/" in excuse.route}
+    assert not misdescribed.idle(broken, own), "corrected.toml names inputs whose description has not changed"
+    assert not misdescribed.contradicted([before], own), "the release did without these inputs"
 
 
 @pytest.mark.parametrize("service", SERVICES)
