@@ -66,9 +66,19 @@ def test_the_table_holds_whole_modules_against_their_budgets_in_units_of_the_ref
     assert rows[-11][0] == "seconds" and rows[-10:-8] == [["25.0", "Ledger:", "storm"], ["2.0", "Mail:", "letter"]]
 
 
+def test_a_build_of_everything_is_held_against_its_budget(run, monkeypatch):
+    monkeypatch.delenv("FAKETIME", raising=False)
+    monkeypatch.setattr(run, "execute", lambda *_: phases.Outcome(True, [], seconds=1e6))
+    parts.build(run, ["Ledger"])
+    assert run.costs.all == []
+    run.costs.whole = set(BUDGETS)
+    parts.build(run, [])
+    assert re.search(r"(?m)^build of tests +1000000\.0 .* OVER BUDGET$", run.costs.table())
+
+
 def test_every_module_has_a_budget():
     swift = {folder.name for folder in names.TESTS.iterdir() if any(folder.rglob("*Tests.swift"))}
-    assert set(BUDGETS) == swift | {"Browser", "Deploy", "Released", parts.SHARED_BROKER}
+    assert set(BUDGETS) == swift | {"Browser", "Deploy", "Released", parts.SHARED_BROKER, "build of programs", "build of tests"}
 
 
 def test_every_test_is_in_one_batch_and_no_suite_is_split():

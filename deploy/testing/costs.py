@@ -39,6 +39,11 @@ class Costs:
     def take_reference(self) -> None:
         self.references.append(processor.reference())
 
+    def charge_build(self, name: str, seconds: float) -> None:
+        """Counts a build beside the modules."""
+        self.all.append(Cost(name, "", seconds))
+        self.take_reference()
+
     def table(self) -> str:
         """The modules, the most expensive first, and then the most expensive tests."""
         reference = statistics.median(self.references)
