@@ -14,8 +14,9 @@ def close_last_month(demo):
     accountant, address = demo.signed_in("accountant"), f"/ledger/schools/{school}/month"
     shown = demo.send(accountant, address)
     if shown["kopecks"] and "closed" not in shown:
-        signers = {"head": "И. П. Соколова", "chief-accountant": "О. Н. Белова", "author": "О. Н. Белова", "telephone": "84951234567"}
-        demo.send(accountant, f"{address}/signers", signers)
+        # test_month.py looks for these in the closed month's papers.
+        demo.send(accountant, f"{address}/signers", {
+            "head": "И. П. Соколова", "chief-accountant": "О. Н. Белова", "author": "О. Н. Белова", "telephone": "8 (495) 123-45-67"})
         demo.send(accountant, f"{address}/closing", {"month": shown["month"]})
 
 
