@@ -88,13 +88,16 @@ import Testing
         }
     }
 
-    @Test("in new files an equality goes to expectEqual, expectNil or expect, which compile quicker than the macro")
+    @Test("in new files an equality or a chain of conditions goes to expectEqual, expectNil or expect, which compile quicker than the macro")
     func plainEqualities() throws {
         // An `==` within brackets or a text is not the condition's own. Only the macro can report at its caller's `sourceLocation`.
         let macro = TextPattern(#"#expect\((?!.*sourceLocation)(?:[^(){}\[\]",]|\([^()]*+\)|\[[^\[\]]*+\]|\{[^{}]*+\}|"[^"]*+")*? == "#)
         let exempt = Set(try SourceTree.text("deploy/checks/earlier.txt").components(separatedBy: "\n") + ["Tests/Architecture/ExpectTests.swift"])
+        // Swift 6.3 can give the operands of a chain in the macro the symbols of other operands in the same closure.
+        let chain = TextPattern(#"#expect\((?!.*sourceLocation)\s*.*(?:&&|\|\|).*(?:&&|\|\|)"#)
         for file in SourceTree.files(in: "Tests", ending: ".swift") where !exempt.contains(file) {
-            try expect(macro.matches(in: SourceTree.text(file)).isEmpty, "\(file): see Tests/Support/Expect.swift")
+            let text = try SourceTree.text(file)
+            expect(macro.matches(in: text).isEmpty && chain.matches(in: text).isEmpty, "\(file): see Tests/Support/Expect.swift")
         }
     }
 

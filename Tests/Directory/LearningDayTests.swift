@@ -52,7 +52,7 @@ import Testing
     func cancelled() {
         let days = calendar([], cancelled: [monday])
         let own = days.learningDay(monday, of: juniors)
-        #expect(own.isSchoolDay && !own.hasLessons && own.areMealsOff)
+        expect(own.isSchoolDay && !own.hasLessons && own.areMealsOff)
         #expect(!days.learningDay(monday + 5, of: juniors).areMealsOff)
     }
 

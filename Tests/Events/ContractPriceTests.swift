@@ -39,7 +39,7 @@ import Testing
                 let price = ContractPrice(
                     wholePrice: sum, hours: hours, rate: sum, groupFrom: first, groupUntil: last, from: from, freeBalance: sum)
                 let months = price.months
-                #expect(months.count <= 12 && months.allSatisfy { $0.certificate >= .zero && $0.parents >= .zero })
+                expect(months.count <= 12 && months.allSatisfy { $0.certificate >= .zero && $0.parents >= .zero })
                 expect(months.map(\.certificate).total == price.certificatePart && months.map(\.parents).total == price.parentsPart)
             }
         }

@@ -158,7 +158,7 @@ import Testing
         let digests = Digests(pages: parts.pages, publicAddress: "https://school.test", lag: -300)
         let letters = try await database.transaction { try digests.build(at: Date(), in: $0) }.letters
         #expect(letters.contains { $0.personID == world.mother && $0.text.contains(Self.secret) }, "she reads it")
-        #expect(letters.allSatisfy { $0.personID == world.mother || !$0.text.contains(Self.secret) && !$0.html.contains(Self.secret) })
+        expect(letters.allSatisfy { $0.personID == world.mother || !$0.text.contains(Self.secret) && !$0.html.contains(Self.secret) })
     }
 
     @Test("The others never hear of it", .database(LedgerService.migrations)) func others() async throws {

@@ -28,7 +28,7 @@ import Testing
 
     @Test("a plus or a minus is shown and not counted") func signs() {
         expect(MarkValue("5-")?.number == 5 && MarkValue("4+")?.number == 4 && MarkValue("4+")?.text == "4+")
-        #expect(MarkValue.hasFailing("2+") && MarkValue.hasFailing("4-/2+") && !MarkValue.hasFailing("3-"))
+        expect(MarkValue.hasFailing("2+") && MarkValue.hasFailing("4-/2+") && !MarkValue.hasFailing("3-"))
         for text in ["+", "-", "6+", "0-", "5--", "5+-", "15-", "зач+"] { expectNil(MarkValue(text)) }
         let cells = ["5-", "4+/3-", "2+→4-", "5-, 4", "+", "2-4", "н/а", ""]
         expectEqual(cells.map(MarkValue.plain), ["5", "4/3", "2→4", "5, 4", "+", "2-4", "н/а", ""])

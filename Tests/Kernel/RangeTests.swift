@@ -21,7 +21,7 @@ import Testing
         let least = Money(kopecks: .min)
         let results: [Money] = [most + most, least + least, most - least, least - most, -least, least.absolute, most * -3, least * -3]
         expectEqual(results, [most, least, most, least, most, most, least, most])
-        #expect(!most.isPossible && !least.isPossible && !Money(roubles: .max).isPossible)
+        expect(!most.isPossible && !least.isPossible && !Money(roubles: .max).isPossible)
         #expect((Money.mostWritten * 10_000).isPossible)
     }
 

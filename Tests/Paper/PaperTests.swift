@@ -56,7 +56,7 @@ import Testing
 
             let words = try await PrintedText.words(of: pdf).joined()
             expectEqual(words.map(\.text).filter { $0.hasPrefix("ж") }.sorted(), written.sorted())
-            #expect(words.allSatisfy { $0.left > 40 && $0.right < (isWide ? 802 : 555) && $0.bottom < (isWide ? 580 : 826) })
+            expect(words.allSatisfy { $0.left > 40 && $0.right < (isWide ? 802 : 555) && $0.bottom < (isWide ? 580 : 826) })
             let pages = try await PrintedText.pages(of: pdf)
             for (place, page) in pages.enumerated() {
                 let wanted = [
@@ -92,7 +92,7 @@ import Testing
         #expect(pages[0].contains(paper([]).title) && pages[0].contains(paper([]).school))
         expectEqual(pages[1].matches(of: /(Сведения|Алгебра|Химия) +(\d+)/).map { Int($0.2) }, [3, 6, 7])
         #expect(pages[4].contains("оставлен пустым") && pages[5].contains("Алгебра"))
-        #expect(pages[9].contains(/сторон: 10.*листов: 5/) && pages[9].contains("М. П.") && pages[9].contains("Соколова"))
+        expect(pages[9].contains(/сторон: 10.*листов: 5/) && pages[9].contains("М. П.") && pages[9].contains("Соколова"))
     }
 
     @Test("The rows of one pupil stand on one sheet", arguments: [3, 5, 7])

@@ -1,6 +1,7 @@
 public import Foundation
 public import HTTPTypes
 import NIOCore
+import Support
 import Testing
 
 /// Somebody's browser at a service: keeps cookies, and sends forms as browsers do.
@@ -92,7 +93,7 @@ public actor Browser {
         if !cookies.isEmpty { headers[.cookie] = cookies.map { "\($0)=\($1)" }.joined(separator: "; ") }
         let response = try await client.execute(uri: path, method: method, headers: headers, body: body)
         for line in response.headers[values: .setCookie] {
-            #expect(line.contains("Secure") && line.contains("HttpOnly") && line.contains("Path=/"))
+            expect(line.contains("Secure") && line.contains("HttpOnly") && line.contains("Path=/"))
             let pair = line.split(separator: ";")[0].split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             cookies[String(pair[0])] = line.contains("Max-Age=0") ? nil : String(pair[1])
         }

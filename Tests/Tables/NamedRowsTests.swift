@@ -47,7 +47,7 @@ import Testing
         let other = try NamedRows(Data("name,weight\nчай,200\n".utf8), name: "prices.csv", as: products)
         expect(other.columns == ["name", "weight"] && other.rows.map(\.line) == [2] && other.refusal != nil)
         let empty = try NamedRows(Data(), name: "prices.csv", as: products)
-        #expect(empty.columns.isEmpty && empty.rows.isEmpty && empty.damage.isEmpty)
+        expect(empty.columns.isEmpty && empty.rows.isEmpty && empty.damage.isEmpty)
         let control = try NamedRows(Data("name,price\nча\u{1f}й,20\n".utf8), name: "prices.csv", as: products)
         expectEqual(control.rows.map { $0["price"] }, ["20"])
     }

@@ -83,7 +83,7 @@ import Testing
         expectEqual(values(read, "meal", "dish", "kcal", "price"), ["Обед|Всего один суп|220|40", "Обед|Чай|2 кДж|"])
         expect(read.totals.map(\.line) == [4] && read.account.guesses.count == 3)
         expectEqual(read.account.guesses.last?.values, ["4", "222", "220"])
-        #expect(!Totals.isLabel("Всего один день") && !Totals.isLabel("Итоги года") && Totals.isLabel("Всего учащихся: 25"))
+        expect(!Totals.isLabel("Всего один день") && !Totals.isLabel("Итоги года") && Totals.isLabel("Всего учащихся: 25"))
     }
 
     @Test("Hidden sheets are named, hidden columns read and named, and a cell across two columns is refused") func hidden() throws {

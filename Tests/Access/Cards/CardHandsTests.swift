@@ -117,7 +117,7 @@ import Testing
         for (person, own) in cards {
             #expect(present.contains(person), "whoever has left has a card")
             let temporary = own.filter { $0.kind == .temporary }
-            #expect(temporary.count <= 1 && temporary.allSatisfy { $0.status == .active && ($0.validUntil ?? today) >= today })
+            expect(temporary.count <= 1 && temporary.allSatisfy { $0.status == .active && ($0.validUntil ?? today) >= today })
             let forbidden: CardStatus = temporary.isEmpty ? .suspended : .active
             #expect(!own.contains { $0.kind != .temporary && $0.status == forbidden }, "his own card is \(forbidden)")
         }

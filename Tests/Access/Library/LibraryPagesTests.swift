@@ -109,7 +109,7 @@ import Web
             let own = try #require(try await teacher.get("/access/class-books").location)
             for page in [try await librarian.get("\(place)/library/overdue"), try await teacher.get(own)] {
                 Self.isWhole(page)
-                #expect(page.body.contains("Белова Маша") && page.body.contains("№ 500") && !page.body.contains("Волков"))
+                expect(page.body.contains("Белова Маша") && page.body.contains("№ 500") && !page.body.contains("Волков"))
             }
             let mother = try await school.browser(client, school.mother)
             for path in [own, "\(place)/library/overdue", "\(place)/library", "\(place)/library/rules"] {

@@ -52,7 +52,7 @@ import Testing
             try await expect(school.open(of: school.masha).isEmpty)
             try await expectEqual(school.said(), 2)
             let page = try await librarian.get(title).body
-            #expect(page.contains("свободно 1 из 1") && page.contains("Белова Маша") && page.contains("утеряна"))
+            expect(page.contains("свободно 1 из 1") && page.contains("Белова Маша") && page.contains("утеряна"))
             let refused = try await librarian.post("\(place)/library/loans", ["reader": school.pupils[1].text, "book": "1001"])
             #expect(refused.body.contains("экземпляр списан"))
 

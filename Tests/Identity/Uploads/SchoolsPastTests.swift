@@ -94,7 +94,7 @@ import Testing
             let id: String = try #require(
                 try await texts("select id::text from person where roster_number = '7000001'").first)
             let card: String = try await browser.get("/identity/people/\(id)").body
-            #expect(card.contains("В школе с") && card.contains("Тверь, Речная, 5") && !card.contains("В классе с"))
+            expect(card.contains("В школе с") && card.contains("Тверь, Речная, 5") && !card.contains("В классе с"))
         }
     }
 

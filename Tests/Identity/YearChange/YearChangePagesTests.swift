@@ -87,7 +87,7 @@ import Testing
                     "update role_held set role = 'deputyHead' where person_id = \(reader) and role = 'curator'")
             }
             let classes: String = try await browser.get("\(place)/classes").body
-            #expect(classes.contains("Орлов") && classes.contains("name=\"to-") && !classes.contains("name=\"teacher-"))
+            expect(classes.contains("Орлов") && classes.contains("name=\"to-") && !classes.contains("name=\"teacher-"))
             let preview: String = try await browser.get("\(place)/preview").body
             #expect(preview.contains("несколькими классами") && !preview.contains("name=\"teacher-"))
         }

@@ -17,7 +17,7 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
         let dentist = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"), firstLesson: 3, lastLesson: 4)
         #expect(week.takesIn(1, on: day("2026-11-18")) && !week.takesIn(1, on: day("2026-11-21")))
         expectEqual((1...6).filter { dentist.takesIn($0, on: day("2026-11-20")) }, [3, 4])
-        #expect(week.takesIn(dentist) && !dentist.takesIn(week) && week.takesIn(week))
+        expect(week.takesIn(dentist) && !dentist.takesIn(week) && week.takesIn(week))
         let leaves = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"), firstLesson: 4)
         #expect(leaves.takesIn(AbsenceTerm(from: leaves.from, until: leaves.from, firstLesson: 5)) && !leaves.takesIn(dentist))
     }

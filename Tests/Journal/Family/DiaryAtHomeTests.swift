@@ -45,7 +45,7 @@ import Testing
 
             try await expectEqual(head.post(period + "/last-day", ["last": "2026-11-27", "sure": "1"]).status, .seeOther)
             let longer = try await event(with: "UID:home-", in: feed, mother)
-            #expect(longer.contains("DTEND;VALUE=DATE:20261128") && longer.contains("SEQUENCE:1") && longer.contains("Мороз"))
+            expect(longer.contains("DTEND;VALUE=DATE:20261128") && longer.contains("SEQUENCE:1") && longer.contains("Мороз"))
             try await school.withdrawPeriod(at: period, by: head)
             try await expectEqual(event(with: "UID:home-", in: feed, mother), "")
             try await expect(event(with: lesson, in: feed, mother).contains("SEQUENCE:2"))

@@ -50,7 +50,7 @@ import Web
             try await mark([school.masha: "5", school.egor: "2"], of: school.schoolClass, at: school.school, number: 2)
             let today = "/journal/classes/\(school.schoolClass.text)/today"
             let page = try await school.reader(school.classTeacher, client).get(today).body
-            #expect(
+            expect(
                 page.contains("Риск двойки или н/а за 2-ю четверть") && page.contains("Биология 2,00") && !page.contains("Биология 5,00"))
             for number in 3...4 { try await mark([school.masha: "4"], of: school.schoolClass, at: school.school, number: number) }
             let masha = school.masha

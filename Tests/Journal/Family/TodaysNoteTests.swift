@@ -64,7 +64,7 @@ import Web
 
             try await expectEqual(mother.post(own, ["reason": "doctor", "from": "2026-11-20", "last": "3"]).status, .seeOther)
             let corrected = try await mother.get(page).body
-            #expect(corrected.contains("отправлена") && corrected.contains("\(own)/withdrawal") && !corrected.contains("кашель-7"))
+            expect(corrected.contains("отправлена") && corrected.contains("\(own)/withdrawal") && !corrected.contains("кашель-7"))
             try await expectEqual(register(), ["excused illness", "absent"])
             _ = try await teacher.post(confirmation)
             try await expectEqual(register(), ["excused illness", "excused valid"])

@@ -172,7 +172,7 @@ extension QuestionList {
                 "typed 1 Расставьте.\n1) лето\n2) весна: +21 | +2 1 | +2, 1 | +2,1 | +2-1", "typed 1 Число пи?: +3,14 ± 0,01",
                 "essay 1 Почему идёт дождь?: ",
             ])
-        #expect(list.said.contains("Пояснение: тайна") && list.said.contains("потому что") && list.said.contains("is an order"))
+        expect(list.said.contains("Пояснение: тайна") && list.said.contains("потому что") && list.said.contains("is an order"))
     }
 
     @Test("a question that cannot be read is listed with its line, and the rest is taken") func unreadable() throws {
@@ -270,7 +270,7 @@ extension QuestionList {
                 "typed 1 Пи: +3,14 ± 0,01", "choice 1 Земля плоская: +неверно | -верно",
             ])
         expectEqual(list.pictures, [list.questions[0].id: [Self.picture("карта")]])
-        #expect(list.said.contains("Row 9 Пропуск") && list.said.contains("Карты") && list.said.contains("(Да)"))
+        expect(list.said.contains("Row 9 Пропуск") && list.said.contains("Карты") && list.said.contains("(Да)"))
     }
 
     @Test("the number of an option's picture does not tell whether it is the right one") func picturesOfOptions() throws {

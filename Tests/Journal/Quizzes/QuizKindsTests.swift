@@ -53,7 +53,7 @@ import Web
             }
             try await expect(teacher.get("\(quiz)/list").body.contains("action=\"\(quiz)/list/preview\""))
             let first = try await preview(QuestionFileTests.moodleXML, named: "quiz.xml")
-            #expect(first.contains("Перу → Лима") && first.contains("Строка 9") && first.contains("Карты"))
+            expect(first.contains("Перу → Лима") && first.contains("Строка 9") && first.contains("Карты"))
             try await expectEqual(teacher.bytes(try Self.picture(in: first)), QuestionFileTests.picture("карта"))
             try await expectEqual(school.reader(school.stranger, client).get("\(quiz)/list/preview").status, .notFound)
 

@@ -92,7 +92,7 @@ import Web
             expectEqual(unsure.location, "\(attempt)?missing=1")
             let again = try await masha.get("\(attempt)?missing=1")
             Self.isWhole(again)
-            #expect(
+            expect(
                 again.body.contains("name=\"sure\"") && again.body.contains("Вопросы без ответа") && again.body.contains("value=\" ТРИ \""))
             let essay = ["shown": questions[2].text, "answer-\(questions[2].text)": "чтобы дышать"]
             for _ in 1...2 { try await expectEqual(masha.post(attempt, essay).status, .seeOther) }
@@ -255,11 +255,11 @@ import Web
             let mark = "mark-\(school.masha.text)"
             let notThere = "в журнале её нет"
             let saved = try await page(after: [mark: "5"])
-            #expect(saved.contains("Сохранено. 1 оценка") && saved.contains(notThere) && saved.contains("value=\"test\" selected"))
+            expect(saved.contains("Сохранено. 1 оценка") && saved.contains(notThere) && saved.contains("value=\"test\" selected"))
             let form = [mark: "5", "to": "gradebook", "lesson": "2026-11-20/3", "kind": "homework"]
             try await expectEqual(teacher.post("\(results)/marks", form.merging(["kind": "x"]) { $1 }).status, .unprocessableContent)
             let written = try await page(after: form)
-            #expect(
+            expect(
                 written.contains("Сохранено. Оценки стоят в журнале") && !written.contains(notThere) && !written.contains("name=\"kind\""))
             let works = try await school.database.rows("select title || ' ' || tenths from further_work", as: String.self)
             expectEqual(works, ["Домашняя работа: Листья 10"])

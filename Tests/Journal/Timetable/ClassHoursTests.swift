@@ -55,7 +55,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text, "from": "2026-11-10"])
             try await expectEqual(hours("2026-11-06", "2026-11-13", "2026-12-04", "2026-12-11"), [early, late, late, early])
             let page = try await deputy.get(year).body
-            #expect(page.contains("\(year)/shifts/2026-12-07/end") && page.contains(/декабря\s—/) && !page.contains("ещё нет звонков"))
+            expect(page.contains("\(year)/shifts/2026-12-07/end") && page.contains(/декабря\s—/) && !page.contains("ещё нет звонков"))
             for first in ["2026-12-07", "2026-11-10"] { _ = try await deputy.post("\(year)/shifts/\(first)/end") }
             try await expectEqual(hours("2026-11-06", "2026-11-13", "2026-12-11"), [early, late, late])
             _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text])
@@ -101,7 +101,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             expectEqual(overlaps, [true, false])
 
             let page = try await deputy.get("\(year)/class-hours").body
-            #expect(page.contains("2-я смена; пятница; с 9") && page.contains("\(year)/class-hours/end") && !page.contains("[["))
+            expect(page.contains("2-я смена; пятница; с 9") && page.contains("\(year)/class-hours/end") && !page.contains("[["))
             expectEqual(stored.ringing.classHours.count, 1)
             let everyDay = ["class": school.schoolClass.text, "first": "2026-11-09", "from-3": "10:20", "to-3": "10:55"]
             try await expectEqual(deputy.post("\(year)/class-hours", everyDay).status, .unprocessableContent)

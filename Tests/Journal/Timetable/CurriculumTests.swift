@@ -76,7 +76,7 @@ import Testing
             let link: String = try await mother.post("/journal/children/\(school.masha.text)/calendar").body
             let address: String = String(try #require(link.firstMatch(of: /\/journal\/calendars\/\w+/)?.output))
             let feed: String = try await mother.get(address, accept: "text/calendar").body
-            #expect(feed.contains("DTSTART:20261124T120000Z") && feed.contains("Клетка") && feed.contains("DTSTART:20261127T092000Z"))
+            expect(feed.contains("DTSTART:20261124T120000Z") && feed.contains("Клетка") && feed.contains("DTSTART:20261127T092000Z"))
             #expect(!feed.contains("DTSTART:20261125T062500Z") && feed.contains("DTSTART:20261209T062500Z"))
 
             try await expectEqual(attendance(), [3, 1, 0, 0])
@@ -252,7 +252,7 @@ import Testing
             #expect(proposed.contains("value=\"2026-11-20\"") && proposed.contains("value=\"2027-06-30\""))
             let period: String = try await school.keepAtHome(.mayStayHome, "2026-11-20", "2027-06-30", pupil: school.masha, by: head)
             let settled: String = try await head.plainPage(page)
-            #expect(shown.contains("по-прежнему ждут") && !settled.contains("по-прежнему ждут") && settled.contains(period))
+            expect(shown.contains("по-прежнему ждут") && !settled.contains("по-прежнему ждут") && settled.contains(period))
             _ = try await head.post(page, ["form": "fullTime", "from": "2026-11-09"])
             try await expect(!head.plainPage(list).contains("Белова"))
         }

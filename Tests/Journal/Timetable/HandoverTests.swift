@@ -136,7 +136,7 @@ import Web
                 try await expect(deputy.get(root + page).body.contains("кому-то поручить"), "\(page)")
             }
             let board: String = try await deputy.get(root + "/substitutions?day=2026-11-25").body
-            #expect(board.contains("Шахматы") && board.contains("1 группа") && board.contains("нужен учитель"))
+            expect(board.contains("Шахматы") && board.contains("1 группа") && board.contains("нужен учитель"))
             try await expect(!mother.get("/journal/timetable?week=2026-11-23").body.contains("Ветрова"))
             try await expect(ShownTimetable.read(mother).lessons(on: "18").joined().contains("Ветрова"))
             try await expectEqual(announcedTeachers(on: "2026-11-25"), [])

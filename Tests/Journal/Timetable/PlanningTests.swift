@@ -29,7 +29,7 @@ import Web
             let cells = third.split(separator: "<td>")
             #expect(
                 cells[0].contains("weekday=1&amp;number=3#add") && cells[4].contains("<b>Биология</b>"), "Monday and Friday of the grid")
-            #expect(week.contains("weekday=2&amp;number=2#add") && !week.contains("weekday=2&amp;number=3#add") && !week.contains("[["))
+            expect(week.contains("weekday=2&amp;number=2#add") && !week.contains("weekday=2&amp;number=3#add") && !week.contains("[["))
             let adding = try await deputy.get("\(lines)?weekday=2&number=3").body
             #expect(adding.contains("<details id=\"add\" open>") && adding.contains("Свободны в это время: 12, 14."))
             #expect(adding.contains("1 группа Английский язык)"), "who is busy then")
@@ -44,11 +44,11 @@ import Web
             let friday = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-27")), number: 3).lessonID
             let day = "\(root)/substitutions/2026-11-27/\(friday.text)"
             let change = try await deputy.get(day).body
-            #expect(change.contains("?number=2#lesson") && change.contains("?number=4&amp;swap=yes#lesson") && !change.contains("[["))
+            expect(change.contains("?number=2#lesson") && change.contains("?number=4&amp;swap=yes#lesson") && !change.contains("[["))
             let swapping = try await deputy.get("\(day)?number=4&swap=yes").body
             #expect(swapping.contains("value=\"yes\" checked") && swapping.contains("<option value=\"4\" selected>"))
             let hours = try await deputy.get("\(root)/substitutions?day=2026-11-27&class=\(school.schoolClass.text)").body
-            #expect(hours.contains("number=2#add") && !hours.contains("number=3#add") && !hours.contains("<details id=\"add\" open>"))
+            expect(hours.contains("number=2#add") && !hours.contains("number=3#add") && !hours.contains("<details id=\"add\" open>"))
         }
     }
 

@@ -187,7 +187,7 @@ private let root = Repository.root
             }
             try await expectEqual(week("2026-11-16"), before)
             let after = try await week("2026-11-23").replacing("\u{A0}", with: " ")
-            #expect(after.contains("2 группа · И. П. Громова") && after.contains("Музыка") && !after.contains("Биология"))
+            expect(after.contains("2 группа · И. П. Громова") && after.contains("Музыка") && !after.contains("Биология"))
             try await expectEqual(mother.get(files).status, .notFound)
         }
     }

@@ -277,7 +277,7 @@ struct OutsideTimetableTests {
             let files = "/journal/schools/\(school.school.text)/timetable-files"
             let brought = try await deputy.post(files, ["from": Self.monday.iso], file: "file", named: "college.csv", whole)
             let page = try await deputy.get(try #require(brought.location)).body
-            #expect(page.contains("Класс «ЛД101»") && page.contains("Пока неизвестно, какие это классы") && !page.contains("name=\"take\""))
+            expect(page.contains("Класс «ЛД101»") && page.contains("Пока неизвестно, какие это классы") && !page.contains("name=\"take\""))
         }
         let said = Dictionary(
             zip(names, classes).map { (NameIndex.Name(kind: .schoolClass, text: $0), $1.text) }, uniquingKeysWith: { $1 })

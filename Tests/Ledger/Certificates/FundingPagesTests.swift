@@ -16,7 +16,7 @@ import Testing
     private static func whole(_ path: String, by reader: Browser) async throws -> String {
         let seen = try await reader.get(path)
         expectEqual(seen.status, .ok, "\(path)")
-        #expect(!seen.body.contains("[[") && !seen.body.contains("{{") && !seen.body.contains(" style="))
+        expect(!seen.body.contains("[[") && !seen.body.contains("{{") && !seen.body.contains(" style="))
         return seen.body
     }
 
@@ -51,7 +51,7 @@ import Testing
             let ofRobots = "/ledger/schools/\(town.robots.text)"
             try await expectEqual(body.get("/ledger/certificate-money").location, "\(ofTown)/certificate-money")
             let totals = try await Self.whole("\(ofTown)/certificate-money", by: body)
-            #expect(totals.contains("Дом техники") && totals.contains("Студия танца") && totals.contains("66\u{a0}%"))
+            expect(totals.contains("Дом техники") && totals.contains("Студия танца") && totals.contains("66\u{a0}%"))
             let sums = try await body.get("\(ofTown)/certificate-money", accept: "application/json").body
             for sum in ["\"paid\":499090", "\"reserved\":167576", "\"free\":333334"] { #expect(sums.contains(sum), "\(sum)") }
             try await expect(Self.whole("\(ofTown)/certificate-money?year=2025", by: body).contains("ничего не зарезервировано"))
@@ -59,10 +59,10 @@ import Testing
 
             let register = "\(ofTown)/certificate-registers/\(town.robots.text)"
             let paid = try await Self.whole("\(register)?month=2026-10", by: body)
-            #expect(paid.contains("Роботы &lt;b&gt;") && !paid.contains("Дроны") && !paid.contains("Вальс"))
+            expect(paid.contains("Роботы &lt;b&gt;") && !paid.contains("Дроны") && !paid.contains("Вальс"))
             for words in ["837,88", "670,30", "167,58", "2\u{a0}октября", "10\u{a0}ноября"] { #expect(paid.contains(words), "\(words)") }
             let own = try await Self.whole("\(ofRobots)/certificate-register", by: director)
-            #expect(own.contains("Роботы") && own.contains("Дроны") && !own.contains("Вальс") && !own.contains("Танго"))
+            expect(own.contains("Роботы") && own.contains("Дроны") && !own.contains("Вальс") && !own.contains("Танго"))
             try await expect(
                 Self.whole("\(ofRobots)/certificate-register?month=2199-12", by: director).contains("нет оплаченных договоров"))
             try await expect(body.get("\(register)/register.xlsx").body.hasPrefix("PK"))
@@ -81,7 +81,7 @@ import Testing
             let late = ContractOfTests(child: try await town.child(), organisation: town.robots, agreed: 149_304)
             try await town.hear(late, on: "2026-09-01")
             let full = try await Self.whole("\(ofTown)/certificate-money", by: body)
-            #expect(full.contains("Лимит достигнут") && full.contains("не хватило свободного остатка") && full.contains("333,34"))
+            expect(full.contains("Лимит достигнут") && full.contains("не хватило свободного остатка") && full.contains("333,34"))
         }
     }
 
@@ -98,9 +98,9 @@ import Testing
             let path = "/ledger/schools/\(town.robots.text)/certificate-register"
             let accountant = try await Self.staff(.accountant, at: town.robots, cabinet)
             let first = try await Self.whole("\(path)?month=2026-09", by: accountant)
-            #expect(first.contains("Кружок 150") && !first.contains("Кружок 151") && first.contains("page=2"))
+            expect(first.contains("Кружок 150") && !first.contains("Кружок 151") && first.contains("page=2"))
             let second = try await Self.whole("\(path)?month=2026-09&page=2", by: accountant)
-            #expect(second.contains("Кружок 151") && !second.contains("Кружок 150") && second.contains("154,02"))
+            expect(second.contains("Кружок 151") && !second.contains("Кружок 150") && second.contains("154,02"))
             let file = try await TableFile.read(accountant.bytes("\(path).xlsx?month=2026-09"), name: "register.xlsx")
             let lines = try #require(try file.grids().first).rows.map(\.cells).filter { $0.first == "Город Энск" }
             expect(lines.count == 51 && lines.allSatisfy { $0[4].count == 10 })
@@ -135,7 +135,7 @@ import Testing
             expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
             let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)
             #expect(page.contains("₽ за ноябрь") && !page.contains("в месяц"))
-            #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("\(service)/subscription"))
+            expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("\(service)/subscription"))
             try await expectEqual(mother.get("\(ofEgor)/services/\(service)").status, .notFound)
             try await expectEqual(mother.post("\(ofEgor)/services/\(service)/subscription", ["id": UUID.v7().text]).status, .notFound)
             let accountant = try await cabinet.accountant()
@@ -168,7 +168,7 @@ import Testing
             let half = UndeliveredShare(month: TownOfTests.day("2026-10-01"), percent: 50)
             try await town.hear(contract.changed { $0.undelivered = [half] }, on: "2026-11-10")
             let statement = try await Self.whole("\(ofMasha)/statement", by: mother)
-            #expect(statement.contains("Робототехника, октябрь 2026") && statement.contains("+187,65") && !statement.contains("837,88"))
+            expect(statement.contains("Робототехника, октябрь 2026") && statement.contains("+187,65") && !statement.contains("837,88"))
 
             let director = try await Self.staff(.director, at: town.robots, cabinet)
             let register = "/ledger/schools/\(town.robots.text)/certificate-register"

@@ -246,7 +246,7 @@ import Testing
             try await expectEqual(school.open(of: school.masha).map(\.dueOn), [school.today + 6])
             let mother: Browser = try await school.browser(client, school.mother)
             let page: String = try await mother.get("/access/attendance").body
-            #expect(page.contains("сегодня уроки дистанционные") && page.contains(">дома</b>") && !page.contains("вход не отмечен"))
+            expect(page.contains("сегодня уроки дистанционные") && page.contains(">дома</b>") && !page.contains("вход не отмечен"))
             try await expect(school.browser(client, school.gateGuard).get("\(here)/inside").body.contains("<span>дома</span>"))
         }
     }

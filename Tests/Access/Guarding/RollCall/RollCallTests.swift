@@ -311,7 +311,7 @@ import Web
             let own = try await result(call, teacher)
             expectEqual((own.out + own.missing).map(\.name), pupils)
             let page = try await colleague.get(call).body
-            #expect(page.contains("Вышли: 2") && page.contains("Полный итог") && !(all + ["Курьер"]).contains { page.contains($0) })
+            expect(page.contains("Вышли: 2") && page.contains("Полный итог") && !(all + ["Курьер"]).contains { page.contains($0) })
         }
     }
 }

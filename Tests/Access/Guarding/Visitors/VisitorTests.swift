@@ -108,7 +108,7 @@ import Testing
             try await expect(keeper.get(path).body.contains("autofocus"))
             let asked = try #require("\(path)?who=белова".addingPercentEncoding(withAllowedCharacters: .urlQueryAllowed))
             let found = try await keeper.get(asked)
-            #expect(found.body.contains("Белова Маша") && found.body.contains("value=\"entered\"") && !found.body.contains("Гусева"))
+            expect(found.body.contains("Белова Маша") && found.body.contains("value=\"entered\"") && !found.body.contains("Гусева"))
             let form = ["person": school.masha.text, "way": "entered"]
             let first = try await keeper.visit(try #require(try await keeper.post(path, form).location))
             #expect(first.body.contains("Вход записан") && first.body.contains("Белова Маша"))

@@ -48,7 +48,7 @@ import Testing
             let keeper = try await school.browser(client, school.gateGuard)
             let hung = try await keeper.visit(
                 try #require(try await keeper.post(path, ["who": SchoolWithLibrary.card, "once": UUID().text]).location))
-            #expect(hung.body.contains("№ 1</p>") && hung.body.contains("Повесьте сюда") && hung.body.contains("Белова Маша"))
+            expect(hung.body.contains("№ 1</p>") && hung.body.contains("Повесьте сюда") && hung.body.contains("Белова Маша"))
             try await expectEqual(keeper.post(path, ["who": "Никтоев", "once": UUID().text]).status, .unprocessableContent)
             try await expectEqual(keeper.post("\(path)/hooks", ["hooks": "0"]).status, .unprocessableContent)
             for stranger in [school.mother, school.librarian, school.masha] {

@@ -181,7 +181,7 @@ import Testing
             try await expectEqual(school.open(of: school.pupils[1]).map(\.title), ["Алгебра"])
             let librarian = try await school.browser(client, school.librarian)
             let page = try await librarian.get("/access/classes/\(nextClass.text)/textbooks").body
-            #expect(page.contains("уже новые составы") && page.contains("Гусева Анна") && !page.contains("Белова"))
+            expect(page.contains("уже новые составы") && page.contains("Гусева Анна") && !page.contains("Белова"))
             expectEqual(page.matches(of: /name="loan" value="[^"]+" checked/).count, 3)
             let list = try await librarian.get("/access/schools/\(school.school.text)/library/last-year").body
             #expect(list.contains(/(?s)Выпускники и выбывшие.*Белова Маша.*Волков Егор.*8\u{a0}«Б».*Гусева Анна/))

@@ -103,7 +103,7 @@ import Testing
         let (body, secret) = (#"{"messages":[{"id":1,"operation":"power_on"}]}"#, Data("gate-1:secret".utf8).base64EncodedString())
         let head = "POST /ironlogic HTTP/1.0\r\nAuthorization: Basic \(secret)\r\nConection: close\r\nContent-Length: \(body.utf8.count)"
         let answer = try await exchange(head + "\r\n\r\n" + body)
-        #expect(answer.contains(" 200 ") && answer.lowercased().contains("content-length: ") && answer.hasSuffix(#""online":0}]}"#))
+        expect(answer.contains(" 200 ") && answer.lowercased().contains("content-length: ") && answer.hasSuffix(#""online":0}]}"#))
         let options = try await exchange("GET /iclock/cdata?SN=A1&options=all HTTP/1.1\r\nHost: bridge\r\nConnection: close\r\n\r\n")
         #expect(options.contains(/Date: \w{3}, \d+ \w{3} \d{4} [\d:]{8} GMT/) && options.contains("GET OPTION FROM: A1"))
     }

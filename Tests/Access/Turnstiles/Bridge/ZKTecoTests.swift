@@ -60,7 +60,7 @@ import Testing
         for path in ["cdata", "fdata"] {
             try await expectEqual(site.client.post("/iclock/\(path)?SN=ABC123&table=\(table)", body).text, "OK")
         }
-        #expect(site.link.with { $0.published.isEmpty && $0.memories.isEmpty && $0.refusals.isEmpty })
+        expect(site.link.with { $0.published.isEmpty && $0.memories.isEmpty && $0.refusals.isEmpty })
     }
 
     @Test(

@@ -84,7 +84,7 @@ import Testing
 
             let keeper = try await school.browser(client, school.gateGuard)
             let desk: String = try await keeper.get("\(here)/inside?who=белова").body
-            #expect(desk.contains("Белова Маша") && !desk.contains("больше не учится") && !desk.contains("other-pupils"))
+            expect(desk.contains("Белова Маша") && !desk.contains("больше не учится") && !desk.contains("other-pupils"))
             for who in ["белова", "7Б", SchoolWithLibrary.card] {
                 let found: String = try await keeper.get("\(here)/by-hand?who=\(who)").body
                 #expect(found.contains(school.masha.text) && !found.contains("/access/children/\(school.masha.text)"), "\(who)")

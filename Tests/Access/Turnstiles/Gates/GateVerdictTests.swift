@@ -47,7 +47,7 @@ import Web
     @Test("Every answer has a Russian text") func texts() {
         for verdict in Self.all.map(GateVerdict.init) + [.undecided] {
             let text = verdict.answer(to: GateQuestion(id: "7", card: "1")).text
-            #expect(!text.isEmpty && !text.contains { $0.isASCII && $0.isLetter }, "\(verdict): \(text)")
+            expect(!text.isEmpty && !text.contains { $0.isASCII && $0.isLetter }, "\(verdict): \(text)")
         }
     }
 

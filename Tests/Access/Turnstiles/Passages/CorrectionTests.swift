@@ -30,7 +30,7 @@ import Testing
             let addresses = try await passages().map { PassagePage.address(school: school.school, passage: $0.id) }
             let keeper = try await school.browser(client, school.gateGuard)
             let page = try await keeper.get(addresses[1]).body
-            #expect(page.contains("Белова Маша, 7\u{a0}«Б»") && page.contains("выход в 12:00") && page.contains(addresses[0]))
+            expect(page.contains("Белова Маша, 7\u{a0}«Б»") && page.contains("выход в 12:00") && page.contains(addresses[0]))
             let bare = try await keeper.post(addresses[1], ["take-back": "yes"])
             expect(bare.status == .unprocessableContent && bare.body.contains("Напишите причину"))
 
@@ -80,7 +80,7 @@ import Testing
             _ = try await keeper.post(
                 PassagePage.address(school: school.school, passage: id), ["take-back": "yes", "reason": "Это был Волков"])
             let page = try await mother.get("/access/attendance").body
-            #expect(
+            expect(
                 page.contains("вход не отмечен") && page.contains("Запись о входе в 0:00 отменила охрана") && !page.contains("Волков"))
             try await expectEqual(school.database.rows("select count(*) from presence", as: Int.self), [0])
         }

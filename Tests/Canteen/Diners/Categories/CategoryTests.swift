@@ -318,7 +318,7 @@ extension CanteenOfTests {
             expectEqual(stored.map(\.1), [1])
             let page = try await pedagogue.get(address)
             PagesTests.isWhole(page)
-            #expect(page.body.contains("Ким Тимур") && page.body.contains("бессрочно") && !page.body.contains("Удалить категорию"))
+            expect(page.body.contains("Ким Тимур") && page.body.contains("бессрочно") && !page.body.contains("Удалить категорию"))
 
             let document = "\(address)/documents/\(try #require(stored.first).0.text)"
             PagesTests.isWhole(try await pedagogue.get(document))

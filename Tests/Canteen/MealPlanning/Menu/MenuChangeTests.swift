@@ -114,7 +114,7 @@ import Web
             try await expectEqual(cook.get("/canteen/food/\(canteen.school.text)/\(day)-sm.xlsx").status, .notFound)
             let draft = try await cook.get("\(path)?day=\(day)")
             PagesTests.isWhole(draft)
-            #expect(draft.body.contains("value=\"Котлета\"") && draft.body.contains("\(day)/end") && !draft.body.contains("/withdrawal"))
+            expect(draft.body.contains("value=\"Котлета\"") && draft.body.contains("\(day)/end") && !draft.body.contains("/withdrawal"))
 
             try await expectEqual(cook.post("\(path)/publication", ["day": day.iso]).status, .seeOther)
             try await expectEqual(told(), ["3 false"])

@@ -88,7 +88,7 @@ import Web
                 return (halves[0], halves.count > 1 ? halves[1] : "")
             }
             let masha = try await parts(try await counter.mother())
-            #expect(masha.own.contains("Суп молочный") && !masha.own.contains("Борщ") && !masha.own.contains("1-4 классы"))
+            expect(masha.own.contains("Суп молочный") && !masha.own.contains("Борщ") && !masha.own.contains("1-4 классы"))
             #expect(masha.others.contains("Борщ") && masha.others.contains("5-11 классы"))
             #expect(masha.others.contains("Зоя Петровна Лаптева") && masha.others.contains("tel:+74950000107"))
             let other = try await parts(
@@ -151,7 +151,7 @@ import Web
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
             PagesTests.isWhole(till)
             let first = try #require(till.body.components(separatedBy: "Другие рационы").first)
-            #expect(first.contains(/<span>Обед\s*<\/span>/) && first.contains("110\u{a0}₽") && !first.contains("80\u{a0}₽"))
+            expect(first.contains(/<span>Обед\s*<\/span>/) && first.contains("110\u{a0}₽") && !first.contains("80\u{a0}₽"))
             #expect(till.body.contains("Обед, 1-4 классы"))
             try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Суп протёртый"))
             let gone = try await teacher.post(path, ["class": "небывалый|", field: "ОВЗ"])

@@ -120,7 +120,7 @@ import Testing
             try await expectEqual(classes(on: today), [canteen.ownClass])
             try await expectEqual(classes(on: tomorrow), move == .leaving ? [] : [move == .otherClass ? canteen.otherClass : newClass])
             let list: String = try await counter.reader(canteen.cook).get("/canteen/kitchen/portions?day=\(today)").body
-            #expect(list.contains("Обед: 1") && list.contains("Борщ") && list.contains("арахис"))
+            expect(list.contains("Обед: 1") && list.contains("Борщ") && list.contains("арахис"))
             #expect(list.contains("где они начали день: 1"))
             let family: Browser = try await counter.mother()
             let week: String = try await family.get("/canteen/meals?day=\(today)").body

@@ -95,7 +95,7 @@ import Testing
             let mother: Browser = try await counter.mother()
             try await publish(1, cancelled: [tomorrow], at: canteen.now)
             let portions: String = try await cook.get("/canteen/kitchen/portions?day=\(tomorrow)").body
-            #expect(portions.contains("Обед: 1") && portions.contains("все уроки отменены") && !portions.contains("Борщ"))
+            expect(portions.contains("Обед: 1") && portions.contains("все уроки отменены") && !portions.contains("Борщ"))
             for (version, kind, words) in [(Int64(2), HomePeriodKind.remote, "дистанционные уроки (грипп)"), (3, .holidays, "каникулы")] {
                 try await publish(version, [home(kind, at: canteen.now)], at: canteen.now)
                 for (reader, path) in [(cook, "/canteen/kitchen/portions"), (teacher, classPage), (mother, "/canteen/meals")] {
@@ -147,7 +147,7 @@ import Testing
             try await expectEqual(head.get(both).body, "")
             try await prepare()
             let said: String = try await head.get(both).body
-            #expect(said.contains("обед — 4") && said.contains("ноября снимать поздно") && said.contains("порций: 2"))
+            expect(said.contains("обед — 4") && said.contains("ноября снимать поздно") && said.contains("порций: 2"))
             let holidays: String = try await head.get(both + "&kind=holidays").body
             #expect(holidays.contains("обед — 6") && !holidays.contains("поздно"))
             try await expect(head.get(both + "&shift=2").body.contains("которые снимутся, нет"))

@@ -76,7 +76,7 @@ import Testing
             try await expect(isOrdered())
             let portions: String = try await counter.reader(canteen.cook)
                 .get("/canteen/kitchen/portions?day=\(day)").body
-            #expect(portions.contains("Обед: 1") && portions.contains("Плов") && !portions.contains("Борщ"))
+            expect(portions.contains("Обед: 1") && portions.contains("Плов") && !portions.contains("Борщ"))
 
             try await schedule(2, masha: canteen.ownClass)
             try await expect(!isOrdered())

@@ -110,7 +110,7 @@ import Web
             try await expect(mother.get(list).body.contains("передано в столовую"))
             let told = try await mother.get(path)
             PagesTests.isWhole(told)
-            #expect(told.body.contains("Чай &lt;холодный&gt;") && !told.body.contains("Ещё раз") && !told.body.contains("name=\"about\""))
+            expect(told.body.contains("Чай &lt;холодный&gt;") && !told.body.contains("Ещё раз") && !told.body.contains("name=\"about\""))
 
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             try await expect(cook.get("/canteen/kitchen").body.contains("1 жалоба ждёт ответа"))
@@ -159,13 +159,13 @@ import Web
             try await expect(masha.get("/canteen/meals").body.contains(list))
             let page = try await masha.get(list)
             PagesTests.isWhole(page)
-            #expect(page.body.contains("Чай") && page.body.contains("15\u{a0}₽") && page.body.contains("личная покупка"))
+            expect(page.body.contains("Чай") && page.body.contains("15\u{a0}₽") && page.body.contains("личная покупка"))
             for hidden in ["Не хватает денег", "sale-\(refused.text)", "передано в столовую", "/bans", "/ledger/", "Что-то не так?"] {
                 #expect(!page.body.contains(hidden), "\(hidden)")
             }
             let one = try await masha.get("\(list)/\(sold.text)")
             PagesTests.isWhole(one)
-            #expect(one.body.contains("15\u{a0}₽") && !one.body.contains("холодный") && !one.body.contains("name=\"about\""))
+            expect(one.body.contains("15\u{a0}₽") && !one.body.contains("холодный") && !one.body.contains("name=\"about\""))
             #expect(!one.body.contains("/refund"))
             try await expectEqual(masha.get("\(list)/\(refused.text)").status, .notFound)
             try await expectEqual(masha.post("\(list)/\(sold.text)", ["about": "quality", "words": ""]).status, .notFound)

@@ -31,11 +31,11 @@ import Testing
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let address = "/canteen/schools/\(canteen.school.text)/today"
             let line = try await head.get(address + "/line").body
-            #expect(line.contains(">1 <small>обед заказан") && line.contains("Нет заявки от 7\u{a0}«А».") && !line.contains("<html"))
+            expect(line.contains(">1 <small>обед заказан") && line.contains("Нет заявки от 7\u{a0}«А».") && !line.contains("<html"))
             try await expect(cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body.contains("Обед: 1"))
             let page = try await head.get(address)
             PagesTests.isWhole(page)
-            #expect(page.body.contains("<b>1</b> (0)") && page.body.contains("3\u{a0}«Б»") && !page.body.contains("Маша"))
+            expect(page.body.contains("<b>1</b> (0)") && page.body.contains("3\u{a0}«Б»") && !page.body.contains("Маша"))
             try await expectEqual(cook.get(address).status, .notFound)
 
             // A class that is on a trip has not forgotten to order, nor has the family.

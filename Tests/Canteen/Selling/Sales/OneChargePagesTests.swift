@@ -104,10 +104,10 @@ import Testing
             // Gates that have never seen this class say nothing of it.
             try await pass(canteen.timur, on: canteen.today)
             var seen = try await page()
-            #expect(!seen.body.contains("не входил") && isTicked(late, on: seen) && seen.body.contains("<span data-sum>240\u{a0}₽"))
+            expect(!seen.body.contains("не входил") && isTicked(late, on: seen) && seen.body.contains("<span data-sum>240\u{a0}₽"))
             for child in [masha, buyer] { try await pass(child, on: canteen.today) }
             seen = try await page()
-            #expect(seen.body.contains("не входил в школу") && !isTicked(late, on: seen) && seen.body.contains("<span data-sum>160\u{a0}₽"))
+            expect(seen.body.contains("не входил в школу") && !isTicked(late, on: seen) && seen.body.contains("<span data-sum>160\u{a0}₽"))
             // Nor of a day on which they reported nobody.
             try await expect(!tutor.get("\(list)?day=\(canteen.today + 1)&meal=lunch").body.contains("не входил"))
 
@@ -125,7 +125,7 @@ import Testing
             try await ledger.answerAll()
             try await pass(late, on: canteen.today)
             seen = try await page()
-            #expect(seen.body.contains(">не ел<") && !isTicked(late, on: seen) && seen.body.contains("Оплачено: 1, купили на кассе: 1"))
+            expect(seen.body.contains(">не ел<") && !isTicked(late, on: seen) && seen.body.contains("Оплачено: 1, купили на кассе: 1"))
 
             let sale = ConfirmMeal.saleID(of: masha, .lunch, on: canteen.today).text
             #expect(seen.body.contains(#"name="sale" value="\#(sale)""#) && seen.body.contains("Вернуть всем: 80\u{a0}₽"))

@@ -35,7 +35,7 @@ import Testing
             try await expectEqual(curator.post("\(address)/\(till.id.text)", ["name": "Столовая"]).status, .seeOther)
             let page: Browser.Seen = try await curator.get("/canteen/tills")
             PagesTests.isWhole(page)
-            #expect(page.body.contains("<b>Столовая</b>") && !page.body.contains(key) && !page.body.contains("Чужая"))
+            expect(page.body.contains("<b>Столовая</b>") && !page.body.contains(key) && !page.body.contains("Чужая"))
             try await expectEqual(curator.post("\(address)/\(foreign.text)/end", [:]).status, .notFound)
             let cashier: Browser = try await counter.reader(canteen.cashier, sections: ["till"])
             try await expectEqual(cashier.post(address, ["name": "Своя"]).status, .notFound)

@@ -228,7 +228,7 @@ import Web
             let search: String = Routes.address("/identity/people", query: ["q": "Ветров Михаил"])
             for page in [card, search] {
                 let body: String = try await browser.get(page).body
-                #expect(body.contains("бывший представитель") && body.contains("href=\"\(rights)\"") && !body.contains(own), "\(page)")
+                expect(body.contains("бывший представитель") && body.contains("href=\"\(rights)\"") && !body.contains(own), "\(page)")
             }
             try await expectEqual(browser.get(own).status, .notFound)
             let again: Browser.Seen = try await browser.post(parents, ["surname": "Ветров", "given": "Михаил", "gender": "male"])

@@ -100,7 +100,7 @@ import Testing
             let mother = try await school.signedIn("G3", at: client)
             let transfer = "/identity/children/\(leaving.personID.text)/transfer"
             let profile = try await mother.get("/identity/profile").body
-            #expect(profile.contains(transfer) && profile.contains("больше там не учится") && !profile.contains("Детей пока нет"))
+            expect(profile.contains(transfer) && profile.contains("больше там не учится") && !profile.contains("Детей пока нет"))
             #expect(profile.contains("/identity/children/\(leaving.personID.text)/deletion"))
             #expect(profile.contains("href=\"/notifier/children\""))
             try await expect(mother.get(transfer).body.contains("больше там не учится"))

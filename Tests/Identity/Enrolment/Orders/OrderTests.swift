@@ -38,7 +38,7 @@ import Testing
             try await expectEqual(place("P1").past.map(\.until), [office.today - 4])
             try await expectEqual(school.rights("P1")?.ended, true)
             let page = try await browser.get(order).body
-            #expect(
+            expect(
                 page.contains("&lt;школа&gt;") && page.contains("вернётся в") && page.contains("Снова действуют")
                     && page.contains("/journal/schools/\(office.id.text)/leavers/"))
             let printed = try await PrintedText.pages(of: try await browser.bytes(order + "/order.pdf")).joined()

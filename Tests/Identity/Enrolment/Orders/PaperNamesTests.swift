@@ -89,7 +89,7 @@ import Testing
             try await expect(school.database.rows("select surname from former_name", as: String.self).isEmpty)
             for address in papers {
                 let text: String = try await office.printed(address)
-                #expect(!text.contains("Ветрова") && !text.contains("Громова") && !text.contains("2013"))
+                expect(!text.contains("Ветрова") && !text.contains("Громова") && !text.contains("2013"))
             }
         }
     }

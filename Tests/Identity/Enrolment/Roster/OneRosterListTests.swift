@@ -128,7 +128,7 @@ import Testing
             }
             let preview = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
             let shown = try await curator.get(preview).body
-            #expect(shown.contains("Цой Саша") && shown.contains("demographics.csv") && !shown.contains("The ZIP"))
+            expect(shown.contains("Цой Саша") && shown.contains("demographics.csv") && !shown.contains("The ZIP"))
             try await expectEqual(count(), [0])
             try await expectEqual(curator.get(preview + "/columns").status, .notFound)
             try await expectEqual(curator.get(preview + "/refused").status, .ok)

@@ -32,7 +32,7 @@ import Testing
             try await school.hearCertificate(of: "P1", request: "0123456789")
             try await expectEqual(keeper.get("/identity/certificates").location, registers.desk)
             let desk = try await keeper.get(registers.desk).body
-            #expect(desk.contains("Запросы семей: 1") && desk.contains("Ветрова Анна Михайловна") && !desk.contains("Ёлкин"))
+            expect(desk.contains("Запросы семей: 1") && desk.contains("Ветрова Анна Михайловна") && !desk.contains("Ёлкин"))
 
             let seen = try await keeper.get(page).body
             for text in ["7\u{a0}марта 2013", "Школа «Набережная»", "IV-МЮ 654321", "value=\"0123456789\""] {
@@ -73,7 +73,7 @@ import Testing
             try await school.hearCertificate(of: "P1", version: 4, number: "4702118635", state: .active)
             try await school.hearCertificate(of: "P1", version: 3, answer: CertificateAnswer(commandID: second.commandID))
             let done = try await keeper.get(page).body
-            #expect(done.contains("4702118635, активирован") && done.contains("Активация — готово.") && !done.contains("Активировать"))
+            expect(done.contains("4702118635, активирован") && done.contains("Активация — готово.") && !done.contains("Активировать"))
             try await expect(keeper.get(registers.desk).body.contains("Ничего не ждёт решения"))
         }
     }

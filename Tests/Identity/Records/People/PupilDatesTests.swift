@@ -157,7 +157,7 @@ import Testing
             #expect(page.contains("Обязательны все поля, кроме отчества") && page.contains("placeholder=\"+7\" required"))
             let form = ["code": code, "login": "olga", "password": "gz7mtk4q", "repeated": "gz7mtk4q"]
             let refused = try await browser.post("/identity/registration", form).body
-            #expect(refused.contains("id=\"phone-wrong\"") && refused.contains("Введите пароль ещё раз") && !refused.contains("gz7mtk4q"))
+            expect(refused.contains("id=\"phone-wrong\"") && refused.contains("Введите пароль ещё раз") && !refused.contains("gz7mtk4q"))
         }
     }
 }

@@ -35,7 +35,7 @@ import Testing
             let own = try await there.get(person + "/roles").body
             let others = try await here.get(person + "/roles").body
             #expect(own.contains("<h2>Гимназия на горе</h2>") && !own.contains("роль и в другой школе"))
-            #expect(others.contains("роль и в другой школе") && !others.contains("Гимназия на горе") && !others.contains("session-row"))
+            expect(others.contains("роль и в другой школе") && !others.contains("Гимназия на горе") && !others.contains("session-row"))
             for path in [person, "/identity/people?q=olga"] {
                 let page = try await here.get(path).body
                 #expect(!page.contains("Гимназия на горе"), "\(path)")
@@ -44,7 +44,7 @@ import Testing
             let refused = try await there.post(person + "/password")
             expectEqual(refused.status, .forbidden)
             for page in [refused.body, try await there.get(person).body, try await here.get(person).body] {
-                #expect(page.contains("связан и с другой школой") && page.contains("Забыли пароль?") && page.contains("у оператора"))
+                expect(page.contains("связан и с другой школой") && page.contains("Забыли пароль?") && page.contains("у оператора"))
             }
             try await expect(!here.get("/identity/people/\(try await school.id("S1").text)").body.contains("с другой школой"))
 

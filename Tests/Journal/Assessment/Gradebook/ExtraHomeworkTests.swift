@@ -29,7 +29,7 @@ import Web
             try await expectEqual(school.database.rows("select count(*) from attached_file", as: Int.self), [1], "it is given once")
             try await expect(teacher.get(school.gradebook + School.biology).body.contains("отдельным ученикам (1)"))
             let page = try await mother.get(school.diary).body
-            #expect(page.contains("Рабочий лист") && page.contains("лист.txt") && page.contains("индивидуальное задание"))
+            expect(page.contains("Рабочий лист") && page.contains("лист.txt") && page.contains("индивидуальное задание"))
             let file = String(try #require(page.firstMatch(of: /href="([^"]+\/extra-homework\/[^"]+\/files\/[^"]+)"/)?.output.1))
             for reader in [mother, pupil] { try await expectEqual(reader.bytes(file), sheet) }
             let export = try await pupil.get("/journal/kept").body.replacing("\\/", with: "/")

@@ -65,7 +65,7 @@ import Web
             try await expectEqual(cells(), ["5"])
             let page = try await teacher.get(keypad).body
             #expect(page.contains("Записано: Белова Маша, 5") && page.contains("name=\"undone\" value=\"\(second)\""))
-            #expect(page.contains("оценки 5; средний 5,00") && !page.contains("[[") && !page.contains("{{"))
+            expect(page.contains("оценки 5; средний 5,00") && !page.contains("[[") && !page.contains("{{"))
 
             for _ in 1...2 { try await expectEqual(press("undo", by: teacher, ["undone": second]), 303) }
             try await press("5", by: teacher, ["press": second])

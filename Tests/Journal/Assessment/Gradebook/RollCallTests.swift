@@ -27,7 +27,7 @@ import Web
 
             for _ in 1...2 { try await expectEqual(teacher.post(roll).location, "/journal/gradebook?saved=1") }
             let day = try await teacher.get("/journal/gradebook?saved=1").body
-            #expect(day.contains("на уроке были все") && day.contains("осталось записать: тему, домашнее задание<") && !day.contains(roll))
+            expect(day.contains("на уроке были все") && day.contains("осталось записать: тему, домашнее задание<") && !day.contains(roll))
             try await expect(!teacher.get(book).body.contains("Все были"))
             try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])
 

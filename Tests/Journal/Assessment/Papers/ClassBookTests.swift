@@ -124,7 +124,7 @@ import Web
         #expect(book.pages[algebra[2].sheet - 1].contains("выбыла 01.12") && book.pages[algebra[2].sheet - 1].contains("приказ"))
         #expect(book.pages[algebra[4].sheet - 1].contains("прибыла 01.02"))
         let end = book.pages[algebra[7].sheet]
-        #expect(end.contains("Уроков по расписанию: 102") && end.contains("Проведено уроков: 102") && end.contains("И. П. Громова"))
+        expect(end.contains("Уроков по расписанию: 102") && end.contains("Проведено уроков: 102") && end.contains("И. П. Громова"))
         for spread in book.spreads {
             let left = book.pages[spread.sheet - 1]
             let right = book.pages[spread.sheet]
@@ -143,7 +143,7 @@ import Web
 
     private static func holdOtherSheets(_ book: PrintedSpreads, absences: Int) throws {
         func sheet(_ title: String) throws -> String { try #require(book.pages.dropFirst(2).first { $0.contains(title) }, "\(title)") }
-        #expect(book.pages.allSatisfy { $0.contains("Набережная") && $0.contains("Классный журнал 7 «Б»") && $0.contains("2026/27") })
+        expect(book.pages.allSatisfy { $0.contains("Набережная") && $0.contains("Классный журнал 7 «Б»") && $0.contains("2026/27") })
         for secret in [SeededYear.remark, SeededYear.comment, "Причина", "Отменённая", "Зотова", "болезн", "у/п", "н/п"] {
             #expect(!book.pages.contains { $0.contains(secret) }, "\(secret)")
         }
@@ -156,7 +156,7 @@ import Web
         let total = try #require(try sheet("Пропущенные дни").split(separator: "\n").first { $0.contains("Весь класс") })
         expectEqual(total.split(separator: " ").dropLast().last, "\(absences)")
         let last = try #require(book.pages.last)
-        #expect(last.contains("прошнуровано") && last.contains(": \(book.pages.count)") && last.contains("Директор"))
+        expect(last.contains("прошнуровано") && last.contains(": \(book.pages.count)") && last.contains("Директор"))
     }
 
     private struct Gaps: Decodable {
@@ -194,7 +194,7 @@ import Web
             try await expectEqual(teacher.post(lesson("2026-11-06/3"), ["topic": "Листья"]).status, .seeOther)
             try await expect(!biology().contains { $0.what == "Записано без темы" })
             let page = try await teacher.get(path).body
-            #expect(page.contains("book.pdf?period=2026-1") && page.contains("не завершён") && !page.contains("[["))
+            expect(page.contains("book.pdf?period=2026-1") && page.contains("не завершён") && !page.contains("[["))
             try await expect(teacher.get("/journal/classes/\(school.schoolClass.text)/today").body.contains(path))
         }
     }
@@ -222,7 +222,7 @@ import Web
                 ] {
                     #expect(sheet.contains(text), "\(text)")
                 }
-                #expect(sheet.contains(/Биология +2 ?→ ?4×1,5 +4,00 +5\n/) && !sheet.contains("Агапов") && !sheet.contains("Шпаргалка"))
+                expect(sheet.contains(/Биология +2 ?→ ?4×1,5 +4,00 +5\n/) && !sheet.contains("Агапов") && !sheet.contains("Шпаргалка"))
             }
             try await expectEqual(mother.get("/journal/children/\(school.egor.text)/results.pdf").status, .notFound)
             for reader in [mother, try await school.reader(school.biologist, client)] {

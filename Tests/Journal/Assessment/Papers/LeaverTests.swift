@@ -233,8 +233,8 @@ import Web
             try await expect(mother.get("/journal/children/\(school.masha.text)/results").body.contains(family))
             for (reader, home) in [(mother, family), (head, hers)] {
                 let (marks, study) = try await (printed(reader, home + "/marks.pdf"), printed(reader, home + "/study.pdf"))
-                #expect(marks.contains("Биология 5 5,00") && marks.contains("Биология 4") && !marks.contains("Музыка"), "\(marks)")
-                #expect(marks.contains("ВЫПИСКА ОЦЕНОК") && marks.contains("Управление образования") && marks.contains("Клин"))
+                expect(marks.contains("Биология 5 5,00") && marks.contains("Биология 4") && !marks.contains("Музыка"), "\(marks)")
+                expect(marks.contains("ВЫПИСКА ОЦЕНОК") && marks.contains("Управление образования") && marks.contains("Клин"))
                 for words in [
                     "СПРАВКА ОБ ОБУЧЕНИИ", "М. П.", "Управление образования", "Клин",
                     "08.03.2013", "с 01.09.2020 по 15.11.2026", "114-у", "Б-14", "Музыка 5", "Набережная",

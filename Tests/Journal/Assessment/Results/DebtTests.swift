@@ -54,7 +54,7 @@ import Web
             let passed = ["day-1": "2026-11-16", "value-1": "2", "day-2": "2026-11-23", "value-2": "3"]
             for _ in 1...2 { try await expectEqual(director.post(debt, passed).status, .seeOther) }
             let read = try await mother.get(years).body
-            #expect(read.contains("исправлено с 2 на 3") && read.contains("задолженность сдана 23.11") && !read.contains("можно сдать"))
+            expect(read.contains("исправлено с 2 на 3") && read.contains("задолженность сдана 23.11") && !read.contains("можно сдать"))
             try await expectEqual(
                 school.database.rows("select max(version) from result where subject = 'Алгебра' and value = '3'", as: Int.self),
                 [2])

@@ -274,7 +274,7 @@ import Web
             let answers = try await [one, other]
             expectEqual(answers.compactMap { $0.location?.last }.sorted(), ["0", "1"])
             let page = try await Self.text(head, #require(try await head.post(press + "?everybody=1").location))
-            #expect(page.contains("Напомнили 1 учителю.") && page.contains("Напомнили сегодня") && !page.contains("/reminders"))
+            expect(page.contains("Напомнили 1 учителю.") && page.contains("Напомнили сегодня") && !page.contains("/reminders"))
             try await expectEqual(published(), [2])
             try await expectEqual(round(at: Self.lastWeek), 0)
 
@@ -295,7 +295,7 @@ import Web
             try await expectEqual(round(at: Self.lastWeek), 1)
             try await expect(told().allSatisfy(\.ended))
             let closed = try await Self.text(head, root + "/teachers?grade=7")
-            #expect(closed.contains("Период закрыт 26 декабря") && !closed.contains("Закрыть период") && !closed.contains("Отстающих"))
+            expect(closed.contains("Период закрыт 26 декабря") && !closed.contains("Закрыть период") && !closed.contains("Отстающих"))
             try await expectEqual(head.post(press + "?everybody=1").location?.hasSuffix("reminded=0"), true)
             try await expectEqual(published(), [5])
         }

@@ -127,7 +127,7 @@ struct MarkSumsTests {
                 expectEqual(absences.days(of: child.id, in: classes).values.reduce(AbsenceCount(), +), own)
             }
             let total: AbsenceCount = absences.count(ofClasses: classes)
-            #expect(total.days > total.illDays && total.illDays > 0 && total.late > 0)
+            expect(total.days > total.illDays && total.illDays > 0 && total.late > 0)
         }
     }
 }

@@ -84,7 +84,7 @@ import Web
         try await school.story { [school, home, egor] client in
             let classTeacher = try await school.reader(school.classTeacher, client)
             let page = try await classTeacher.get(home + "/results?subject=" + Behaviour.subject.percentEncoded).body
-            #expect(page.contains("name=\"all\"") && page.contains("зач, незач") && !page.contains("н/а"))
+            expect(page.contains("name=\"all\"") && page.contains("зач, незач") && !page.contains("н/а"))
             try await expectEqual(set(classTeacher, Behaviour.subject, ["all": "5"]).status, .unprocessableContent)
             try await expectEqual(set(classTeacher, "История", ["all": "зач"]).status, .unprocessableContent)
             try await expectEqual(set(classTeacher, Behaviour.subject, ["all": "зач", egor: "незач"]).status, .seeOther)
@@ -107,7 +107,7 @@ import Web
             try await expectEqual(set(teacher, "Биология", [egor: "н/а"]).status, .seeOther)
             try await expectEqual(set(classTeacher, "История", [masha: "5 по работам", egor: "4 по работам"]).status, .seeOther)
             page = try await report()
-            #expect(!page.contains("Отчёт неполный") && !page.contains("Не учтены") && page.contains("53,50"), "(100 + 7) : 2")
+            expect(!page.contains("Отчёт неполный") && !page.contains("Не учтены") && page.contains("53,50"), "(100 + 7) : 2")
         }
     }
 
@@ -130,7 +130,7 @@ import Web
             for _ in 1...2 { try await expectEqual(director.post(withdrawal, ["reason": "не та четверть"]).status, .seeOther) }
             try await expectEqual(school.database.rows("select count(*) from period_opening", as: Int.self), [1])
             let open = try await director.get("/journal/periods").body
-            #expect(open.contains("не та четверть") && open.contains("Закрыть период") && !open.contains("Отменить закрытие"))
+            expect(open.contains("не та четверть") && open.contains("Закрыть период") && !open.contains("Отменить закрытие"))
         }
         // Later than any opening could last.
         try await school.serve(at: School.noon.addingTimeInterval(70 * 86_400)) { [school, masha, egor] client in

@@ -185,7 +185,7 @@ import Web
             let opening = closing.replacing("closings", with: "openings")
             let periods = try await director.get("/journal/periods")
             Self.isWhole(periods)
-            #expect(periods.body.contains("7 класс") && periods.body.contains("Громова") && !periods.body.contains("Ветрова"))
+            expect(periods.body.contains("7 класс") && periods.body.contains("Громова") && !periods.body.contains("Ветрова"))
             try await expectEqual(teacher.post(closing).status, .notFound)
             try await expectEqual(director.post(closing).status, .seeOther)
             let shut = try await save(teacher, [masha: "4 пересчёт"], was: [masha: "3"])
@@ -206,7 +206,7 @@ import Web
             try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "5", "reason": "опечатка"]).status, .seeOther)
             let years = try await mother.get(card + "/all-years")
             Self.isWhole(years)
-            #expect(
+            expect(
                 years.body.contains("исправлено с 3 на 4") && years.body.contains("не учтена работа") && years.body.contains("<del>3</del>")
             )
             let corrected = try await mother.get(card + "?open=all").body
@@ -299,7 +299,7 @@ import Web
             try await expect(classTeacher.get(report + ".json").body.contains("Агапов Егор (Биология)"))
             let own = try await teacher.get("/journal/report")
             Self.isWhole(own)
-            #expect(own.body.contains("Биология") && own.body.contains("3,00") && !own.body.contains("История"))
+            expect(own.body.contains("Биология") && own.body.contains("3,00") && !own.body.contains("История"))
             for (reader, path) in [(classTeacher, report + ".xlsx"), (teacher, "/journal/report.xlsx")] {
                 let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).xlsx")
                 defer { try? FileManager.default.removeItem(at: file) }

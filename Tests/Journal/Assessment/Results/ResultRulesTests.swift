@@ -104,8 +104,8 @@ import Web
             #expect(throws: ResultEntry.NotUnderstood.self, "\(wrong)") { try ResultEntry(wrong) }
         }
         func departs(_ value: String, _ proposal: String?) -> Bool { ResultEntry(value: value, reason: nil).departs(from: proposal) }
-        #expect(departs("5", "4") && departs("н/а", "3") && departs("3", "н/а"))
-        #expect(!departs("4", "4") && !departs("осв", "н/а") && !departs("зач", "н/а") && !departs("5", nil))
+        expect(departs("5", "4") && departs("н/а", "3") && departs("3", "н/а"))
+        expect(!departs("4", "4") && !departs("осв", "н/а") && !departs("зач", "н/а") && !departs("5", nil))
     }
 
     @Test("grades up to nine have the school's quarters, the oldest two half-years; in the holidays the last period is meant")

@@ -210,7 +210,7 @@ import Web
             let hers: ReportAddress = ReportAddress(
                 school: school.school, level: .own, year: 2026, part: .period(1), filter: ReportFilter(list: SubjectFigures.list))
             let averages: String = try await teacher.get(hers.page(AveragesReport.self)).body
-            #expect(averages.contains("5,00") && averages.contains("Белова") && !averages.contains("Агапов"))
+            expect(averages.contains("5,00") && averages.contains("Белова") && !averages.contains("Агапов"))
             try await expectEqual(teacher.post(ofCourse, [masha: "", "was-" + masha: "5"]).status, .seeOther)
             try await school.database.execute("delete from own_subject")
             try await expectEqual(outcome(), before)

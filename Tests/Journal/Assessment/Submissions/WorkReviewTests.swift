@@ -154,7 +154,7 @@ import Testing
             try await expect(teacher.get("/journal/reviews").body.contains("проверить: 2"))
             let log: StatementLog = StatementLog()
             let first: String = try await log.noting { try await teacher.get(page).body }
-            #expect(first.contains("Корень") && first.contains("сдана после срока") && first.contains("сдано: 2 из 2"))
+            expect(first.contains("Корень") && first.contains("сдана после срока") && first.contains("сдано: 2 из 2"))
             #expect(log.statements.count <= 25, "\(log.statements)")
             let refused: [([String: String], String)] = [
                 (["key": "5"], "новая версия"), (["version": "2", "mark": "5"], "уже стоит «3»"),

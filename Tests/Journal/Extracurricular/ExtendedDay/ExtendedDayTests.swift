@@ -218,7 +218,7 @@ import Testing
                     let isReader: Bool = readers.contains(person)
                     let hasPhone: Bool = isReader && parents.contains(giver) && (path == family || path.contains(School.today.iso))
                     expect((seen.status == .ok) == isReader && seen.body.contains("123-45-67") == hasPhone, "\(path)")
-                    #expect(isReader || !seen.body.contains("Белова") && !seen.body.contains("Нина"), "\(path)")
+                    expect(isReader || !seen.body.contains("Белова") && !seen.body.contains("Нина"), "\(path)")
                 }
                 let status: HTTPResponse.Status = try await group.press(reader, school.masha, ["key": "here"])
                 expectEqual(status == .seeOther, allowed[group.meeting]?.contains(person))

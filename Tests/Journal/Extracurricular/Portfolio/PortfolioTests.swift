@@ -97,7 +97,7 @@ import Web
             }
             try await expectEqual(rating(mother), "5 баллов")
             let own = try await biologist.get("/journal/achievements")
-            #expect(own.body.contains("1 достижение") && own.body.contains("Белова Маша") && !own.body.contains("/confirmation"))
+            expect(own.body.contains("1 достижение") && own.body.contains("Белова Маша") && !own.body.contains("/confirmation"))
             try await expect(!teacher.get("/journal/achievements").body.contains("Белова"))
         }
     }
@@ -210,7 +210,7 @@ import Web
             try await expectEqual(biologist.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status, .seeOther)
             try await expectEqual(teacher.post(adding, olympiad()).status, .seeOther)
             let small = try await mother.get(page).body
-            #expect(small.contains("5,00") && small.contains("100\u{a0}%") && !small.contains("В среднем по классу"))
+            expect(small.contains("5,00") && small.contains("100\u{a0}%") && !small.contains("В среднем по классу"))
             try await expect(!biologist.get(page).body.contains("5,00"), "who teaches one subject reads no other marks here")
             try await school.database.transaction { tx in
                 try Directory.apply((3...5).map { Told(school.pupil(.v7(), $0)) }, in: tx)

@@ -27,7 +27,7 @@ struct ContractDeskTests {
             try await school.database.execute(
                 "insert into pupil_birthday (person_id, born_on, version) values (\(school.masha), '2019-01-01', 1)")
             let young: String = try await mother.post(palace.applying, form).body
-            #expect(young.contains("id=\"group-wrong\"") && young.contains("будет 7") && !young.contains("name=\"born\""))
+            expect(young.contains("id=\"group-wrong\"") && young.contains("будет 7") && !young.contains("name=\"born\""))
             try await school.database.execute("update pupil_birthday set born_on = '2013-10-03'")
             try await expect(mother.get(palace.applying).body.contains("октября 2013"))
             try await expectEqual(mother.post(palace.applying, form).status, .seeOther)
@@ -50,7 +50,7 @@ struct ContractDeskTests {
         try await palace.on("2026-11-20") { [self] _, head in
             let first = try await head.get(palace.desk).body
             let second = try await head.get("\(palace.desk)?page=9").body
-            #expect(first.contains("№30!") && !first.contains("№31!") && first.contains("?page=2"))
+            expect(first.contains("№30!") && !first.contains("№31!") && first.contains("?page=2"))
             #expect(second.contains("№31!") && !second.contains("№30!"))
             let all = try await head.get("\(palace.desk).json", accept: "application/json").body
             #expect(all.contains("№1!") && all.contains("№31!"))
@@ -85,11 +85,11 @@ struct ContractDeskTests {
             let all = try await head.get(palace.book)
             let group = "group=\(second.text)"
             Palace.isWhole(all)
-            #expect(all.body.contains("\(palace.book)?\(group)") && all.body.contains("Продлить 31") && !all.body.contains("Многих"))
+            expect(all.body.contains("\(palace.book)?\(group)") && all.body.contains("Продлить 31") && !all.body.contains("Многих"))
             let whole = try await head.get(palace.book, accept: "application/json").body
             #expect(whole.contains("Одинокова") && whole.contains("Многих"))
             let one = try await head.get("\(palace.book)?\(group)").body
-            #expect(one.contains("Одинокова") && !one.contains("Многих") && !one.contains("Продлить 31"))
+            expect(one.contains("Одинокова") && !one.contains("Многих") && !one.contains("Продлить 31"))
             let prolongation = "\(palace.book)/prolongation?\(group)"
             let ending = "\(palace.book)/\(id.text)/end?\(group)"
             #expect(one.contains(prolongation) && one.contains(ending))

@@ -76,7 +76,7 @@ import Web
             #expect(!page.body.contains("если сертификат выдадут"))
             try await ledger.setTerms(isCapReached: true, version: 4)
             let capped = try await mother.get(palace.applying)
-            #expect(
+            expect(
                 capped.body.contains("Достигнут лимит") && !capped.body.contains(sum(333_333)) && !capped.body.contains("name=\"agreed-"))
 
             #expect(page.body.contains("name=\"with-data\"") && !unknown.body.contains("name=\"with-data\""))
@@ -90,7 +90,7 @@ import Web
             let application = try await filed().text
             let own = try await mother.get("/journal/children/\(school.masha.text)/applications/\(application)")
             Palace.isWhole(own)
-            #expect(own.body.contains(sum(149_304)) && own.body.contains("4510 123456") && own.body.contains("8\u{a0}сентября"))
+            expect(own.body.contains(sum(149_304)) && own.body.contains("4510 123456") && own.body.contains("8\u{a0}сентября"))
             try await expectEqual(head.get("/journal/applications").location, palace.desk)
             let desk = try await head.get(palace.desk)
             Palace.isWhole(desk)

@@ -78,7 +78,7 @@ import Testing
             try await school.database.execute("update school_export set seen_at = now() - interval '1 minute'")
             try await expectEqual(round.round(at: School.noon), 1)
             let ready = try await head.get(page).body
-            #expect(ready.contains("оценок: 1") && !ready.contains("<progress") && !ready.contains("[["))
+            expect(ready.contains("оценок: 1") && !ready.contains("<progress") && !ready.contains("[["))
 
             let roster = try await head.bytes(page + "/oneroster.zip")
             let tables = try await head.bytes(page + "/tables.zip")

@@ -115,12 +115,12 @@ import Testing
             let list = Data("Класс;День;Урок;Предмет;Учитель;Преподаватель;Заметка\n7Б;чт;2;Химия;S1;S2;Халаты\n".utf8)
             let address = try #require(try await deputy.post(files, form, file: "file", named: "list.csv", list).location)
             let asked = try await deputy.get(address).body
-            #expect(asked.contains("Халаты") && asked.contains(address + "/columns") && !asked.contains("name=\"take\""))
+            expect(asked.contains("Халаты") && asked.contains(address + "/columns") && !asked.contains("name=\"take\""))
             try await expect(deputy.get(address + "/columns").body.contains("Преподаватель"))
             let meanings = ["class", "day", "number", "subject", "", "teacher", ""].enumerated().map { ("column-\($0)", $1) }
             try await expectEqual(deputy.post(address + "/columns", Dictionary(uniqueKeysWithValues: meanings)).location, address)
             let answered = try await deputy.get(address).body
-            #expect(answered.contains("name=\"take\"") && !answered.contains("по-разному") && !answered.contains("[["))
+            expect(answered.contains("name=\"take\"") && !answered.contains("по-разному") && !answered.contains("[["))
             #expect(answered.contains(address + "/columns"))
             try await expectEqual(deputy.post(address, ["from": "2026-11-23", "take": "yes"]).location, files + "?taken=1")
         }

@@ -50,7 +50,7 @@ import Testing
             ])
         expectEqual(file.grids.first?.titles.map(\.text), ["Журнал 7Б по биологии"])
         let said: String = file.account.lines.joined(separator: "\n")
-        #expect(said.contains("Column «Средний балл»") && said.contains("It is a total.") && said.contains("Ветрова"))
+        expect(said.contains("Column «Средний балл»") && said.contains("It is a total.") && said.contains("Ветрова"))
     }
 
     @Test(

@@ -184,7 +184,7 @@ import Web
             try await expectEqual(stored(), ["11-13 7Б Маша 4", "11-13 7Б Маша 5"])
             let address: String = try await upload("Лист1", grid, by: head)
             let preview: String = try await head.get(address).body
-            #expect(
+            expect(
                 preview.contains("Чьи оценки") && preview.contains("Черчение") && !preview.contains("name=\"take\""))
             for _ in 1...2 { _ = try await head.post(address, [field("pupil 0"): "Агапов Егор", "take": "yes"]) }
             try await expectEqual(stored().count, 4)

@@ -14,7 +14,7 @@ import Testing
     func quarters(year: Int) throws {
         let terms: [SchoolCalendar.Term] = UsualYear.terms(from: try #require(Day(year: year, month: 9, day: 1)))
         expect(terms.count == 4 && terms[0].starts.month == 9 && terms[0].starts.day <= 3)
-        for term in terms { #expect(term.starts.isWorkingDay && term.ends.isWorkingDay && term.starts < term.ends) }
+        for term in terms { expect(term.starts.isWorkingDay && term.ends.isWorkingDay && term.starts < term.ends) }
         for (term, next) in zip(terms, terms.dropFirst()) {
             expect(next.starts.weekday == 1 && term.ends.days(until: next.starts) > 7)
         }

@@ -87,7 +87,7 @@ import Web
             let lesson = LessonKey(classID: school.schoolClass, day: today, number: 4, groupID: nil).lessonID
             try await expectEqual(head.post(root + "/substitutions/\(today)/\(lesson.text)/cancellation").status, .seeOther)
             let later = try await Self.text(head, root + "/today")
-            #expect(later.contains("в 1 журнале из 2") && later.contains("Все замены назначены") && !later.contains("без учителя"))
+            expect(later.contains("в 1 журнале из 2") && later.contains("Все замены назначены") && !later.contains("без учителя"))
 
             try await expectEqual(head.get(root + "/teachers?teacher=\(school.mother.text)").status, .notFound)
             let classTeacher = try await school.reader(school.classTeacher, client)
@@ -161,7 +161,7 @@ import Web
         expect(after.here == 1 && after.missing.isEmpty && after.unclear.count == 1)
         try await school.serve(at: School.noon.addingTimeInterval(6 * 3600)) { [school, root] client in
             let page = try await Self.text(school.reader(school.director, client), root + "/today")
-            #expect(page.contains("уроки закончились") && page.contains("Сегодня пришли 0 из 2") && page.contains("нет сведений: 2"))
+            expect(page.contains("уроки закончились") && page.contains("Сегодня пришли 0 из 2") && page.contains("нет сведений: 2"))
         }
     }
 

@@ -167,7 +167,7 @@ private struct Gymnasium: Sendable {
 
             let teacher = try await school.visitor(school.school.english, client)
             let own = try await teacher.get("/journal/groups")
-            #expect(own.body.contains("1 группа") && !own.body.contains("2 группа") && !own.body.contains("Разделить"))
+            expect(own.body.contains("1 группа") && !own.body.contains("2 группа") && !own.body.contains("Разделить"))
             let members = try await teacher.get("/journal/groups/\(first.id.text)")
             expect(members.status == .ok && members.body.contains("Агапов") && !members.body.contains("Ежова"))
             try await expectEqual(teacher.get("/journal/groups/\(second.id.text)").status, .notFound)

@@ -57,7 +57,7 @@ import Web
             let own = "?pupil=\(school.masha.text)"
             for page in [root + "/placement", root + "/placement/part" + own] {
                 let body: String = try await head.get(page).body
-                #expect(body.contains(second.text) && body.contains("Белова") && !body.contains("[["), "\(page)")
+                expect(body.contains(second.text) && body.contains("Белова") && !body.contains("[["), "\(page)")
             }
             let teacher = try await school.reader(school.biologist, client)
             try await expectEqual(teacher.post(root + "/placement" + own, ["group-0": second.text]).status, .notFound)
@@ -88,7 +88,7 @@ import Web
         try await school.serve { [self] client in
             let head = try await school.reader(school.director, client)
             let taken: String = try await head.get(root + "/timetable-files?taken=1").body
-            #expect(taken.contains("поровну, по алфавиту") && !taken.contains("уже видят") && !taken.contains("[["))
+            expect(taken.contains("поровну, по алфавиту") && !taken.contains("уже видят") && !taken.contains("[["))
             for _ in 1...2 { try await expectEqual(head.post(root + "/placement/even").status, .seeOther) }
             try await expectEqual(members(), ["Английский язык, 2 группа", "Информатика, 1 группа"])
             try await expect(!head.get("/journal/groups").body.contains("поровну, по алфавиту"))

@@ -67,7 +67,7 @@ import Web
         try await school.serve(at: Self.eve) { client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let diary: String = try await mother.get("/journal/children/\(school.masha.text)/diary").body
-            #expect(diary.contains("Биология") && diary.contains("Каникулы по 31") && !diary.contains("История"))
+            expect(diary.contains("Биология") && diary.contains("Каникулы по 31") && !diary.contains("История"))
             let family = try await school.reader(school.otherMother, client, kids: [turning.graduates[0]])
             let gone = try await family.get("/journal/children/\(turning.graduates[0].text)/diary")
             expect(gone.status == .ok && !gone.body.contains("Биология"))

@@ -299,7 +299,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             let address: String = "\(notesPath)?correct=\(id.text)"
             let body: String = try await plain(mother.get(address).body)
             let named: String = "\(starts.dropFirst()) до"
-            #expect(body.contains("другого класса") && body.contains(named) && !body.contains("понедельник, 1-й урок"))
+            expect(body.contains("другого класса") && body.contains(named) && !body.contains("понедельник, 1-й урок"))
             expectEqual(body.components(separatedBy: "value=\"\(pick)\" selected").count, 3)
             #expect(body.contains("value=\"2\""))
             expectEqual(body.contains("выберите уроки нового класса"), !isExact)

@@ -118,9 +118,9 @@ extension Browser {
             try await expectEqual(register(of: school.masha), ["absent"])
             for seconds in [0.0, 3600] { try await expectEqual(round.round(at: School.noon + seconds), 0) }
             let page = try await head.plainPage(headsPage)
-            #expect(page.contains("В школе 1 из 1") && page.contains("дома, в школе не ждём: 1") && !page.contains("не пришёл"))
+            expect(page.contains("В школе 1 из 1") && page.contains("дома, в школе не ждём: 1") && !page.contains("не пришёл"))
             let own = try await school.reader(school.classTeacher, client).plainPage(today)
-            #expect(own.contains("Дома: 1") && !own.contains("id=\"troubles\"") && !own.contains("id=\"missing\""))
+            expect(own.contains("Дома: 1") && !own.contains("id=\"troubles\"") && !own.contains("id=\"missing\""))
         }
     }
 

@@ -182,7 +182,7 @@ import Testing
             try await expectEqual(teacher.post("\(base)/pupils/\(school.mother.text)/sighting").status, .notFound)
             for _ in 1...2 { try await expectEqual(teacher.post(address).status, .seeOther) }
             let page: String = try await teacher.get(base + "/today").body
-            #expect(page.contains(address + "/removal") && !page.contains("Нужно уточнить") && !page.contains("отсутствует 1"))
+            expect(page.contains(address + "/removal") && !page.contains("Нужно уточнить") && !page.contains("отсутствует 1"))
             try await expect(!biologist.get(school.lesson + "/keypad").body.contains("Поставить им"))
         }
         try await expectEqual(told(after: 16, 76), [])

@@ -54,16 +54,16 @@ import Web
             }
             try await expectEqual(stored(), ["4 4+", "5 5-"])
             let book = try await teacher.get(school.gradebook + School.biology).body
-            #expect(book.contains("value=\"5-\"") && book.contains(">4+</td>") && book.contains("4,50"))
+            expect(book.contains("value=\"5-\"") && book.contains(">4+</td>") && book.contains("4,50"))
             let register = "/journal/classes/\(school.schoolClass.text)/register" + School.biology
             try await expect(teacher.get(register).body.contains(">5-</td>"))
             try await expect(teacher.get(register, accept: "application/json").body.contains(#""text":"5""#))
             let card = "/journal/children/\(school.masha.text)/results"
             for path in [school.diary, card] {
                 let page = try await mother.get(path).body
-                #expect(page.contains(">5-<") && page.contains(">4+<") && page.contains("<del>3+</del>"), "\(path)")
+                expect(page.contains(">5-<") && page.contains(">4+<") && page.contains("<del>3+</del>"), "\(path)")
                 let json = try await mother.get(path + ".json").body
-                #expect(json.contains(#""value":"5""#) && json.contains(#""previous":"3""#) && !json.contains(#""value":"5-""#), "\(path)")
+                expect(json.contains(#""value":"5""#) && json.contains(#""previous":"3""#) && !json.contains(#""value":"5-""#), "\(path)")
             }
             let history = try await mother.get("/journal/children/\(school.masha.text)/marks").body
             #expect(history.contains("исправлено с 3+ на 5-"))

@@ -190,7 +190,7 @@ import Web
             try await expect(teacher.get(page).body.contains("(5 + 4 × 3 + 5 × 3) : (1 + 3 + 3) = 32 : 7 = 4,57"))
             try await expect(teacher.get(page.replacing("/gradebook", with: "/register")).body.contains(">4,57<"))
             let read = try await mother.get(card + "?open=all").body
-            #expect(read.contains("3→5") && read.contains("пересдача") && read.contains("не считается") && read.contains("32 : 7 = 4,57"))
+            expect(read.contains("3→5") && read.contains("пересдача") && read.contains("не считается") && read.contains("32 : 7 = 4,57"))
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.mark.changed.v1' order by seq", as: String.self)
             expect(told.count == 4 && told.last?.contains("Контрольная «Клетка», пересдача") == true)

@@ -40,7 +40,7 @@ import Testing
             """)
         expectEqual(topics(plan), ["Дроби", "Дроби", "Углы"])
         expect(plan.totals.whole == 3 && plan.account.guesses == [])
-        #expect(says(plan, "counts the columns") && says(plan, "signature") && says(plan, "Контрольных работ"))
+        expect(says(plan, "counts the columns") && says(plan, "signature") && says(plan, "Контрольных работ"))
     }
 
     @Test(

@@ -287,7 +287,7 @@ import Web
             try await expectEqual(desk.browser.post(question, ["column-1": "homework"]).status, .unprocessableContent)
             let address = try #require(try await desk.browser.post(question, answer).location)
             let preview = try await desk.browser.get(address).body
-            #expect(preview.contains("Клетка") && preview.contains("Кабинет") && preview.contains("/columns"))
+            expect(preview.contains("Клетка") && preview.contains("Кабинет") && preview.contains("/columns"))
             try await expectEqual(school.database.rows("select count(*) from lesson_plan", as: Int.self), [0])
             for _ in 1...2 { try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther) }
             let lines = try await school.database.rows(

@@ -150,7 +150,7 @@ import Web
             try await expect(!masha.get("\(school.diary)?week=2026-11-23").body.contains("группы вместе"))
 
             let hall = try await deputy.get("\(root)/substitutions?day=2026-11-27").body
-            #expect(hall.contains("отменён") && hall.contains("data-print") && !hall.contains("[["))
+            expect(hall.contains("отменён") && hall.contains("data-print") && !hall.contains("[["))
             let hours = try await deputy.get("\(root)/substitution-hours?month=2026-11-01").body
             #expect(
                 hours.contains("заменено 0, группы вместе 0, отменён 0, впереди или не записано 3")

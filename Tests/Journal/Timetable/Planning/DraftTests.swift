@@ -38,7 +38,7 @@ import Testing
             try await expectEqual(own.page().draft?.isBroken, false)
 
             let preview: String = try await own.deputy.get(own.send(own.address + "/preview")).body
-            #expect(preview.contains("18 уроков") && !preview.contains("<select") && !preview.contains("id=\"clashes\""))
+            expect(preview.contains("18 уроков") && !preview.contains("<select") && !preview.contains("id=\"clashes\""))
             try await expectEqual(own.lines(), before)
             try await own.take()
             try await expectEqual(own.page().draft?.isInForce, true)

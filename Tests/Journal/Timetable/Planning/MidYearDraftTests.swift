@@ -78,7 +78,7 @@ import Testing
             try await expectEqual(own.page().cells.flatMap(\.lessons).filter(\.isMoved).map(\.subject).sorted(), ["Биология", "История"])
             let preview: String = try await own.send(own.address + "/preview")
             let named: String = try await own.deputy.get(preview).body.components(separatedBy: "id=\"outdated\"").dropFirst().joined()
-            #expect(!isSubstituted || named.contains("декабря") && !named.contains("ноября, 2."))
+            expect(!isSubstituted || named.contains("декабря") && !named.contains("ноября, 2."))
             try await own.send(preview, ["from": later.iso, "take": "yes"])
             try await expectEqual(teachers(), [school.stranger, school.classTeacher])
             try await expectEqual(topic(), nil)

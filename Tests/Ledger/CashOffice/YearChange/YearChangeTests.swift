@@ -343,12 +343,12 @@ private struct ChangingSchool: Sendable {
             try await expect(cabinet.mother().get("/ledger/money").body.contains("Остаток можно вернуть"))
             try await expect(accountant.get("/ledger/desk").body.contains("href=\"/ledger/leavers\""))
             let page = try await accountant.get("/ledger/leavers?code=0270000001").body
-            #expect(
+            expect(
                 page.contains("0270\u{a0}000\u{a0}003") && page.contains(school.egor.text) && !page.contains("Маша") && !page.contains("[[")
             )
             try await expect(accountant.bytes("/ledger/leavers.xlsx").starts(with: Data("PK".utf8)))
             let line = try await cabinet.reader(head).get(path + "/year-change/line").body.withoutRandomDigits
-            #expect(line.contains("500") && line.contains("70") && !line.contains("0270") && !line.contains("<html"))
+            expect(line.contains("500") && line.contains("70") && !line.contains("0270") && !line.contains("<html"))
 
             var transfer = ["id": UUID.v7().text, "code": "0270000001", "amount": "200", "to": school.timur.text]
             try await expectEqual(accountant.post(path + "/leavers/transfers", transfer).status, .unprocessableContent)

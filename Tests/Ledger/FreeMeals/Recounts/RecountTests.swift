@@ -93,7 +93,7 @@ import Testing
         let ofMother: String = try await cabinet.mother().get(path).body
         let ofAunt: String = try await cabinet.reader(person).get(path).body
         for page in [ofMother, ofAunt] { #expect(page.contains("Перерасчёт питания за") && page.contains("действует льгота")) }
-        #expect(ofMother.contains("соцзащиты") && !ofAunt.contains("соцзащиты") && !ofAunt.contains("Малоимущие"))
+        expect(ofMother.contains("соцзащиты") && !ofAunt.contains("соцзащиты") && !ofAunt.contains("Малоимущие"))
     }
 
     @Test("SM-5, AC-07: a rate moves both ways, a withdrawn document may leave a debt, and the limit follows")

@@ -51,7 +51,7 @@ import Testing
             _ = try await send("details", SupplierPaymentTests.payer, ["name": "ИП Новикова"])
             try await expectEqual(accountant.bytes("\(early)/order.txt"), recorded)
             let late: String = try await accountant.get(pay(2, ["month": "2026-10"])).body
-            #expect(late.contains("ООО «Щи") && late.contains("НДС 22%") && !late.contains("Каша"))
+            expect(late.contains("ООО «Щи") && late.contains("НДС 22%") && !late.contains("Каша"))
             try await expectEqual(debts(), [400, 30])
             try await expect(accountant.get("\(path)/statement.json?contract-id=\(first)").body.contains(#""closing":40000"#))
             try await expectEqual(accountant.get("\(path)?contract-id=\(UUID.v7().text)").status, .notFound)

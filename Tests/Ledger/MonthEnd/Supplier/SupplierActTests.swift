@@ -138,7 +138,7 @@ extension SchoolOfTests {
             let accountant = try await cabinet.bookkeeper()
             let path = "/ledger/schools/\(school.school.text)/act"
             let page = try await accountant.get("\(path)?month=2026-10")
-            #expect(page.body.contains("5793,03") && page.body.contains("Месяц не закрыт") && !page.body.contains("[["))
+            expect(page.body.contains("5793,03") && page.body.contains("Месяц не закрыт") && !page.body.contains("[["))
             let json = try await accountant.get("\(path)?month=2026-10", accept: "application/json").body
             let shown = try JSONDecoder().decode(Shown.self, from: Data(json.utf8))
             let row = try #require(shown.rows.first { $0.title == "Обед, ОВЗ" })

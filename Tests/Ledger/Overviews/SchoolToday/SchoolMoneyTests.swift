@@ -32,9 +32,9 @@ import Testing
             for child in [school.masha, school.egor] { try await school.topUp(child, 200) }
             try await school.decide([school.charge(school.masha, 50, .collective), school.charge(school.egor, 110, .collective)])
             let line = try await head.get(address + "/line").body
-            #expect(line.contains(">160") && line.contains("Долгов нет.") && !line.contains(" hidden>") && !line.contains("<html"))
+            expect(line.contains(">160") && line.contains("Долгов нет.") && !line.contains(" hidden>") && !line.contains("<html"))
             let page = try await head.get(address).body
-            #expect(page.contains(">160") && !page.contains("[[") && !page.contains("I44F2EUE") && !page.contains("0270\u{a0}000"))
+            expect(page.contains(">160") && !page.contains("[[") && !page.contains("I44F2EUE") && !page.contains("0270\u{a0}000"))
             try await expect(cabinet.accountant().get("/ledger/settlement.json").body.contains(#""dueToSupplier":16000"#))
             try await expectEqual(cabinet.mother().get(address).status, .notFound)
             try await expectEqual(head.get("/ledger/children/\(school.masha.text)/statement").status, .notFound)

@@ -234,7 +234,7 @@ import Testing
             expectEqual(bank.count, 1)
             try await emulator.payer(try #require(bank.first), says: "pay")
             let linked: String = try await mother.get(path + "/bank").body
-            #expect(
+            expect(
                 linked.contains("Автопополнение включено") && linked.contains("···· 4477") && linked.contains(terms))
             #expect(!linked.contains("превысит ваш лимит"))
             try await school.database.execute(
@@ -249,7 +249,7 @@ import Testing
             _ = try await mother.post(path + "/stop", [:])
             try await expect(mother.get(path).body.contains("Автопополнение отключено. Вы его отключили."))
             let kept: [String] = try await school.database.rows("select terms from auto_top_up", as: String.self)
-            #expect(kept.joined().contains(terms) && kept.joined().contains("Деньги списывает") && kept.joined().contains("перевыпустит"))
+            expect(kept.joined().contains(terms) && kept.joined().contains("Деньги списывает") && kept.joined().contains("перевыпустит"))
         }
     }
 }

@@ -101,7 +101,7 @@ private struct BankDesk: Sendable {
             }
             try await desk.load(BankDesk.statement(2))
             let next: String = try await desk.browser.get("\(desk.address(2))?partner=\(desk.bank)").body
-            #expect(next.contains(#"value="0270000003""#) && !next.contains(#"value="0270000001""#) && next.contains("Другие платежи"))
+            expect(next.contains(#"value="0270000003""#) && !next.contains(#"value="0270000001""#) && next.contains("Другие платежи"))
             try await desk.load(BankDesk.statement(3, purpose: "л/с 0270000002 и л/с 0270000001"))
             let division: String = try await desk.browser.get("\(desk.address(3))/allocation?partner=\(desk.bank)").body
             expectEqual(division.components(separatedBy: #"value="027000000"#).dropFirst().map(\.first), ["2", "1"])

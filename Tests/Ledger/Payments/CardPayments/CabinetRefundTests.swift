@@ -99,7 +99,7 @@ import Testing
             let divided: Money = shares.map(\.total).total
             expectEqual(divided, sum)
             for (share, most) in zip(shares, left) {
-                #expect(share.amount >= .zero && share.amount <= most.amount && share.fee <= most.fee)
+                expect(share.amount >= .zero && share.amount <= most.amount && share.fee <= most.fee)
             }
         }
     }
@@ -130,7 +130,7 @@ import Testing
             for _ in 1...2 { try await expectEqual(accountant.post(page + "/chargebacks", form).status, .seeOther) }
             try await expectEqual(shop.balances(), [-30, 0])
             let entered: String = try await accountant.get(page).body
-            #expect(entered.contains("Оспорено 102") && entered.contains("оспорен в банке") && entered.contains("Возвраты и оспаривания"))
+            expect(entered.contains("Оспорено 102") && entered.contains("оспорен в банке") && entered.contains("Возвраты и оспаривания"))
             let undo = String(try #require(entered.firstMatch(of: /action="([^"]+reversal)"/)).1)
             try await expectEqual(accountant.post(undo, [:]).status, .unprocessableContent)
             try await expectEqual(stranger.post(undo, ["why": "Не та сумма"]).status, .notFound)

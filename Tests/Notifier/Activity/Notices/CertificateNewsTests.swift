@@ -89,7 +89,7 @@ import Web
         }
         let home = try await page(school.mother)
         #expect(home.contains("ждёт вашего согласия") && home.contains("/contracts/\(contract.text)"))
-        #expect(home.contains("Шахматы") && home.contains("/journal/contracts?tab=waiting") && !home.contains("Танцы"))
+        expect(home.contains("Шахматы") && home.contains("/journal/contracts?tab=waiting") && !home.contains("Танцы"))
         for reader in [school.masha, school.aunt] {
             let other = try await page(reader)
             #expect(!other.contains("Плавание") && !other.contains("Шахматы"))

@@ -107,7 +107,7 @@ import Testing
             try await expectEqual(owed(), .zero)
             try await expectEqual(trip.counts(), [0, 0, 2])
             let page: String = try await mother.browser.get(trip.address).body
-            #expect(page.contains("уже не будет учиться") && !page.contains("спишется") && !page.contains("/answer"))
+            expect(page.contains("уже не будет учиться") && !page.contains("спишется") && !page.contains("/answer"))
             try await order([], school, version: 5)
             try await expect(!mother.browser.get(trip.address).body.contains("Ответа пока нет"))
             try await expectEqual(trip.counts(), [1, 0, 2])

@@ -36,7 +36,7 @@ import Web
                 let older = try #require(body.range(of: "Мы открыли"))
                 let newer = try #require(body.range(of: "Победа в олимпиаде"))
                 #expect(newer.lowerBound < older.lowerBound)
-                #expect(body.contains("Первая строка") && !body.contains("Вторая строка") && !body.contains("/notifier/news/new"))
+                expect(body.contains("Первая строка") && !body.contains("Вторая строка") && !body.contains("/notifier/news/new"))
                 try await expect(reader.get(address).body.contains("Вторая строка"))
             }
             let own = try await mother.get("/notifier/news?from=\(school.schools[1].text)").body

@@ -86,7 +86,7 @@ import Testing
             _ = try await mother.browser.get("/notifier/unread")
             let log = StatementLog()
             let asked: String = try await log.noting { try await mother.browser.get(trip.address).body }
-            #expect(asked.contains("Даю согласие") && asked.contains("450\u{a0}₽") && log.statements.count <= 15)
+            expect(asked.contains("Даю согласие") && asked.contains("450\u{a0}₽") && log.statements.count <= 15)
             try await expectEqual(aunt.say(true), .notFound)
             try await expect(trip.published().isEmpty)
             async let yes = mother.say(true)
@@ -97,7 +97,7 @@ import Testing
             try await father.say(true)
             for reader in [aunt.browser, pupil] {
                 let page: String = try await reader.get(trip.address).body
-                #expect(page.contains("Согласие дано") && !page.contains("₽") && !page.contains("name=\"answer\""))
+                expect(page.contains("Согласие дано") && !page.contains("₽") && !page.contains("name=\"answer\""))
                 try await expect(!reader.get("/notifier/announcements/\(trip.id.text)").body.contains("₽"))
             }
             try await expectEqual(browsers.of(trip.school.mother(1)).get(trip.address).status, .notFound)

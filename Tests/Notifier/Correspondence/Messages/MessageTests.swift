@@ -193,7 +193,7 @@ import Web
                 expectEqual(rows?.compactMap { $0["subject"] as? String }, subjects, "\(order)")
             }
             let page = try await mother.get("/notifier/messages?box=sent").body
-            #expect(page.contains("сначала непросмотренные") && page.contains("прочитали: 1 из 1") && page.contains("прочитали: 0 из 1"))
+            expect(page.contains("сначала непросмотренные") && page.contains("прочитали: 1 из 1") && page.contains("прочитали: 0 из 1"))
         }
     }
 

@@ -178,7 +178,7 @@ import Web
             """)
         let eve: String = try await page(at: school.at(19))
         expectEqual(eve.contains("№ 231"), kind != .holidays && kind != .suspended)
-        #expect(eve.contains(line) && !eve.contains("роки с 8:30") && !eve.contains("meals-in-short"))
+        expect(eve.contains(line) && !eve.contains("роки с 8:30") && !eve.contains("meals-in-short"))
         for rhythm in ["daily", "weekly"] {
             try await school.database.execute("update notice set changed_at = \(max(Date(), school.at(19)) - 60)")
             let letter: String = try await page("/notifier/letters/next?rhythm=\(rhythm)", at: school.at(19))

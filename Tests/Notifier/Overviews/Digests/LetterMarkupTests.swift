@@ -56,7 +56,7 @@ import Web
             expect(
                 Self.everywhere.contains(property) || Self.optional.contains(property) || Self.only[property]?.contains(tag) == true,
                 "\(property) on \(tag)")
-            #expect(!declaration.contains("(") && !declaration.contains("em") && !declaration.contains("!"), "\(declaration)")
+            expect(!declaration.contains("(") && !declaration.contains("em") && !declaration.contains("!"), "\(declaration)")
             // A colour without a class would stay as it is by night; only the brass dot does.
             if property.hasSuffix("color"), !declaration.contains("#c8912a") { #expect(attributes["class"] != nil, "\(rest)") }
         }

@@ -167,7 +167,7 @@ import Web
         let text: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
         // Monday by the gate, and the one lesson of Tuesday that is written without an absence.
         #expect(text.contains("Егор, 7 «Б»: пропущено 4 урока"))
-        #expect(text.contains("Маша, 7 «Б» ==") && !text.contains("ропусков") && !text.contains("нет сведений"))
+        expect(text.contains("Маша, 7 «Б» ==") && !text.contains("ропусков") && !text.contains("нет сведений"))
     }
 
     @Test("marks of different days stand apart, and a correction names its mark once") func marksApart() async throws {
@@ -277,6 +277,6 @@ import Web
         let page: String = try await school.withClient { [school] in
             try await school.get($0, "/notifier/letters/\(id.text)", school.mother).1
         }
-        #expect(page.contains("Как прошёл день") && page.contains("«Верно»") && page.contains("9:00"))
+        expect(page.contains("Как прошёл день") && page.contains("«Верно»") && page.contains("9:00"))
     }
 }

@@ -285,14 +285,14 @@ import Web
             (.diary, "текстовые задачи"), (.attendance, "в школе 8:"), (.meals, "обед"), (.money, "на счёте"),
         ]
         for (topic, sign) in signs { expectEqual(all.contains(sign), topics.contains(topic), "\(sign)") }
-        #expect(!all.contains("егор") && (topics.contains(.remarks) || !all.contains("замечани")))
+        expect(!all.contains("егор") && (topics.contains(.remarks) || !all.contains("замечани")))
 
         try await expect(week.letter(.daily, to: school.masha) == nil)
         for day in 0..<5 {
             let path = "/notifier/home?day=\((school.day - 4 + day).iso)"
             let page: String = try await school.withClient { [school] in try await school.get($0, path, school.masha).1
             }
-            #expect(page.contains("Вошла в школу") && !page.contains("Тайное") && !page.contains("амечание"))
+            expect(page.contains("Вошла в школу") && !page.contains("Тайное") && !page.contains("амечание"))
         }
     }
 }

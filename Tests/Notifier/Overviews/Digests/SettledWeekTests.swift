@@ -245,7 +245,7 @@ import Web
         }
         let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
         expect(text.contains(/Форма \(.*Маша/) && text.ranges(of: "/polls/").count == 1, "\(text)")
-        #expect(text.contains(/пишет .*Егор/) && text.contains("/messages/\(message.text)") && !text.contains("Тайна"), "\(text)")
+        expect(text.contains(/пишет .*Егор/) && text.contains("/messages/\(message.text)") && !text.contains("Тайна"), "\(text)")
         let stored: String = try await school.database.rows(
             "select content->>'actions' from digest where person_id = \(school.mother)", as: String.self
         ).joined()

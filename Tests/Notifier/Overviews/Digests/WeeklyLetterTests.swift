@@ -56,7 +56,7 @@ import Web
         let forMonday = "пн, 23\n- Алгебра: № 240, 242\n- Русский язык: упр. 201"
         for words in ofWeek + [forMonday] { #expect(imported.contains(words), "\(words)") }
         expect(!imported.contains("№ 201") && !imported.contains("Егор: пропуск") && imported.ranges(of: "Рабочий лист").count == 1)
-        #expect(letter.html.contains("решено &lt;необычно&gt;") && !letter.html.contains("[[") && !letter.text.contains("\n\n\n"))
+        expect(letter.html.contains("решено &lt;необычно&gt;") && !letter.html.contains("[[") && !letter.text.contains("\n\n\n"))
 
         // On Saturday and Sunday, and on Monday before the lessons.
         for (day, hour) in [(5, 18), (6, 9), (7, 7)] {
@@ -65,7 +65,7 @@ import Web
         }
         // On Wednesday the week before is told to its end, and the days to come from Thursday on.
         let wednesday = try await text(on: 9)
-        #expect(wednesday.contains("Неделя 19–25 ноября") && wednesday.contains("- Алгебра: 5 (") && !wednesday.contains("№ 240"))
+        expect(wednesday.contains("Неделя 19–25 ноября") && wednesday.contains("- Алгебра: 5 (") && !wednesday.contains("№ 240"))
 
         try await week.play()
         try await expectEqual(text().split(separator: "Отписаться")[0], imported.split(separator: "Отписаться")[0])
@@ -83,7 +83,7 @@ import Web
         let rights = RightsChanged(personID: school.aunt, version: 2, roles: [], children: [guest])
         try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
         let aunts = try await text(to: school.aunt)
-        #expect(aunts.contains("была на 24 уроках из 26") && aunts.contains("- Биология: урок 2") && aunts.contains("Пропуск 18 ноября"))
+        expect(aunts.contains("была на 24 уроках из 26") && aunts.contains("- Биология: урок 2") && aunts.contains("Пропуск 18 ноября"))
         for words in ["Егор", "стебля", "§", "оцен", "средний", "₽", "амечани", "кружок", "онтрольная", "дневник", "/absence"] {
             #expect(!aunts.contains(words), "\(words)")
         }
@@ -93,7 +93,7 @@ import Web
             schoolID: school.school, version: 2, name: "Набережная", timeZone: "Europe/Moscow", modules: ["diary"], contacts: [])
         try await school.database.transaction { try Directory.apply([Told(bare)], in: $0) }
         let mothers = try await text()
-        #expect(mothers.contains("4,33") && !mothers.contains("₽") && !mothers.contains("вход"))
+        expect(mothers.contains("4,33") && !mothers.contains("₽") && !mothers.contains("вход"))
     }
 
     @Test("NT-01, BY-11: the daily letter labels what it shows, and a preview is the letter") func dailyAndPreview() async throws {
@@ -107,7 +107,7 @@ import Web
         ] {
             #expect(text.contains(words), "\(words)")
         }
-        #expect(letter.html.contains("<b>вход 8:14</b>") && letter.html.contains("<b>выход 17:25</b>") && !letter.html.contains("[8:14"))
+        expect(letter.html.contains("<b>вход 8:14</b>") && letter.html.contains("<b>выход 17:25</b>") && !letter.html.contains("[8:14"))
 
         func words(_ html: Substring) -> String {
             html.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -148,7 +148,7 @@ import Web
         try await week.tell(isImported: false)
         try await week.play()
         let text = try #require(try await week.letter(.daily, to: school.mother, hour: 10)).text.unbound
-        #expect(text.contains("Задано на 23 ноября") && !text.contains("на 20 ноября") && !text.contains("сочинение"))
+        expect(text.contains("Задано на 23 ноября") && !text.contains("на 20 ноября") && !text.contains("сочинение"))
         try await school.database.execute("update notice set changed_at = \(week.at(8, 9))")
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 8)).text.unbound
         #expect(tuesday.contains("Задано на завтра") && tuesday.contains("- Литература: Сдать сочинение"))
@@ -242,7 +242,7 @@ import Web
             pastClasses: [PastClass(schoolID: school.school, classID: .v7(), until: school.day - 2)])
         try await school.database.transaction { try Directory.apply([Told(pupil)], in: $0) }
         let hers = try #require(try await text().split(separator: "== Маша").last)
-        #expect(hers.contains("Плотность; исправлено") && hers.contains("- История: § 9") && !hers.contains("Реформация"))
+        expect(hers.contains("Плотность; исправлено") && hers.contains("- История: § 9") && !hers.contains("Реформация"))
     }
 
     @Test("the days before a move, and the day begun there, are the former class's") func formerClass() async throws {

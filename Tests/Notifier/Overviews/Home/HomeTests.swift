@@ -274,7 +274,7 @@ import Web
         try await school.database.transaction { try Notice.tell(told, in: $0) }
         try await school.withClient { client in
             let page = try await school.get(client, "/notifier/home", school.mother).1
-            #expect(page.contains("Маша</b>: истекает документ") && page.contains("Многодетные") && !page.contains("Малоимущие"))
+            expect(page.contains("Маша</b>: истекает документ") && page.contains("Многодетные") && !page.contains("Малоимущие"))
             #expect(page.contains("/menu#ask\">Кого спросить"))
             for reader in [school.masha, school.aunt] {
                 let other = try await school.get(client, "/notifier/home", reader).1

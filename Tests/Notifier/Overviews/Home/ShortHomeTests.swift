@@ -42,7 +42,7 @@ import Web
             for path in ["/notifier/home", "/notifier/children/\(school.masha.text)/day"] {
                 for accept in ["text/html", "application/json"] {
                     let text = try await page(reader, path, accept: accept)
-                    #expect(text.contains("Маша") && !text.contains("обувь") && !text.contains("Замечание"))
+                    expect(text.contains("Маша") && !text.contains("обувь") && !text.contains("Замечание"))
                 }
             }
         }
@@ -201,7 +201,7 @@ import Web
         #expect(own.contains(">Понедельник</h2>") && own.contains("№ 231"))
         #expect(own.contains("<summary>Весь день</summary>"))
         let aunt = try await page(school.aunt)
-        #expect(!aunt.contains("Задано") && !aunt.contains("№ 231") && aunt.contains("/blocked-cards"))
+        expect(!aunt.contains("Задано") && !aunt.contains("№ 231") && aunt.contains("/blocked-cards"))
     }
 
     @Test("lessons, rooms and subjects stand in a sentence as people say them") func sentences() async throws {

@@ -182,7 +182,7 @@ import Web
         expect(eve.ranges(of: line).count == 1 && eve.contains(">" + line))
         expect(eve.ranges(of: "освобождены от уроков").count == 1 && !eve.contains("Шахматы"))
         let own: String = try await home(school.masha, at: at(friday, 11))
-        #expect(own.contains(line) && !own.contains("Вечер встреч") && !own.contains("не оплачена"))
+        expect(own.contains(line) && !own.contains("Вечер встреч") && !own.contains("не оплачена"))
         let away: String = try await home(school.mother, at: at(monday, 10))
         #expect(away.contains("мероприятие с классом до 14:00"))
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
@@ -285,7 +285,7 @@ import Web
         expect(page.ranges(of: "id=\"set-\(school.masha.text)\"").count == 1 && !page.contains("home-lessons"))
         let own: String = try await home(school.masha, at: at(friday, 13))
         #expect(own.contains("<time>10:00–10:45</time> <span>Музыка</span> <small>кабинет 22</small>"))
-        #expect(own.contains("/ledger/left-today") && !own.contains("412,50") && !own.contains("data-batch"))
+        expect(own.contains("/ledger/left-today") && !own.contains("412,50") && !own.contains("data-batch"))
         let aunt: String = try await home(school.aunt, at: at(friday + 2, 10))
         #expect(aunt.contains(">Завтра</h2>") && aunt.contains("Уроки с 8:00 до 10:45"))
         for text in ["№ 231", "Отменён", "контрольная", "meals-in-short"] { #expect(!aunt.contains(text), "\(text)") }

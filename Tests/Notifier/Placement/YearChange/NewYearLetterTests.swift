@@ -98,7 +98,7 @@ import Testing
             #expect(whole.contains(words), "\(words)")
         }
         let part: String = try #require(try await letters(to: aunt).first)
-        #expect(part.contains("No longer free: breakfast") && !part.contains("лгебра") && !part.contains("Продлёнка"))
+        expect(part.contains("No longer free: breakfast") && !part.contains("лгебра") && !part.contains("Продлёнка"))
         try await plan(2, class: nil, at: noon(-6))
         try await expectEqual(tell(at: noon(-6) + 3600), 0)
         try await plan(3, class: 1, at: noon(-6) + 7200)

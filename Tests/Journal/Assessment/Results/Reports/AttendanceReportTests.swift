@@ -117,7 +117,7 @@ import Testing
             expectEqual(days.lines(), ["16.11 | 1 | 1 | 6 | 6", "17.11 | 2 | 2", "За эти дни | 1 | 1 | 8 | 6 | 2"])
 
             let page = try await teacher.get(address).body
-            #expect(page.contains("Период не") && page.contains("<svg") && page.contains("Пропуски по неделям"))
+            expect(page.contains("Период не") && page.contains("<svg") && page.contains("Пропуски по неделям"))
             let printed = try await PrintedText.pages(of: try await teacher.bytes(ofClass + ".pdf?kind=attendance")).joined()
             #expect(printed.contains(/Белова Маша +85,19 +1 +1 +8 +6 +0 +0 +2 +1/))
             try await expectEqual(teacher.get(address + "&list=other").status, .notFound)
