@@ -1,7 +1,6 @@
 public import Foundation
 public import HTTPTypes
 import NIOCore
-import Support
 import Testing
 
 /// Somebody's browser at a service: keeps cookies, and sends forms as browsers do.
