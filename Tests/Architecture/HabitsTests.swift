@@ -94,7 +94,7 @@ import Testing
         let macro = TextPattern(#"#expect\((?!.*sourceLocation)(?:[^(){}\[\]",]|\([^()]*+\)|\[[^\[\]]*+\]|\{[^{}]*+\}|"[^"]*+")*? == "#)
         let exempt = Set(try SourceTree.text("deploy/checks/earlier.txt").components(separatedBy: "\n") + ["Tests/Architecture/ExpectTests.swift"])
         // Swift 6.3 can give the operands of a chain in the macro the symbols of other operands in the same closure.
-        let chain = TextPattern(#"#expect\((?!.*sourceLocation)\s*.*(?:&&|\|\|).*(?:&&|\|\|)"#)
+        let chain = TextPattern(#"#expect\((?!.*sourceLocation)\s*.*(?:&&|\|\|).*(?:\n\s*)?(?:&&|\|\|)"#)
         for file in SourceTree.files(in: "Tests", ending: ".swift") where !exempt.contains(file) {
             let text = try SourceTree.text(file)
             expect(macro.matches(in: text).isEmpty && chain.matches(in: text).isEmpty, "\(file): see Tests/Support/Expect.swift")

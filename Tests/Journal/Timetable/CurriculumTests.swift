@@ -164,7 +164,7 @@ import Testing
                     let way: StudyWay? = offset < left ?? .max ? holding.flatMap { StudyWay(rawValue: $0) } : nil
                     expectEqual(timetable.curricula.own("Биология", of: school.masha, on: day)?.way, way)
                     expectEqual(members.count { $0.isThere(on: day) }, way == .individually ? 1 : 0)
-                    #expect(timetable.slots(of: group, on: day).isEmpty != (way == .individually && [2, 5].contains(day.weekday)))
+                    expect(timetable.slots(of: group, on: day).isEmpty != (way == .individually && [2, 5].contains(day.weekday)))
                 }
             }
         }

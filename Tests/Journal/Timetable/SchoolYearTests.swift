@@ -158,7 +158,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let known = try await terms()
             let overlapping = try await bring("term-lists", header + wrong)
             let refused = try await deputy.get(overlapping).body
-            #expect(
+            expect(
                 refused.contains("Пересекается с «1 четверть»") && refused.contains("только целиком")
                     && !refused.contains("Загрузить</button>"))
             _ = try await deputy.post(overlapping)

@@ -178,7 +178,7 @@ private let root = Repository.root
                     #expect(page.contains("Ничего: все эти уроки уже стоят") && !page.contains("name=\"take\""))
                     continue
                 }
-                #expect(
+                expect(
                     page.contains("Учитель «Кто-то»") && page.contains("7\u{A0}«Б»")
                         && page.contains("+ вторник, 3. Английский язык, 1 группа"))
                 let field = try #require(page.firstMatch(of: /<label for="(name-[^"]+)">Учитель «Кто-то»/)).output.1

@@ -115,7 +115,7 @@ import Testing
         let permitted = try await school.database.read { try LeavePermission.of(school: school.school, on: school.today + 3, in: $0) }
         expectEqual(Set(permitted.map(\.personID)), Set(school.pupils.dropFirst(isApplied ? 1 : 0)))
         let answers = try await school.database.rows("select count(*) from outbox where type = \(AccessFollowedYear.name)", as: Int.self)
-        #expect((answers.first ?? 0) >= 2)
+        expect((answers.first ?? 0) >= 2)
     }
 
     @Test("MV-13: a graduate's card that went to a first-grader never opens for the graduate again", arguments: [false, true])
@@ -240,7 +240,7 @@ import Testing
             expect(
                 page.matches(of: /name="loan" value="[^"]+" checked/).count == 3 && page.contains("Отмечены только учебники прошлого года"))
             let line = try await head.get("\(here)/year-change/line").body
-            #expect(
+            expect(
                 line.contains("без карты: 5, из них первоклассников: 1") && line.contains("Не сдано 5 учебников")
                     && !line.contains("Белова"))
 

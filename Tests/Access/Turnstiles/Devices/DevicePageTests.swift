@@ -223,7 +223,7 @@ import Testing
             ]
             for (name, form, wrong) in cases {
                 let answer = try await installer.post(devices, form.merging(["name": name, "place": "Вход"]) { $1 })
-                #expect(wrong.map { answer.body.contains("\($0)-wrong") } ?? (answer.status == .created), "\(name) \(form)")
+                expect(wrong.map { answer.body.contains("\($0)-wrong") } ?? (answer.status == .created), "\(name) \(form)")
             }
             let door = try await device("door").settings
             expectEqual(door, DeviceSettings(make: .zkTeco, serial: "ABC123", addresses: ["192.168.1.40", "10.0.0.0/8"]))

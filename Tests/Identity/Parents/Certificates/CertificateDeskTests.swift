@@ -55,7 +55,7 @@ import Testing
                 lastDay: Day("2031-03-06"), by: try await school.id("S5"))
             expectEqual(sent, [expected])
             let waiting = try await keeper.get(page).body
-            #expect(
+            expect(
                 waiting.contains("выполняется. Пока ничего не изменилось") && waiting.contains(page + "/answer")
                     && !waiting.contains("Активировать")
             )
