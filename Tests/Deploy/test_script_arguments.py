@@ -122,4 +122,5 @@ def test_a_script_that_installs_first_lets_its_programs_flags_pass(sandbox, scri
     flags = re.findall(r'add_argument\(\s*"(--[\w-]+)"', (ROOT / parser).read_text())
     assert len(flags) > 5
     _, deeds = sandbox.run(script, *flags, flags[0][:-1], f"{flags[1]}=1")
-    assert deeds[0].startswith("dpkg-query")
+    # The programs of one pipeline start in any order.
+    assert any(deed.startswith("dpkg-query") for deed in deeds)

@@ -87,7 +87,7 @@ def build(run: Run, modules: list[str] | None, is_behind: bool = False) -> None:
     name = "build of programs" if modules is None else "build of tests"
     run.phase(name, command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown, is_behind)
     if name in run.costs.whole:
-        run.costs.charge_build(name, sum(phase.outcome.seconds for phase in run.phases if phase.name == name))
+        run.costs.charge_build(name, next(phase.outcome.seconds for phase in reversed(run.phases) if phase.name == name))
 
 
 def copy_programs(built: Path, folder: Path) -> Path:

@@ -78,7 +78,8 @@ def against_running(run: Run, choice: list[str]) -> None:
     supervisor = layout.folder / "supervisor.pid"
     if not is_alive(supervisor) or not layout.played.exists():
         sys.exit(f"deploy/test: no demo school runs in {layout.folder}; `deploy/up --detach` starts one")
-    sources = [file for folder in ("Services", "Shared") for file in (ROOT / folder).rglob("*") if file.is_file() and file.suffix != ".md"]
+    files = [file for folder in ("Services", "Shared") for file in (ROOT / folder).rglob("*") if file.is_file()]
+    sources = [file for file in files if file.suffix != ".md" and file.name != "schema.sql"]
     newest = max(sources, key=lambda file: file.stat().st_mtime)
     if newest.stat().st_mtime > supervisor.stat().st_mtime:
         run.caveat = f"; {newest.relative_to(ROOT)} is newer than what runs: `deploy/up --detach` brings it in"
