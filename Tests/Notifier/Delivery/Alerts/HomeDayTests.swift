@@ -116,6 +116,29 @@ import Web
         try await expect(page(at: school.at(13)).contains("возвращены в расписание"))
     }
 
+    @Test("HM-5: refilling the directory tells nothing, whether the pupil or the calendar comes first", arguments: [false, true])
+    func refilling(isCalendarFirst: Bool) async throws {
+        try await open()
+        let periods = [period(.remote, monday...(monday + 2), changedAt: school.at(9))]
+        try await expectEqual(hear(periods, at: school.at(9)).count, 1)
+        try await school.database.execute("delete from directory_school_days")
+        if isCalendarFirst {
+            try await school.database.execute("delete from directory_stay")
+            try await expectEqual(hear(periods, at: school.at(10)), [])
+        }
+        let teller = try await teller()
+        let pupil = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
+            pupilCode: "I0", pastClasses: [], comingMoves: [])
+        try await school.database.transaction { [school] tx in
+            try Directory.apply([Told(pupil)], in: tx)
+            try teller.placesChanged(of: [pupil.personID], now: school.at(11), in: tx)
+        }
+        try await expectEqual(told(at: school.at(11)), [])
+        try await expectEqual(hear(periods, at: school.at(12)), [])
+        try await expectEqual(hear([], at: school.at(13)).count, 1, "a real withdrawal is still told")
+    }
+
     @Test("HM-5: the early end of a suspension promises no lessons, for another one may follow") func earlyEnd() async throws {
         try await open()
         try await hear([period(.suspended, monday...(monday + 2), changedAt: school.at(10))], at: school.at(10))

@@ -17,6 +17,8 @@ struct HomeDaysOfSchool {
     private let periods: [UUID: HomePeriod]
     /// By pupil, his stays at this school.
     private let stays: [UUID: [ClassStay]]
+    /// The pupils who have a stay at any school.
+    private let placed: Set<UUID>
     private(set) var days: [KnownHomeDays.Key: HomeDays] = [:]
 
     var today: Day { zone.day(of: now) }
@@ -41,7 +43,13 @@ struct HomeDaysOfSchool {
         self.now = now
         periods = Dictionary(calendar.homePeriods.map { ($0.id, $0) }) { $1 }
         stays = Dictionary(grouping: found.filter { $0.schoolID == school }, by: \.personID)
+        placed = Set(found.map(\.personID))
         for period in entered { add(period) }
+    }
+
+    /// Whether what a family knows cannot be judged yet. While the directory is being filled, the calendar or the pupil may be missing.
+    func lacksFacts(toJudge known: KnownHomeDays) -> Bool {
+        known.days.last >= today - Self.memory && (calendar == SchoolDays() || !placed.contains(known.key.child))
     }
 
     private mutating func add(_ period: HomePeriod) {

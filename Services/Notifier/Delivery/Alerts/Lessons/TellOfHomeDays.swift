@@ -37,6 +37,7 @@ struct TellOfHomeDays: Sendable {
         var notices: [Notice] = []
         var replaced: [UUID] = []
         for key in Set(known.keys).union(present.days.keys) {
+            if let earlier = known[key], present.lacksFacts(toJudge: earlier) { continue }
             let change: HomeDaysChange = HomeDaysChange(known: known[key]?.days, present: present.days[key])
             guard !change.isUnchanged else { continue }
             var noticeID: UUID? = known[key]?.noticeID
