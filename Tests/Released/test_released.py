@@ -85,9 +85,11 @@ def test_clubs_open_in_the_gradebook_with_their_marks(installation: Installation
         and school_id in (select school_id from journal.directory_pupil where roster_number = '{demo.facts["family"][0]}')"""
     for (group,) in demo.ask(own):
         assert all(page(f"{group}/{tab}")["heading"] for tab in ("gradebook", "register", "plan"))
+    # A course that is a subject of a pupil's own curriculum has averages, as any subject does.
     marks = demo.ask(f"""select class_id, day, number, topic, person_id, value
         from journal.lesson join journal.mark on lesson_id = lesson.id and not ended
-        where class_id in ({own}) and person_id in (select id from journal.directory_pupil)""")
+        where class_id in ({own}) and person_id in (select id from journal.directory_pupil)
+            and not exists (select from journal.own_subject where group_id = lesson.class_id)""")
     assert bool(marks) == (installation.facts["format"] > 1)
     for group, day, number, topic, pupil, value in marks:
         book, former = page(f"{group}/gradebook?day={day}&number={number}"), page(f"{group}/journal?day={day}")
@@ -179,8 +181,14 @@ def test_emptied_copies_come_back_without_news_or_money(installation: Installati
     It comes after `answers`, which are those of the data as it was stored.
     """
     emptied = SERVICES if released == VERSIONS[-1] else SERVICES[VERSIONS.index(released) :: len(VERSIONS) - 1]
-    effects = """select (select count(*) from ledger.transfer), (select count(*) from notifier.alert),
-        (select count(*) from notifier.notice where changed_at > '{}')""".format(installation.demo.ask("select now()")[0][0])
+    # Journal's round may at any moment report a pupil who really has not come on the kept day.
+    effects = f"""
+        with true_absence as (
+            select id from notifier.notice n where kind = 'absence' and facts ->> 'value' = 'absentWithoutReason'
+                and not exists (select from access.passage p where p.person_id = n.child_id and p.day = n.day))
+        select (select count(*) from ledger.transfer), (select count(*) from notifier.alert where notice_id not in (table true_absence)),
+            (select string_agg(distinct kind, ', ') from notifier.notice
+            where changed_at > '{installation.demo.ask("select now()")[0][0]}' and id not in (table true_absence))"""
     before = installation.demo.ask(effects)
     for copy in copies.COPIES:
         if (service := copy.table.partition(".")[0]) in emptied:
