@@ -32,29 +32,35 @@ import Testing
         }
     }
 
-    @Test("the head's page counts the shift that is at school, and the other one apart") func presence() async throws {
+    @Test("the head's page has each shift's attendance of the day, and apart from it who is inside") func presence() async throws {
         try await open()
+        let younger: UUID = .v7()
         try await school.database.transaction { [school, early] tx in
             let pupil = PupilChanged(
-                personID: .v7(), version: 1, schoolID: school.school, classID: early, accountNumber: "0270000003", pupilCode: "I44F2EUE3")
+                personID: younger, version: 1, schoolID: school.school, classID: early, accountNumber: "0270000003", pupilCode: "I44F2EUE3")
             try Directory.apply([Told(pupil)], in: tx)
             let week = try NamedRows(text: School.timetable + "\n5А,fri,4,Музыка,S3,3")
             try expectEqual(ImportTimetable(table: week).run(school: school.school, at: School.noon, in: tx).bad, [])
         }
-        for (hours, here, apart) in [(0.0, "0 из 1", 2), (1, "0 из 2", 1)] {
-            try await school.serve(at: School.noon + hours * 3600) { [school] client in
-                let page = try await school.reader(school.director, client).plainPage("/journal/schools/\(school.school.text)/today")
-                #expect(page.contains("В школе \(here)") && page.contains("в другую смену: \(apart)"), "\(hours)")
-            }
-        }
+        // The pupil of the first shift goes home after his lesson, and Masha comes early for the second.
         try await school.database.execute(
             """
             insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
-            values (\(UUID.v7()), \(school.school), \(school.masha), \(friday), true, \(School.noon - 600))
+            values (\(UUID.v7()), \(school.school), \(school.masha), \(friday), true, \(School.noon - 600)),
+                (\(UUID.v7()), \(school.school), \(younger), \(friday), true, \(School.noon - 7200)),
+                (\(UUID.v7()), \(school.school), \(younger), \(friday), false, \(School.noon + 3000))
             """)
-        try await school.serve(at: School.noon) { [school] client in
-            let page = try await school.reader(school.director, client).plainPage("/journal/schools/\(school.school.text)/absent")
-            #expect(page.contains("вне своей смены не считаем: 1"))
+        let sentences: [(hours: Double, page: String, said: [String])] = [
+            (0, "today", ["Сейчас в школе: 2", "1-я смена: пришли 1 из 1", "2-я смена не началась", "в другую смену: 2"]),
+            (0, "absent", ["2-я смена не началась", "вне своей смены не считаем: 2"]),
+            (1, "today", ["Сейчас в школе: 1", "1-я смена: пришли 1 из 1", "2-я смена: пришли 1 из 2", "5-е классы: 1 из 1"]),
+            (9, "today", ["Сегодня пришли 2 из 3", "1-я смена: пришли 1 из 1", "2-я смена: пришли 1 из 2"]),
+        ]
+        for (hours, name, said) in sentences {
+            try await school.serve(at: School.noon + hours * 3600) { [school] client in
+                let page = try await school.reader(school.director, client).plainPage("/journal/schools/\(school.school.text)/\(name)")
+                expectEqual(said.filter { !page.contains($0) }, [], "\(name) after \(hours) hours")
+            }
         }
     }
 

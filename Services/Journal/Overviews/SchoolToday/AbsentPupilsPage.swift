@@ -9,7 +9,7 @@ struct AbsentPupilsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let share: String
-        /// How many pupils the share leaves out because their shift is over or still to come; nil for none or all.
+        /// How many pupils the share leaves out because their shift is still to come; nil for none.
         let ofOtherShift: Int?
         let alarm: String?
         let missing: String
@@ -55,14 +55,14 @@ extension AbsentPupilsPage {
         let presence: SchoolPresence? = SchoolPresence(present, of: school, visit)
         gateGap = presence?.gateGap
         summary =
-            presence.map { [$0.heading, $0.alarm].compactMap(\.self).joined(separator: "; ") }
+            presence.map { ([$0.heading] + ($0.shifts ?? []) + [$0.alarm].compactMap(\.self)).joined(separator: "; ") }
             ?? visit.tr("There are no lessons today.")
         everybody = grade == nil ? nil : Self.address(school)
         let ordered = present.sorted { ($1.missing.count, $0.record.name) < ($0.missing.count, $1.record.name) }
         classes = ordered.enumerated().map { place, one in
             Row(
                 name: one.record.name.text, share: ClassPresence.share(of: [one], visit),
-                ofOtherShift: one.all == 0 || one.ofOtherShift == 0 ? nil : one.ofOtherShift,
+                ofOtherShift: one.ofOtherShift == 0 ? nil : one.ofOtherShift,
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
                 missing: one.missing.map(\.listedName).joined(separator: ", "),
                 excused: one.excused.map(\.listedName).joined(separator: ", "),

@@ -7,8 +7,12 @@ import Web
 /// Where the pupils of a class are at a time, counted as the page of the class counts them.
 struct ClassPresence: Sendable {
     let record: ClassRecord
-    /// The number of pupils present; once the day is over, it includes everybody who came.
+    /// The number of pupils present; once their shift is over, it includes everybody who came.
     private(set) var here = 0
+    /// The number of pupils who came today, wherever they are now.
+    private(set) var came: Int = 0
+    /// The number of pupils who are at school now, in their shift or outside it.
+    private(set) var inside: Int = 0
     /// The number of pupils who left while lessons go on, or whose whereabouts are still unknown.
     private(set) var others = 0
     private(set) var excused: [ChildRecord] = []
@@ -17,7 +21,7 @@ struct ClassPresence: Sendable {
     private(set) var unclear: [ChildRecord] = []
     /// The pupils who are not expected at school and have not come. They are not among ``all``.
     private(set) var atHome: [ChildRecord] = []
-    /// The number of pupils who are not there because their shift is over or still to come. They are not among ``all``.
+    /// The number of pupils whose shift is still to come. They are not among ``all``.
     private(set) var ofOtherShift: Int = 0
     private(set) var ill = 0
     /// The number of the class's pupils, wherever they are.
@@ -26,6 +30,8 @@ struct ClassPresence: Sendable {
     var isSentHome: Bool = false
     let gateDataMissingSince: Date?
     let isTaught: Bool
+    var shift: Int = 1
+    /// Whether the lessons of the class's shift are over.
     let isDayOver: Bool
 
     var all: Int { here + others + excused.count + missing.count }
@@ -35,7 +41,7 @@ struct ClassPresence: Sendable {
 
     init(
         _ record: ClassRecord, _ pupils: [(child: ChildRecord, day: PupilDay)], at time: TimeOfDay, isDayOver: Bool = false,
-        isOtherShift: Bool = false
+        isShiftAhead: Bool = false
     ) {
         size = pupils.count
         self.record = record
@@ -46,9 +52,12 @@ struct ClassPresence: Sendable {
             let place: PupilDay.Place = day.place(at: time)
             let countsAsCome: Bool = isDayOver && day.hasCome(by: time)
             if countsAsCome || (place != .missing && place != .excused), day.discrepancy(at: time) != nil { unclear.append(child) }
+            if day.isInside(at: time) { inside += 1 }
+            if place != .atHome, !isShiftAhead, day.hasCome(by: time) { came += 1 }
             switch place {
             case .atHome: atHome.append(child)
-            case .here(since: nil) where isOtherShift, .left where isOtherShift, .unknown where isOtherShift: ofOtherShift += 1
+            case .here where isShiftAhead, .left where isShiftAhead, .unknown where isShiftAhead, .missing where isShiftAhead:
+                ofOtherShift += 1
             case .here: here += 1
             case .left where isDayOver: here += 1
             case .left, .unknown: others += 1
@@ -57,7 +66,7 @@ struct ClassPresence: Sendable {
             case .excused:
                 if countsAsCome {
                     here += 1
-                } else if isOtherShift {
+                } else if isShiftAhead {
                     ofOtherShift += 1
                 } else {
                     excused.append(child)
@@ -74,26 +83,24 @@ struct ClassPresence: Sendable {
         let time = visit.zone.timeOfDay(of: visit.now)
         let byClass: [UUID: ClassToday] = Dictionary(days.map { ($0.classID, $0) }) { $1 }
         let isDayOver = days.allSatisfy { $0.pupils.allSatisfy { $0.day.lessons.allSatisfy { $0.ends <= time } } }
-        let away: Set<UUID> = isDayOver ? [] : classesOfOtherShifts(days, on: visit.today, at: time)
+        func shift(of today: ClassToday) -> Int { today.timetable.schoolDays.shift(of: today.classID, on: visit.today) }
+        let hours: [Int: (starts: TimeOfDay, ends: TimeOfDay)] = Dictionary(grouping: days, by: shift).compactMapValues { classes in
+            let lessons: [PupilDay.Lesson] = classes.flatMap(\.pupils).flatMap(\.day.lessons)
+            guard let starts = lessons.map(\.starts).min(), let ends = lessons.map(\.ends).max() else { return nil }
+            return (starts, ends)
+        }
+        // A shift is ahead while it has not begun and an earlier one is still to end.
+        let current: TimeOfDay = max(time, hours.values.filter { time < $0.ends }.map(\.starts).min() ?? time)
         return classes.compactMap { record in
             guard let today = byClass[record.id] else { return nil }
+            let own: (starts: TimeOfDay, ends: TimeOfDay)? = hours[shift(of: today)]
             var presence: ClassPresence = ClassPresence(
-                record, today.pupils, at: time, isDayOver: isDayOver, isOtherShift: away.contains(record.id))
+                record, today.pupils, at: time, isDayOver: own.map { $0.ends <= time } ?? isDayOver,
+                isShiftAhead: own.map { current < $0.starts } ?? false)
+            presence.shift = shift(of: today)
             presence.isSentHome = isSentHome(record.id, on: visit.today, today.timetable.schoolDays)
             return presence.isTaught || !presence.atHome.isEmpty ? presence : nil
         }
-    }
-
-    /// Returns the classes whose shift is over, and those whose shift has not begun while an earlier one is still to end.
-    private static func classesOfOtherShifts(_ days: [ClassToday], on day: Day, at time: TimeOfDay) -> Set<UUID> {
-        let shifts: [Int: [ClassToday]] = Dictionary(grouping: days) { $0.timetable.schoolDays.shift(of: $0.classID, on: day) }
-        let hours: [(starts: TimeOfDay, ends: TimeOfDay, classes: [UUID])] = shifts.values.compactMap { classes in
-            let lessons: [PupilDay.Lesson] = classes.flatMap(\.pupils).flatMap(\.day.lessons)
-            guard let starts = lessons.map(\.starts).min(), let ends = lessons.map(\.ends).max() else { return nil }
-            return (starts, ends, classes.map(\.classID))
-        }
-        let next: TimeOfDay = hours.filter { time < $0.ends }.map(\.starts).min() ?? time
-        return Set(hours.filter { $0.ends <= time || max(time, next) < $0.starts }.flatMap(\.classes))
     }
 
     private static func isSentHome(_ schoolClass: UUID, on today: Day, _ calendar: SchoolDays) -> Bool {
@@ -112,6 +119,14 @@ struct ClassPresence: Sendable {
     }
 }
 
+extension PupilDay {
+    /// Whether the pupil is at school now. Without an entry through a gate, a teacher's record counts until his last lesson ends.
+    fileprivate func isInside(at time: TimeOfDay) -> Bool {
+        guard case .here(let since) = place(at: time) else { return false }
+        return since != nil || lessons.contains { time < $0.ends }
+    }
+}
+
 /// Who is in school: a sign for every pupil, a column for every class.
 struct SchoolPresence: Encodable, Sendable, Equatable {
     struct Grade: Encodable, Sendable, Equatable {
@@ -124,8 +139,13 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
     }
 
     let heading: String
+    /// Each shift's attendance of the day, in a sentence; nil unless several shifts have lessons.
+    let shifts: [String]?
+    /// The number of pupils who are at school now, of whichever shift; nil unless several shifts have lessons.
+    let inside: Int?
     /// Whether it tells who came today, not who is here now.
     let isDayOver: Bool
+    /// The pupils who are present, and those who came to a shift that is over.
     let here: Int
     let all: Int
     let excused: Int
@@ -134,7 +154,7 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
     let others: Int?
     /// The number of pupils who are not expected at school today; nil for none.
     let atHome: Int?
-    /// The number of pupils whose shift is over or still to come; nil for none.
+    /// The number of pupils whose shift is still to come; nil for none.
     let ofOtherShift: Int?
     let alarm: String?
     /// Since when the turnstiles' data of some building are missing; nil if none are.
@@ -152,13 +172,26 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
         (excused, missing) = (sum(classes, \.excused.count), sum(classes, \.missing.count))
         let unheard = sum(classes, \.others)
         others = unheard == 0 ? nil : unheard
-        isDayOver = classes[0].isDayOver
+        isDayOver = classes.allSatisfy(\.isDayOver)
         let home: Int = sum(classes, \.atHome.count)
         let shifted: Int = sum(classes, \.ofOtherShift)
         atHome = home == 0 ? nil : home
         ofOtherShift = shifted == 0 ? nil : shifted
         let count: String = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)
-        heading = all == 0 && shifted == 0 ? visit.tr("Everybody is at home") : count
+        let byShift: [Int: [ClassPresence]] = Dictionary(grouping: classes.filter { $0.all + $0.ofOtherShift > 0 }, by: \.shift)
+        if byShift.count > 1 {
+            let present: Int = sum(classes, \.inside)
+            inside = present
+            heading = isDayOver ? count : visit.tr("In school now: %@", present)
+            shifts = byShift.sorted { $0.key < $1.key }.map { shift, some in
+                let due: Int = sum(some, \.all)
+                if due == 0 { return visit.tr("Shift %@ has not begun", shift) }
+                return visit.tr("Shift %@: %@ of %@ came", shift, sum(some, \.came), due)
+            }
+        } else {
+            (inside, shifts) = (nil, nil)
+            heading = all == 0 && shifted == 0 ? visit.tr("Everybody is at home") : count
+        }
         alarm = missing == 0 ? nil : visit.trn(missing, "%d has not come, without a reason", "%d have not come, without a reason")
         gateGap = classes.compactMap(\.gateDataMissingSince).min().map { GateCoverage.words(missingSince: $0, visit) }
         let most = classes.map(\.missing.count).max() ?? 0
