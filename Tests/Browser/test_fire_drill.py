@@ -36,11 +36,18 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     for device in (phone, desk):
         device.context.set_offline(True)
 
-    # Whatever page she opens leads to the roll call, and that begins on her class.
+    # Whatever page she opens leads to the roll call, and that begins on the pupils of her lesson or on her class.
     teacher.goto("/journal/gradebook")
     teacher.get_by_role("link", name="Перекличка").click()
     teacher.get_by_role("button", name="Начать перекличку").click()
-    own = teacher.locator("#roll-group").text_content()
+    own, opened = teacher.evaluate("""() => {
+        const { groups, own, taught = [] } = rollCall.list, { beganAt } = rollCall.current();
+        const name = groups.find(({ id }) => id === own).name;
+        return [name, taught.find(({ from, until }) => from <= beganAt && beganAt < until)?.name ?? name];
+    }""")
+    expect(teacher.locator("#roll-group")).to_contain_text(opened)
+    classes = teacher.get_by_role("group", name="Классы").get_by_role("button")
+    classes.filter(has=teacher.get_by_text(own, exact=True)).click()
     first, second, third = teacher.locator("#roll-people label").evaluate_all(
         "all => all.slice(0, 3).map(one => `${one.children[1].textContent} ${one.children[2].textContent}`)"
     )
@@ -51,8 +58,7 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     expect(teacher.get_by_text("Ждут отправки: 3")).to_be_visible()
     fits(teacher)
     # Her list did not say who of another class has come, so she asks for all of them.
-    classes = teacher.get_by_role("group", name="Классы").get_by_role("button")
-    classes.filter(has_not=teacher.get_by_text(own, exact=True)).first.click()
+    classes.filter(has_not=teacher.get_by_text(own, exact=True)).filter(has_not_text=opened).first.click()
     expect(teacher.locator("#roll-unsure")).to_be_visible()
     expect(teacher.locator("#roll-missing li").first).to_be_visible()
     expect(teacher.locator("#roll-others li, #roll-missing small:not(:empty)")).to_have_count(0)
@@ -92,15 +98,18 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
 
 
 def test_a_roll_call_in_another_building_leaves_a_class_teacher_in_her_own(visitor, demo):
-    """BY-09: only a reader without a building of his own is shown the one whose roll call runs."""
+    """BY-09: she is shown the building whose roll call runs only if she has a lesson there, or no building of her own."""
     phone = prepared(visitor, demo, "class-teacher", PHONE)
     phone.context.set_offline(True)
     shown = phone.page.evaluate("""async () => {
         const kept = rollCall.list, cache = await caches.open("roll-call"), names = [];
         const call = { start: "other", starts: ["other"], beganAt: rollCall.now(), ticks: [] };
-        const otherBuildings = [{ building: "annex", buildingName: "other", groups: [], call }];
-        for (const own of [kept.own, undefined]) {
-            const list = { ...kept, now: kept.now + 6e4, own, call: undefined, building: kept.school, buildingName: "own", otherBuildings };
+        const lesson = { from: call.beganAt, until: call.beganAt + 1, name: "", people: [] };
+        for (const [own, taught] of [[kept.own, []], [undefined, []], [kept.own, [lesson]]]) {
+            const otherBuildings = [{ building: "annex", buildingName: "other", groups: [], call, taught }];
+            const list = {
+                ...kept, now: kept.now + 6e4, own, taught: [], call: undefined, building: kept.school, buildingName: "own", otherBuildings,
+            };
             await cache.put("/access/roll-call/list", new Response(JSON.stringify(list)));
             rollCall.show(undefined);
             await rollCall.load(kept.school);
@@ -108,4 +117,4 @@ def test_a_roll_call_in_another_building_leaves_a_class_teacher_in_her_own(visit
         }
         return names;
     }""")
-    assert shown == ["own", "other"]
+    assert shown == ["own", "other", "other"]

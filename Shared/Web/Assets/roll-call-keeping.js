@@ -18,12 +18,14 @@
  * @property {Call & { starts: string[], expectsEverybody?: boolean }} [call]
  * @property {{ endedAt: number, address: string }} [ended]
  * @property {boolean} [isByLessons]
+ * @property {Taught[]} [taught]
  * @property {string} [building]
  * @property {string} [buildingName]
  * @property {Building[]} [otherBuildings]
  * @property {number} [offset] How far this device's clock is behind the server's.
  */
-/** @typedef {Pick<List, "building" | "buildingName" | "groups" | "call" | "ended" | "isByLessons">} Building */
+/** @typedef {Pick<List, "building" | "buildingName" | "groups" | "call" | "ended" | "isByLessons" | "taught">} Building */
+/** @typedef {{ from: number, until: number, name: string, group?: string, people?: string[] }} Taught */
 /** @typedef {{ hours?: { from: number, until: number }[], reason?: string }} ByLessons */
 /** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean } & ByLessons} Listed */
 /** @typedef {{ id: string, person: string, name?: string }} Tick */
@@ -79,7 +81,7 @@
   /** @returns {List[]} A whole list for each building, the reader's usual one first. */
   function lists() {
     if (!list) return [];
-    const common = { ...list, call: undefined, ended: undefined, isByLessons: undefined };
+    const common = { ...list, call: undefined, ended: undefined, isByLessons: undefined, taught: undefined };
     return [list, ...(list.otherBuildings ?? []).map((other) => ({ ...common, ...other }))];
   }
 
@@ -88,7 +90,16 @@
     const all = lists();
     // A roll call elsewhere must not hide the reader's class, nor the button that begins hers. The main building alone is only a guess.
     const isPlaced = Boolean(list.own) || list.building !== list.school;
-    return all.find((one) => one.building === chosen) ?? (isPlaced ? list : all.find(runningIn) ?? list);
+    return all.find((one) => one.building === chosen) ?? all.find(hasLessonIn) ?? (isPlaced ? list : all.find(runningIn) ?? list);
+  }
+
+  /**
+   * Whether the reader teaches in a building when its roll call begins, or now if none runs.
+   * @param {List} building
+   */
+  function hasLessonIn(building) {
+    const moment = runningIn(building)?.beganAt ?? now();
+    return Boolean(building.taught?.some(({ from, until }) => from <= moment && moment < until));
   }
 
   /** @type {RollCall["buildings"]} */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { missingOf, rosterOf } from "../../../Services/Access/Views/assets/roll-call/roster.js";
+import { missingOf, readersGroup, rosterOf } from "../../../Services/Access/Views/assets/roll-call/roster.js";
 
-/** @import { List, Listed, Tick } from "../../../Shared/Web/Assets/roll-call-keeping.js" */
+/** @import { List, Listed, Taught, Tick } from "../../../Shared/Web/Assets/roll-call-keeping.js" */
 
 const beganAt = Date.UTC(2027, 0, 15, 9);
 const lead = 5 * 60000;
@@ -61,4 +61,24 @@ Deno.test("a tick ends the waiting, and typed names make a group of their own", 
   const { missing, groups } = roster([inside], {}, [{ id: "1", person: "inside" }, { id: "2", person: "new", name: "Курьер" }]);
   assert.deepEqual(missing, ["guest"]);
   assert.deepEqual(groups[2].people, [{ id: "2", name: "Курьер", group: "typed", isOut: true, isTyped: true, note: "" }]);
+});
+
+Deno.test("a teacher's phone opens on the pupils whom she has at the start, and on her own class when she has none", () => {
+  const groups = ["5", "6", "7"].map((id) => ({
+    id,
+    name: id,
+    people: ["a", "b"].map((letter) => ({ id: id + letter, name: "", group: id, note: "", isOut: false })),
+  }));
+  /** @param {Partial<Taught>[]} lessons */
+  function opened(...lessons) {
+    const taught = lessons.map((lesson) => ({ from: beganAt, until: beganAt + 1, name: lesson.group ?? "chess", ...lesson }));
+    const list = { school: "", reader: "", now: beganAt, longest: 0, lead, mayEnd: false, groups, own: "7", taught };
+    const group = readersGroup(list, { start: "", beganAt, ticks: [] }, groups);
+    return [group?.id, group?.name, group?.people.map(({ id }) => id).join(" ")];
+  }
+  assert.deepEqual(opened({ group: "5" }), ["5", "5", "5a 5b"]);
+  assert.deepEqual(opened({ people: ["6b", "5a"] }), ["taught", "chess", "5a 6b"]);
+  assert.deepEqual(opened({ group: "5" }, { group: "6" }), ["taught", "5, 6", "5a 5b 6a 6b"]);
+  assert.deepEqual(opened({ group: "5", until: beganAt }, { group: "6", from: beganAt + 1 }), ["7", "7", "7a 7b"]);
+  assert.deepEqual(opened({ people: ["on no list"] }), ["7", "7", "7a 7b"]);
 });

@@ -81,7 +81,7 @@ struct ExpectedByLessons: Sendable {
         let leaders: [UUID: [GroupTeacher]] = try Directory.teachers(of: Array(groups), on: day, in: tx)
         for (building, held) in Self.daysOfBuildings(at: school, lessons, pupils, afternoons) {
             for teacher in staff where reason(for: teacher.id, in: building) != nil {
-                let spans: [Range<Int>] = Self.part(of: held, taughtBy: teacher, leaders, at: school.id).minutesAtSchool()
+                let spans: [Range<Int>] = held.part(taughtBy: teacher, leaders, at: school.id).minutesAtSchool()
                 if !spans.isEmpty { minutes[building, default: [:]][teacher.id] = spans }
             }
         }
@@ -113,19 +113,6 @@ struct ExpectedByLessons: Sendable {
             days[school.buildingID(of: pupil), default: PupilsDay(lessons: [])].afternoon.meetings += afternoons[pupil.id]?.meetings ?? []
         }
         return days
-    }
-
-    /// Returns a teacher's lessons and meetings. A meeting names only a substitute; without one, its group's teachers hold it.
-    private static func part(
-        of held: PupilsDay, taughtBy teacher: PersonRecord, _ leaders: [UUID: [GroupTeacher]], at school: UUID
-    ) -> PupilsDay {
-        let keys: [UUID] = [teacher.name.initials, teacher.name.full].map { PupilsDay.Lesson.key(ofTeacher: $0, at: school) }
-        var taught: PupilsDay = PupilsDay(lessons: held.lessons.filter { $0.teachers?.contains(where: keys.contains) == true })
-        taught.afternoon.meetings = held.afternoon.meetings.filter { meeting in
-            if let substitutes = meeting.teachers { return substitutes.contains(where: keys.contains) }
-            return meeting.groupID.flatMap { leaders[$0] }?.contains { $0.personID == teacher.id } == true
-        }
-        return taught
     }
 
     /// Returns the buildings whose gates do not know who is inside.

@@ -34,6 +34,18 @@ struct RollCallList: Codable, Sendable {
         let people: [Somebody]
     }
 
+    /// A lesson or meeting of the viewer. It has either `group` or `people`.
+    struct Taught: Codable, Sendable {
+        let from: Int64
+        /// The end, which is not included.
+        let until: Int64
+        let name: String
+        /// The ID of the group of a whole class.
+        let group: String?
+        /// The IDs of the members of a subgroup, a club or an extended-day group.
+        let people: [String]?
+    }
+
     struct Tick: Codable, Sendable {
         let id: String
         let person: String
@@ -68,6 +80,8 @@ struct RollCallList: Codable, Sendable {
         var ended: Ended?
         /// True if no working gate counts the people, so that only lessons say who is expected.
         var isByLessons: Bool?
+        /// The viewer's lessons and meetings of today in this building; nil for none.
+        var taught: [Taught]?
     }
 
     let school: String
@@ -83,6 +97,7 @@ struct RollCallList: Codable, Sendable {
     let call: Call?
     let ended: Ended?
     let isByLessons: Bool?
+    let taught: [Taught]?
     /// The ID of the building; nil, like the next two fields, at a school with one.
     let building: String?
     let buildingName: String?
@@ -106,6 +121,7 @@ extension RollCallList {
         let sight = try RollSight(of: visit.viewer, at: school.id, on: school.zone.day(of: visit.now), isAlarm: isAlarm, in: tx)
         let unwatched: [UUID: ExpectedByLessons.Reason] = try ExpectedByLessons.unwatchedBuildings(of: school, at: visit.now, in: tx)
         let usual: UUID = try RollCallSchool.usualBuilding(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
+        let taughtToday = try TaughtGroup.all(of: visit.viewer.personID, at: school, on: school.zone.day(of: visit.now), in: tx)
         var today: ExpectedByLessons?
         var parts: [Building] = []
         for id in [usual] + school.buildings.map(\.id).filter({ $0 != usual }) {
@@ -120,6 +136,8 @@ extension RollCallList {
             var part: Building = Building(
                 building: id.text, buildingName: school.nameOfBuilding(id), groups: Self.groups(of: roll, sight, for: visit))
             if unwatched[id] != nil || byLessons.values.contains(where: { $0.reason != .noCard }) { part.isByLessons = true }
+            // Where a working gate would have shown her entry, the timetable does not lead her phone into another building.
+            if id == usual || unwatched[id] != nil { part.taught = Self.taught(taughtToday.filter { $0.building == id }) }
             if let last {
                 let address: String = Routes.address("/access/roll-calls/{call}", last.id)
                 if let endedAt = last.endedAt {
@@ -135,9 +153,19 @@ extension RollCallList {
             parts.append(part)
         }
         (groups, call, ended, isByLessons) = (parts[0].groups, parts[0].call, parts[0].ended, parts[0].isByLessons)
+        taught = parts[0].taught
         building = parts.count > 1 ? parts[0].building : nil
         buildingName = parts[0].buildingName
         otherBuildings = parts.count > 1 ? Array(parts.dropFirst()) : nil
+    }
+
+    private static func taught(_ groups: [TaughtGroup]) -> [Taught]? {
+        guard !groups.isEmpty else { return nil }
+        return groups.map { group in
+            Taught(
+                from: milliseconds(group.hours.lowerBound), until: milliseconds(group.hours.upperBound), name: group.name,
+                group: group.wholeClass.map { Roll.id(of: $0) }, people: group.wholeClass == nil ? group.pupils.map(\.text) : nil)
+        }
     }
 
     private static func groups(of roll: Roll, _ sight: RollSight, for visit: Visit) -> [Group] {

@@ -127,6 +127,11 @@ import Testing
                 try Directory.school(school.school, in: tx).map { try ExpectedByLessons(at: $0, site.at("16:00"), in: tx) }
             }
             expectEqual(expected?.people[school.school]?[school.teacher] != nil, isExpected, "\(version)")
+            let taught: [TaughtGroup] = try await site.database.read { tx in
+                let record: SchoolRecord = try #require(try Directory.school(school.school, in: tx))
+                return try TaughtGroup.all(of: school.teacher, at: record, on: school.today, in: tx)
+            }
+            expectEqual(taught.map(\.pupils), isExpected ? [[school.masha]] : [], "\(version)")
         }
     }
 
@@ -153,6 +158,8 @@ import Testing
                 RollCallList.self, from: Data(try await teacher.get("/access/roll-call/list").body.utf8))
             expect(kept.buildingName == "Филиал" && kept.isByLessons == true && kept.otherBuildings?.map(\.buildingName) == ["Основное"])
             expectEqual(kept.groups.first?.people.map { $0.hours != nil }, [false, false, true, true, true])
+            expectEqual(kept.taught?.map(\.group), ["class-7Б"])
+            expectNil(kept.otherBuildings?.first?.taught)
 
             let keeper: Browser = try await school.browser(client, school.gateGuard)
             try await expect(keeper.get("\(here)/inside").body.contains("в здании нет турникета"))

@@ -90,9 +90,9 @@ export function sortPeople(people) {
  * @param {Group} group
  * @param {(id: string) => void} onChoose
  */
-function makeCell({ id, name }, onChoose) {
+function makeCell({ id }, onChoose) {
   const className = /\d/.test(id) ? "" : "matrix-word";
-  return make("button", { type: "button", className, onclick: () => onChoose(id) }, make("b", {}, name), " ", make("span"));
+  return make("button", { type: "button", className, onclick: () => onChoose(id) }, make("b"), " ", make("span"));
 }
 
 /**
@@ -104,6 +104,7 @@ export function drawGroups(groups, open, onChoose) {
   const drawn = groups.map((group) => {
     const cell = cells.get(group.id) ?? makeCell(group, onChoose);
     cells.set(group.id, cell);
+    write(cell.children[0], group.name);
     const missing = missingOf(group.people).length;
     write(cell.children[1], missing ? filled(words.toGo, missing) : group.people.some((one) => one.isOut) ? `✓ ${words.done}` : "—");
     cell.toggleAttribute("data-missing", missing > 0);

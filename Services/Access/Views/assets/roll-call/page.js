@@ -2,7 +2,7 @@
 
 import { make, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { drawGroups, drawPaper, drawPeople, sortPeople } from "./lists.js";
-import { rosterOf } from "./roster.js";
+import { readersGroup, rosterOf } from "./roster.js";
 import { startSyncing, sync, syncStatus } from "./syncing.js";
 import { filled, labels, nameField, part, summary, timeOf, words } from "./template.js";
 
@@ -14,7 +14,7 @@ let tickedAt = -Infinity;
 /** @type {(() => void) | undefined} */
 let undo;
 /**
- * The group that the reader has opened. Until then his own class is open.
+ * The group that the reader has opened. Until then `readersGroup` is open.
  * @type {string | undefined}
  */
 let chosen = history.state?.group;
@@ -88,7 +88,9 @@ function drawEnded(list) {
 function drawRunning(list, call, sortsAtOnce) {
   const { groups, isSure } = rosterOf(list, call, labels);
   const everybody = groups.flatMap((group) => group.people);
-  const open = groups.find((group) => group.id === (chosen ?? list.own));
+  const first = readersGroup(list, call, groups);
+  const choices = first && !groups.includes(first) ? [first, ...groups] : groups;
+  const open = choices.find((group) => group.id === chosen) ?? first;
   part("unsure").hidden = isSure && !open?.people.some((one) => one.isWithheld);
   part("by-lessons").hidden = !list.isByLessons || !part("unsure").hidden;
   write(part("others-title"), list.isByLessons ? words.othersByLessons : words.others);
@@ -99,7 +101,7 @@ function drawRunning(list, call, sortsAtOnce) {
   part("anew").hidden = list.mayEnd || !rollCall.trouble;
   part("last").hidden = !undo;
   for (const name of ["count", "end-count"]) write(part(name), summary(everybody));
-  drawGroups(groups, open, choose);
+  drawGroups(choices, open, choose);
   const shown = drawPeople(everybody, open, setOut);
   if (sortsAtOnce || performance.now() - tickedAt >= calm) sortPeople(shown);
 }

@@ -63,5 +63,22 @@ export function rosterOf(list, call, labels) {
   return { groups, isSure };
 }
 
+/**
+ * Returns the pupils whom the reader has at the start: her lesson's class, a group made of the classes' people, or else her own class.
+ * @param {List} list
+ * @param {Call} call
+ * @param {Group[]} groups
+ * @returns {Group | undefined}
+ */
+export function readersGroup(list, call, groups) {
+  const lessons = (list.taught ?? []).filter(({ from, until }) => from <= call.beganAt && call.beganAt < until);
+  const classes = groups.filter(({ id }) => lessons.some(({ group }) => group === id));
+  const members = new Set(lessons.flatMap(({ people }) => people ?? []));
+  if (classes.length === 1 && !members.size) return classes[0];
+  const people = groups.flatMap((group) => group.people.filter(({ id }) => classes.includes(group) || members.has(id)));
+  if (!people.length) return groups.find(({ id }) => id === list.own);
+  return { id: "taught", name: [...new Set(lessons.map(({ name }) => name))].join(", "), people };
+}
+
 /** @param {Person[]} people */
 export const missingOf = (people) => people.filter((one) => one.isExpected && !one.isOut);
