@@ -1,8 +1,11 @@
 import Directory
 import Foundation
 import HTTPTypes
+import Hummingbird
 import Kernel
 import Logging
+import Messaging
+import Postgres
 import Support
 import Synchronization
 import Testing
@@ -61,6 +64,20 @@ import Testing
         let found = try await faults(declaring: others.and(Self.title), sending: "mark-7=5", Self.readAll)
         expectEqual(found, ["POST /test/marks accepts a form without the field «title», which its inputs describe as required"])
         try await expect(faults(declaring: others.and(Self.title, Self.title.conditional), sending: "mark-7=5", Self.readAll).isEmpty)
+    }
+
+    @Test("a test's own request to a served route fails that test", .database(.messaging, DirectoryParts.migrations))
+    func served() async throws {
+        var book = RouteBook(service: "test")
+        book.open(.get, "/test/marks") { $0.query(Self.week) == nil ? .noContent : .seeOther("/") }
+        let (router, pages) = (Router(), try Pages(nil, prefix: "/test"))
+        WebHost(pages: pages, database: TestDatabase.current.database, publicAddress: "https://school.test", logger: Logger(label: "test"))
+            .register(book, on: router)
+        try await withKnownIssue {
+            try await Application(router: router).test(.router) { _ = try await $0.execute(uri: "/test/marks", method: .get) }
+        } matching: { issue in
+            issue.comments.contains { $0.rawValue.hasPrefix("GET /test/marks reads the query parameter «week»") }
+        }
     }
 
     @Test("neither a refused form nor a field that is only shown again is reported") func refused() async throws {
