@@ -123,7 +123,7 @@ import Web
         try await expectEqual(hear(periods, at: school.at(9)).count, 1)
         try await school.database.execute("delete from directory_school_days")
         if isCalendarFirst {
-            try await school.database.execute("delete from directory_stay")
+            try await school.database.execute("delete from directory_pupil")
             try await expectEqual(hear(periods, at: school.at(10)), [])
         }
         let teller = try await teller()
