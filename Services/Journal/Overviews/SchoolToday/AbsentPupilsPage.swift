@@ -14,6 +14,10 @@ struct AbsentPupilsPage: Page {
         let alarm: String?
         let missing: String
         let excused: String
+        /// The pupils who have left during their shift; nil for none.
+        let gone: String?
+        /// The pupils of whom nothing is known, unless that is the whole class; nil for none.
+        let unheard: String?
         /// The pupils who are not listed as absent, but whose day has a discrepancy; nil for none.
         let unclear: String?
         /// The pupils at home; empty where the whole class is.
@@ -27,6 +31,8 @@ struct AbsentPupilsPage: Page {
     let section = "school"
     let back: String
     let summary: String
+    /// Each shift's attendance of the day; nil unless several shifts have lessons.
+    let shifts: [String]?
     /// Since when the turnstiles' data of some building are missing; nil if none are.
     let gateGap: String?
     let classes: [Row]
@@ -54,8 +60,9 @@ extension AbsentPupilsPage {
         back = SchoolTodayPage.address(school)
         let presence: SchoolPresence? = SchoolPresence(present, of: school, visit)
         gateGap = presence?.gateGap
+        shifts = presence?.shifts
         summary =
-            presence.map { ([$0.heading] + ($0.shifts ?? []) + [$0.alarm].compactMap(\.self)).joined(separator: "; ") }
+            presence.map { [$0.heading, $0.alarm].compactMap(\.self).joined(separator: "; ") }
             ?? visit.tr("There are no lessons today.")
         everybody = grade == nil ? nil : Self.address(school)
         let ordered = present.sorted { ($1.missing.count, $0.record.name) < ($0.missing.count, $1.record.name) }
@@ -66,6 +73,8 @@ extension AbsentPupilsPage {
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
                 missing: one.missing.map(\.listedName).joined(separator: ", "),
                 excused: one.excused.map(\.listedName).joined(separator: ", "),
+                gone: one.gone.isEmpty ? nil : one.gone.map(\.listedName).joined(separator: ", "),
+                unheard: [0, one.all].contains(one.unheard.count) ? nil : one.unheard.map(\.listedName).joined(separator: ", "),
                 unclear: one.unclear.isEmpty ? nil : one.unclear.map(\.listedName).joined(separator: ", "),
                 atHome: one.atHome.count == one.size ? "" : one.atHome.map(\.listedName).joined(separator: ", "),
                 address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty)

@@ -13,8 +13,10 @@ struct ClassPresence: Sendable {
     private(set) var came: Int = 0
     /// The number of pupils who are at school now, in their shift or outside it.
     private(set) var inside: Int = 0
-    /// The number of pupils who left while lessons go on, or whose whereabouts are still unknown.
-    private(set) var others = 0
+    /// The pupils who left while their shift's lessons go on.
+    private(set) var gone: [ChildRecord] = []
+    /// The pupils of whom neither a gate, a teacher nor a note says anything.
+    private(set) var unheard: [ChildRecord] = []
     private(set) var excused: [ChildRecord] = []
     private(set) var missing: [ChildRecord] = []
     /// The pupils who count as present or have gone out, and whose day has a discrepancy (BY-08).
@@ -34,6 +36,7 @@ struct ClassPresence: Sendable {
     /// Whether the lessons of the class's shift are over.
     let isDayOver: Bool
 
+    var others: Int { gone.count + unheard.count }
     var all: Int { here + others + excused.count + missing.count }
     var address: String { Routes.address("/journal/classes/{class}/today", record.id) }
     /// Whether at least three pupils and a fifth of the class are ill; a head then considers suspending its lessons.
@@ -60,7 +63,8 @@ struct ClassPresence: Sendable {
                 ofOtherShift += 1
             case .here: here += 1
             case .left where isDayOver: here += 1
-            case .left, .unknown: others += 1
+            case .left: gone.append(child)
+            case .unknown: unheard.append(child)
             case .missing where countsAsCome: here += 1
             case .missing: missing.append(child)
             case .excused:
@@ -113,7 +117,7 @@ struct ClassPresence: Sendable {
     /// Returns «24 из 26» for some classes, or where their pupils are if none of them is counted.
     static func share(of classes: [ClassPresence], _ visit: Visit) -> String {
         let all: Int = classes.map(\.all).reduce(0, +)
-        if all == 0, classes.contains(where: { $0.ofOtherShift > 0 }) { return visit.tr("another shift") }
+        if all == 0, let ahead = classes.first(where: { $0.ofOtherShift > 0 }) { return visit.tr("Shift %@", ahead.shift) }
         if all == 0, classes.contains(where: { !$0.atHome.isEmpty }) { return visit.tr("at home") }
         return visit.tr("%@ of %@", classes.map(\.here).reduce(0, +), all)
     }
