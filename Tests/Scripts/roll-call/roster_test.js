@@ -72,7 +72,7 @@ Deno.test("a teacher's phone opens on the pupils whom she has at the start, and 
   /** @param {Partial<Taught>[]} lessons */
   function opened(...lessons) {
     const taught = lessons.map((lesson) => ({ from: beganAt, until: beganAt + 1, name: lesson.group ?? "chess", ...lesson }));
-    const list = { school: "", reader: "", now: beganAt, longest: 0, lead, mayEnd: false, groups, own: "7", taught };
+    const list = { school: "", reader: "", now: beganAt, longest: 0, lead, mayEnd: false, groups: [], own: "7", taught };
     const group = readersGroup(list, { start: "", beganAt, ticks: [] }, groups);
     return [group?.id, group?.name, group?.people.map(({ id }) => id).join(" ")];
   }
