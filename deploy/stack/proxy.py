@@ -12,6 +12,9 @@ MAIN = """# Written by deploy/up.
 pid nginx.pid;
 daemon off;
 worker_processes 2;
+# Workers inherit no other variables, and would log by the real clock while tests run on another date.
+env FAKETIME;
+env FAKETIME_DONT_FAKE_MONOTONIC;
 error_log logs/error.log warn;
 
 events {
