@@ -65,7 +65,8 @@ def test_from_the_first_lesson_at_home_to_the_sheet_of_the_class(visitor: Any, d
         page.locator("[data-save]").click()
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
 
-    deputy.goto(f"/journal/classes/{school_class}/gradebook?subject={SUBJECT}")
+    # A past lesson still shows him if the demo gave him a mark or an absence there.
+    deputy.goto(f"/journal/classes/{school_class}/gradebook?subject={SUBJECT}&day={demo.today + datetime.timedelta(days=7)}")
     expect(deputy.locator("main input[data-cell]").first).to_be_attached()
     expect(deputy.locator(f"[name='cell-{child}']")).to_have_count(0)
     deputy.goto(f"/journal/classes/{school_class}/reports/view?kind=sheet&year={year}&part={part}")
