@@ -68,12 +68,12 @@ def test_the_table_holds_whole_modules_against_their_budgets_in_units_of_the_ref
 
 def test_a_build_of_everything_is_held_against_its_budget(run, monkeypatch):
     monkeypatch.delenv("FAKETIME", raising=False)
-    monkeypatch.setattr(run, "execute", lambda *_: phases.Outcome(True, [], seconds=1e6))
+    monkeypatch.setattr(run, "execute", lambda *_: phases.Outcome(True, [], seconds=1e4))
     parts.build(run, ["Ledger"])
     assert run.costs.all == []
     run.costs.whole = set(BUDGETS)
     parts.build(run, [])
-    assert re.search(r"(?m)^build of tests +1000000\.0 .* OVER BUDGET$", run.costs.table())
+    assert re.search(r"(?m)^build of tests +10000\.0 .* OVER BUDGET$", run.costs.table())
 
 
 def test_every_module_has_a_budget():
