@@ -4,6 +4,7 @@ import datetime
 import time
 from urllib.request import OpenerDirector
 
+from opening import school_day_from
 from school import Demo
 from talk import upload
 
@@ -97,7 +98,10 @@ def keep(demo: Demo) -> str:
     elder, younger = demo.facts["family"][:2]
     teacher = next(person["number"] for person in demo.facts["signIns"] if person["who"] == "class-teacher")
     loans: list[list[object]] = [["Номер", "Инвентарный номер", "Дата выдачи", "Вернуть до"]]
-    for person, number, lent, due in ((elder, 5001, -18, -4), (elder, 5011, -9, 5), (younger, 5021, -1, 13), (teacher, 5031, -11, 3)):
+    # A due day in the holidays moves to the next school day, so just after a short break the late book was due before it.
+    late = next((days for days in range(-4, -19, -1) if school_day_from(demo.today + datetime.timedelta(days=days)) < demo.today), -4)
+    lent_out = ((elder, 5001, late - 14, late), (elder, 5011, -9, 5), (younger, 5021, -1, 13), (teacher, 5031, -11, 3))
+    for person, number, lent, due in lent_out:
         loans.append([person, number, *(f"{demo.today + datetime.timedelta(days=days):%d.%m.%Y}" for days in (lent, due))])
     bring(demo, librarian, f"/access/schools/{school}/loan-lists", "На руках.csv", loans)
     demo.save(library=len(books) - 1)
