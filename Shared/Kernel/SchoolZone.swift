@@ -28,6 +28,9 @@ public struct SchoolZone: Sendable, Hashable, Codable {
     /// The time its clocks show at a moment.
     public func timeOfDay(of moment: Date) -> TimeOfDay { .midnight.adding(minutes: wall(moment).second / 60) }
 
+    /// Returns the seconds since midnight that the school's clock shows at a moment.
+    public func second(of moment: Date) -> Int { wall(moment).second }
+
     /// The moment when its clocks show a time on a day.
     ///
     /// When the clocks are put back and show it twice, the first time; when they are put forward and never show it, the
