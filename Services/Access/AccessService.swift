@@ -40,7 +40,7 @@ import Web
             } daysChanged: { schools, tx, outbox in
                 try WhenSchoolDaysChange.react(schools, at: Date(), in: tx, outbox: outbox)
             }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing, WhenYearChanges.hearing,
-            WhenPickupsChange.hearing,
+            WhenPickupsChange.hearing, WhenPresenceIsReported.hearing,
             Hearing(
                 queue: "access.people",
                 [

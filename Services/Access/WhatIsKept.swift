@@ -33,6 +33,8 @@ enum WhatIsKept {
         KeptTable("roll_call_start", about: [], merely: ["begun_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("roll_call_tick", about: ["person_id"], merely: ["ticked_by"], .deleted),
         KeptTable("roll_call_expected", about: ["person_id"], .deleted),
+        KeptTable("roll_call_sighted", about: ["person_id"], .deleted),
+        KeptTable("noted_presence", about: ["person_id"], .deleted),
         KeptTable("card", about: ["person_id"], .deleted),
         KeptTable(
             "waiting_card", about: [],

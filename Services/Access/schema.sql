@@ -870,6 +870,50 @@ create table gate_confirmation (
     confirmation jsonb not null
 );
 
+-- ---- Migrations/1600-sightings.sql ------------------------------------------------------------------------------------------------------
+
+-- From Journal: when it last reported who has been seen on a day. An earlier report of the same list is dropped.
+create table presence_report (
+    school_id uuid not null,
+    day date not null,
+    -- The class, or the school for its staff and the pupils of other schools.
+    list_id uuid not null,
+    reported_at timestamptz not null,
+    primary key (school_id, day, list_id)
+);
+
+-- From Journal: what teachers, door lists and tills have recorded about a person's being at school in the last days.
+create table noted_presence (
+    school_id uuid not null,
+    day date not null,
+    list_id uuid not null,
+    person_id uuid not null,
+    -- A list of objects with `kind` and `second`, the seconds since the school's midnight.
+    records jsonb not null,
+    -- The latest second among the records.
+    last_second integer not null,
+    -- Whether a pickup is among the records.
+    is_picked_up boolean not null,
+    -- When his own lessons and groups end.
+    day_ends_at time,
+    primary key (school_id, day, list_id, person_id),
+    foreign key (school_id, day, list_id) references presence_report (school_id, day, list_id) on delete cascade
+);
+create index noted_presence_of_person on noted_presence (person_id, day);
+
+-- Whom a roll call expected because a teacher, a door list or a till had seen him. It outlives the rows of noted_presence.
+create table roll_call_sighted (
+    school_id uuid not null,
+    start_id uuid not null,
+    person_id uuid not null,
+    kind text not null,
+    -- When he was seen, in seconds since the school's midnight.
+    second integer not null,
+    primary key (school_id, start_id, person_id),
+    foreign key (school_id, start_id) references roll_call_start (school_id, id) on delete cascade
+);
+create index roll_call_sighted_of_person on roll_call_sighted (person_id);
+
 -- ---- Turnstiles/Gates/Lists/note_list_change.sql ----------------------------------------------------------------------------------------
 -- Notes in list_change whatever may change an allow-list, whoever writes it: also a command, or an older copy of the service.
 

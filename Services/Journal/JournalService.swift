@@ -37,7 +37,7 @@ import Web
         WhenSomebodyPasses.hearing { try ExitAlarms.react(toPassagesOf: $0, at: Date(), in: $1, $2) },
         MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
         WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
-        WhenTripPlaceChanges.hearing, WhenGatesChange.hearing, PublishBusyTimes.hearing,
+        WhenTripPlaceChanges.hearing, WhenGatesChange.hearing, PublishBusyTimes.hearing, WhenSomebodyBuys.hearing,
     ] }
 
     static func placed(_ placed: DirectoryParts.Placed, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
@@ -46,6 +46,7 @@ import Web
         try RepublishHomePeriods.react(toClasses: placed.classes, at: now, in: tx, outbox)
         try SuspendSignUps.react(to: placed.pupils, at: now, in: tx)
         try WhenPupilLeaves.react(to: placed.pupils, at: now, in: tx, outbox)
+        try ReportPresence.react(to: placed.pupils, at: now, in: tx)
         try PublishAverages.recount(placed.pupils, in: tx)
         try PublishSubmissions.check(pupils: placed.pupils, in: tx)
     }
@@ -77,7 +78,7 @@ import Web
             HourlyRound(context: context), DiscrepancyRound(context: context), TypedCertificateRound(context: context),
             SweepSubmittedFiles(context: context), PublishSubmissions(context: context),
             ArchiveRound(context: context, pages: parts.pages), StandingRound(context: context), PublishAverages(context: context),
-            ComposerRound(context: context),
+            ComposerRound(context: context), ReportPresence(context: context),
             SumMarks(context: context), WarnOfTermRisks(context: context), ReminderRound(context: context),
             PublishYearResults(context: context), CloseOldYears(context: context), CourseRound(context: context),
             ExportRound(context: context), ContractRound(context: context), DeleteOldLists(context: context),

@@ -26,7 +26,7 @@ enum JournalStates {
         .of(PickupPermissionChanged.self, PickupPermission.page),
         .of(AttendanceCheckChanged.self, AttendanceChecks.page),
         .of(ExitAlarmChanged.self, ExitAlarms.page),
-        .of(ClassDayChanged.self, revision: 3) { page, tx in
+        .of(ClassDayChanged.self, revision: 4) { page, tx in
             try tx.records(
                 """
                 select id, class_id, school_id, day, version, lessons, term_name, moves from class_day

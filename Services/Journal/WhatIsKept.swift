@@ -73,6 +73,7 @@ enum WhatIsKept {
         KeptTable("homework_done", about: ["person_id"], .deleted),
         KeptTable("gate_passage", about: ["person_id"], .deleted),
         KeptTable("sighting", about: ["person_id"], .deleted),
+        KeptTable("till_purchase", about: ["person_id"], .deleted),
         KeptTable("gate_card", about: ["person_id"], .deleted),
         // Each guardian finds what he gave himself, for a row may hold the other's telephone.
         KeptTable("pickup_permission", about: ["person_id", "given_by"], merely: ["withdrawn_by"], owner: "given_by", .deleted),

@@ -135,6 +135,8 @@ create trigger lesson_moves_attendance after update of day on lesson
 create trigger lesson_moves_marks after update of day, subject, school_id on lesson
     for each row when (old.day <> new.day or old.subject <> new.subject or old.school_id <> new.school_id) execute function
     move_marks_with_lesson();
+create trigger lesson_stales_presence after insert or update of called_at, all_present_at on lesson
+    for each row when (new.called_at is not null and new.day >= (current_date - 1)) execute function stale_presence_of_lesson();
 create trigger lesson_stamps after update on lesson
     for each row when (old.school_id is distinct from new.school_id or old.class_id is distinct from new.class_id or old.day is distinct
     from new.day or old.subject is distinct from new.subject or old.weight is distinct from new.weight or old.tenths is distinct from
@@ -206,6 +208,10 @@ create trigger mark_delete_touches_archive after delete on mark
     referencing old table as changed for each statement execute function touch_archive_by_lesson();
 create trigger mark_insert_touches_archive after insert on mark
     referencing new table as changed for each statement execute function touch_archive_by_lesson();
+create trigger mark_stales_presence_insert after insert on mark
+    referencing new table as changed for each statement execute function stale_presence_of_rows();
+create trigger mark_stales_presence_update after update on mark
+    referencing new table as changed for each statement execute function stale_presence_of_rows();
 create trigger mark_stamps_delete after delete on mark
     referencing old table as changed for each statement execute function stamp_changed_marks();
 create trigger mark_stamps_insert after insert on mark
@@ -256,6 +262,10 @@ create trigger attendance_delete_touches_archive after delete on attendance
     referencing old table as changed for each statement execute function touch_archive_by_lesson();
 create trigger attendance_insert_touches_archive after insert on attendance
     referencing new table as changed for each statement execute function touch_archive_by_lesson();
+create trigger attendance_stales_presence_insert after insert on attendance
+    referencing new table as changed for each statement execute function stale_presence_of_rows();
+create trigger attendance_stales_presence_update after update on attendance
+    referencing new table as changed for each statement execute function stale_presence_of_rows();
 create trigger attendance_update_touches_archive after update on attendance
     referencing new table as changed for each statement execute function touch_archive_by_lesson();
 
@@ -2982,6 +2992,7 @@ create table door_press (
 );
 create index door_press_of_lesson on door_press (lesson_id);
 create index door_press_of_person on door_press (person_id, day);
+create index door_press_of_school on door_press (school_id, day);
 
 -- An exit through a gate of which the group's teachers were alerted. It is kept as long as passages are.
 create table exit_alarm (
@@ -3379,6 +3390,54 @@ create table sighting (
 );
 create unique index sighting_in_force on sighting (person_id, day, school_id) where cancelled_at is null;
 create index sighting_of_school on sighting (school_id, day);
+
+-- ---- Migrations/1600-sightings.sql ------------------------------------------------------------------------------------------------------
+
+-- From Canteen: when somebody bought something at a till, which shows that he was at school. It is kept for two weeks.
+create table till_purchase (
+    id uuid primary key,
+    school_id uuid not null,
+    person_id uuid not null,
+    day date not null,
+    sold_at timestamptz not null,
+    is_undone boolean not null
+);
+create index till_purchase_of_person on till_purchase (person_id, day);
+create index till_purchase_of_school on till_purchase (school_id, day);
+
+-- What was last published today about who has been seen, so that only changes are published.
+create table presence_report (
+    school_id uuid not null,
+    day date not null,
+    -- The class, or the school for its staff and the pupils of other schools.
+    list_id uuid not null,
+    -- A hash of the published list; null if that was empty.
+    digest uuid,
+    reported_at timestamptz not null,
+    primary key (school_id, day, list_id)
+);
+
+-- The classes, groups and schools whose sightings have changed since they were last published.
+create table stale_presence (
+    school_id uuid not null,
+    place_id uuid not null
+);
+create index stale_presence_of_school on stale_presence (school_id);
+
+-- A day by the database's clock is less than a day from any school's.
+create function stale_presence_of_rows() returns trigger language plpgsql set search_path from current set enable_seqscan to 'off' as $$
+begin
+    insert into stale_presence (school_id, place_id)
+    select distinct school_id, coalesce(group_id, class_id) from lesson
+    where id = any(array(select distinct lesson_id from changed where lesson_day >= current_date - 1));
+    return null;
+end $$;
+
+create function stale_presence_of_lesson() returns trigger language plpgsql set search_path from current as $$
+begin
+    insert into stale_presence (school_id, place_id) values (new.school_id, coalesce(new.group_id, new.class_id));
+    return null;
+end $$;
 
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 

@@ -117,6 +117,8 @@ extension Directory {
     }
 
     /// For each pupil, the subject of each group other than his class in which he learns on a day. Pupils in none are left out.
+    ///
+    /// The subject of a club, course or programme is empty, because such a group divides no class.
     public static func groups(beside pupils: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
         guard !pupils.isEmpty else { return [:] }
         let isBeside: SQL =
@@ -127,7 +129,8 @@ extension Directory {
             join directory_group g on g.school_id = p.school_id and g.kind = any(\(wholeClassKinds))
             where \(isBeside)
             union all
-            select p.id, g.id, coalesce(g.subject, '') from directory_pupil p
+            select p.id, g.id, case when g.kind = \(GroupKind.subgroup.rawValue) then coalesce(g.subject, '') else '' end
+            from directory_pupil p
             join directory_group_member m on m.person_id = p.id join directory_group g on g.id = m.group_id
             where \(isBeside) and m.person_id \(pupils.matched)
                 and (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day))

@@ -17,21 +17,6 @@ extension Directory {
         (select person_id, school_id, class_id, from_on, until_on, phase = 'coming' as is_coming from directory_stay)
         """
 
-    /// `person_id, school_id, class_id, day`: the days that pupils began in a class from which an order moved them on that day.
-    ///
-    /// Ask by person, or by school and day.
-    public static let begunDays: SQL = "(select person_id, school_id, class_id, day from directory_begun_day)"
-
-    /// `person_id, school_id, day, former_id, next_id`: the begun days on which a move within the school stands, with both classes.
-    ///
-    /// An order that was dated back or cancelled has no row, nor has 1 September. Ask by person and day.
-    public static let daysOfMoves: SQL = """
-        (select b.person_id, b.school_id, b.day, b.class_id as former_id, s.class_id as next_id
-        from directory_begun_day b join directory_stay s on s.person_id = b.person_id and s.from_on = b.day
-        where s.school_id = b.school_id and s.class_id <> b.class_id and (s.from_on <= s.until_on) is not false
-            and extract(month from b.day - 1) <> 8)
-        """
-
     /// `person_id, school_id, time_zone`: pupils who have not left; the zone is null while their school is unknown.
     public static let pupilsWithZones: SQL = """
         (select p.id as person_id, p.school_id, s.time_zone

@@ -15,10 +15,12 @@ public struct ClassStay: Sendable, Hashable {
     /// Whether the order that begins the stay has not been carried out yet.
     public internal(set) var isComing: Bool = false
 
-    public func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+    public var days: DayRange { DayRange(from: from, until: until) }
+
+    public func includes(_ day: Day) -> Bool { days.includes(day) }
 
     /// Whether the stay lasted a day; false for a class that was entered and left on the same day.
-    fileprivate var lasted: Bool { until.map(includes) ?? true }
+    fileprivate var lasted: Bool { !days.isEmpty }
 }
 
 extension Directory {

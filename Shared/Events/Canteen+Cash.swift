@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// A sale that was paid in cash at a till. It names no buyer and touches no account; Ledger books it and never refuses.
+/// A sale that was paid in cash at a till. It touches no account; Ledger books it and never refuses.
 ///
 /// Only `version` and `ended` ever change, and a sale that was undone stays undone.
 public struct CashSaleChanged: VersionedEvent {
@@ -12,6 +12,8 @@ public struct CashSaleChanged: VersionedEvent {
     public let version: Int64
     /// The school that served it, whose supplier has the cash.
     public let schoolID: UUID
+    /// Nil for a buyer without a card, and from an older Canteen.
+    public let personID: UUID?
     /// The school's day of the sale; the till's day for one made without the network.
     public let day: Day
     /// The price of the goods, which is above zero; not what was handed over before the change.
@@ -25,12 +27,13 @@ public struct CashSaleChanged: VersionedEvent {
     public let ended: Bool
 
     public init(
-        saleID: UUID, schoolID: UUID, day: Day, amount: Money, what: String, portions: [SoldPortions]? = nil,
+        saleID: UUID, schoolID: UUID, personID: UUID? = nil, day: Day, amount: Money, what: String, portions: [SoldPortions]? = nil,
         soldAt: Date, isUndone: Bool = false
     ) {
         self.saleID = saleID
         version = isUndone ? 2 : 1
         self.schoolID = schoolID
+        self.personID = personID
         self.day = day
         self.amount = amount
         self.what = what
@@ -43,7 +46,7 @@ public struct CashSaleChanged: VersionedEvent {
 
     public static var example: CashSaleChanged {
         CashSaleChanged(
-            saleID: Example.sale, schoolID: Example.school, day: Example.day, amount: Money(kopecks: 10_450),
+            saleID: Example.sale, schoolID: Example.school, personID: Example.child, day: Example.day, amount: Money(kopecks: 10_450),
             what: "Обед № 2", portions: [.example], soldAt: Example.moment)
     }
 }

@@ -62,6 +62,7 @@ public enum EventCatalogue {
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self, SeatsLost.self,
                 AdultChangedAbsenceNote.self, BusyTimesChanged.self, SubmissionChanged.self, AttendanceCheckChanged.self,
+                PresenceReported.self,
             ]),
         Publisher(
             service: "notifier",
@@ -121,7 +122,7 @@ public enum EventCatalogue {
             people + [
                 TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self, YearChangeChanged.self,
                 TripPlaceChanged.self, AttendanceChanged.self,
-                PickupChanged.self, PickupPermissionChanged.self,
+                PickupChanged.self, PickupPermissionChanged.self, PresenceReported.self,
             ]
         ),
         (
@@ -131,6 +132,7 @@ public enum EventCatalogue {
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
                 CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
                 TripPlaceChanged.self, CardChanged.self, SilenceChanged.self, EveningAnnounced.self, PassagesConfirmed.self,
+                SaleCompleted.self, SaleUndone.self, CashSaleChanged.self,
             ]
         ),
         (

@@ -47,6 +47,9 @@ public struct PupilChanged: VersionedEvent {
 
     public var aggregate: UUID { personID }
 
+    /// The latest day on which an order moved him after the day had begun.
+    public var lastDayOfMove: Day? { begunDays?.map(\.day).max() }
+
     public static var example: PupilChanged {
         PupilChanged(
             personID: Example.child, version: 4, schoolID: Example.school, classID: Example.schoolClass,

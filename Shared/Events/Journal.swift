@@ -29,6 +29,8 @@ public struct LessonSlot: Codable, Sendable, Equatable {
     public let subject: String
     public let room: String?
     public let teacher: String?
+    /// The people whom ``teacher`` names; nil if it is nil, and from an older Journal.
+    public let teacherIDs: [UUID]?
     public let isCancelled: Bool
     public let isClub: Bool
     /// The part of the class that learns there; nil for all of it.
@@ -42,7 +44,7 @@ public struct LessonSlot: Codable, Sendable, Equatable {
 
     public init(
         lessonID: UUID, number: Int, startsAt: TimeOfDay, endsAt: TimeOfDay, subject: String, room: String? = nil,
-        teacher: String? = nil, isCancelled: Bool, isClub: Bool, groupID: UUID? = nil, work: String? = nil,
+        teacher: String? = nil, teacherIDs: [UUID]? = nil, isCancelled: Bool, isClub: Bool, groupID: UUID? = nil, work: String? = nil,
         insteadOf: String? = nil, isAdded: Bool? = nil
     ) {
         self.lessonID = lessonID
@@ -52,6 +54,7 @@ public struct LessonSlot: Codable, Sendable, Equatable {
         self.subject = subject
         self.room = room
         self.teacher = teacher
+        self.teacherIDs = teacherIDs
         self.isCancelled = isCancelled
         self.isClub = isClub
         self.groupID = groupID
@@ -106,7 +109,7 @@ public struct ClassDayChanged: VersionedEvent {
             lessons: [
             LessonSlot(
             lessonID: Example.lesson, number: 3, startsAt: Example.lessonStart, endsAt: Example.lessonEnd,
-            subject: "Алгебра", room: "214", teacher: "Е. С. Кравцова", isCancelled: false, isClub: false,
+            subject: "Алгебра", room: "214", teacher: "Е. С. Кравцова", teacherIDs: [Example.teacher], isCancelled: false, isClub: false,
             groupID: Example.group, work: "Квадратные уравнения", insteadOf: "Геометрия", isAdded: false)
             ],
             termName: "2-я четверть", termStarts: Example.day, moves: [.example], ended: false)

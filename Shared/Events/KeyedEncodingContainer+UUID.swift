@@ -15,4 +15,8 @@ extension KeyedEncodingContainer {
     mutating func encode(_ values: [UUID], forKey key: Key) throws {
         try encode(values.map(\.text), forKey: key)
     }
+
+    mutating func encodeIfPresent(_ values: [UUID]?, forKey key: Key) throws {
+        try encodeIfPresent(values?.map(\.text), forKey: key)
+    }
 }

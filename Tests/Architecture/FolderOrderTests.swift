@@ -10,7 +10,7 @@ import Testing
             "Cards": [],
             "Turnstiles": ["Devices", "Gates", "Passages", "Questions", "Monitoring", "Bridge", "DevicePages"],
             "Library": [],
-            "Guarding": ["Wardrobe", "Presence", "RollCall", "Visitors", "Guard"],
+            "Guarding": ["Wardrobe", "Sightings", "Presence", "RollCall", "Visitors", "Guard"],
             "Records": ["Moves", "YearChange", "Export", "Retention"],
             "Commands": [],
         ],

@@ -27,6 +27,15 @@ import Testing
         }
     }
 
+    @Test("only Identity, which notes them, and Directory read the days that an order has interrupted") func pupilsDayIsAsked() throws {
+        for file in SourceTree.files(in: "Services", ending: ".swift") where !file.hasPrefix("Services/Identity/") {
+            let text: String = try SourceTree.text(file)
+            for word in ["begunDays", "daysOfMoves", "- 1).month != 8"] where text.mentions(word) {
+                Issue.record("\(file) has «\(word)»: ask DayPlaces or DayOfPupil")
+            }
+        }
+    }
+
     @Test("nothing notifies inside a transaction that others wait for")
     func noNotifyInHotTransactions() throws {
         // A committing NOTIFY takes a lock on the whole database: three quarters of the throughput.

@@ -42,6 +42,9 @@ import Testing
     /// Rules without input and output. A file joins the list when it is written; it never leaves it.
     static let rules = [
         "Shared/Directory/Entitlement.swift",
+        "Shared/Directory/PupilsDay/DayPlaces.swift",
+        "Shared/Directory/PupilsDay/DayOfPupil.swift",
+        "Shared/Directory/PupilsDay/Sightings.swift",
         "Services/Access/Turnstiles/Passages/WayThrough.swift",
         "Services/Access/Turnstiles/Passages/DeviceClock.swift",
         "Services/Journal/Extracurricular/Supplementary/Contracts/StudyTerm.swift",

@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test("only passages and the feed's purchases are gathered, and confirmations follow them", .database(LedgerService.migrations))
+    @Test("only passages and purchases are gathered, and confirmations follow them", .database(LedgerService.migrations))
     func gathered() async throws {
         func hearings<S: SchoolService>(of service: S.Type) async throws -> [Hearing] {
             S.hearings(try await S.parts(database: TestDatabase.current.database))
@@ -64,7 +64,7 @@ import Testing
         }
         let expected: [String: Set<String>] = [
             "access.edge": ["device.*.*"], "journal.passages": [PassageRecorded.name], "canteen.passages": [PassageRecorded.name],
-            "notifier.feed": [PassageRecorded.name, ChargeAccepted.name, SaleCompleted.name],
+            "notifier.feed": [PassageRecorded.name, ChargeAccepted.name, SaleCompleted.name], "journal.purchases": [SaleCompleted.name],
         ]
         #expect(gathered == expected)
     }

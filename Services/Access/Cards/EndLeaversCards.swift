@@ -18,7 +18,7 @@ struct EndLeaversCards: ScheduledJob {
         let due: [UUID] = try await database.read { tx in
             let leavers: [UUID] = try tx.rows(
                 """
-                select distinct b.person_id from \(Directory.begunDays) b
+                select b.person_id from \(Directory.movedDuringDay) b
                 where exists (select from \(Directory.leavers) gone where gone.person_id = b.person_id)
                     and exists (select from card c where c.person_id = b.person_id and c.status <> 'ended')
                 """, as: UUID.self)

@@ -23,7 +23,7 @@ enum WhenPupilsLeave {
             """
             select exists (select from \(Directory.leavers) gone where person_id = any(\(pupils)))
                 or exists (select from card where person_id = any(\(pupils)) and left_as is not null)
-                or exists (select from \(Directory.begunDays) b where b.person_id = any(\(pupils)))
+                or exists (select from \(Directory.movedDuringDay) b where b.person_id = any(\(pupils)))
             """, as: Bool.self)
         guard isConcerned == true else { return }
         try CardHands.wait(in: tx)
@@ -45,14 +45,13 @@ enum WhenPupilsLeave {
 
     /// Returns those of these pupils who began their school's present day there, before an order moved them.
     static func finishingDay(among pupils: [UUID], at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
-        let begun = try tx.rows(
-            """
-            select b.person_id, b.school_id, b.day from \(Directory.begunDays) b
-            where b.person_id = any(\(pupils)) and b.day >= \(SchoolZone.moscow.day(of: now) - 1)
-            """, as: UUID.self, UUID.self, Day.self)
-        var todays: [UUID: Day] = [:]
-        for school in Set(begun.map(\.1)) { todays[school] = try Directory.zone(of: school, in: tx).day(of: now) }
-        return Set(begun.filter { _, school, day in day >= todays[school] ?? day }.map(\.0))
+        var finishing: Set<UUID> = []
+        for places in try Directory.moves(of: pupils, during: DayRange(from: SchoolZone.moscow.day(of: now) - 1, until: nil), in: tx) {
+            for left in places.finishing where try places.day >= Directory.zone(of: left.place.schoolID, in: tx).day(of: now) {
+                finishing.insert(places.pupilID)
+            }
+        }
+        return finishing
     }
 
     /// The assignment by which a block that the holder has made himself stays his own in the card's next version.

@@ -110,6 +110,7 @@ extension LessonSlot {
         guard let work else { return self }
         return LessonSlot(
             lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, teacher: teacher,
-            isCancelled: isCancelled, isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf, isAdded: isAdded)
+            teacherIDs: teacherIDs, isCancelled: isCancelled, isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf,
+            isAdded: isAdded)
     }
 }

@@ -22,18 +22,30 @@ package struct OwnGroups: Sendable {
 
     func stays(of pupil: UUID) -> [GroupPeople.Learner] { stays[pupil] ?? [] }
 
-    /// Whether a pupil attends a group's lessons on a day; a nil `part` is the whole class. His own curriculum comes first.
-    ///
-    /// A pupil who is in no group of a divided subject yet gets the lessons of all its groups: an extra lesson is
-    /// better than a false free hour.
+    /// One pupil's groups in one class on one day.
+    struct InClass: GroupsOfDay {
+        let stays: [GroupPeople.Learner]
+        let schoolClass: UUID
+        let day: Day
+        let timetable: SchoolTimetable
+
+        func isMember(of group: UUID) -> Bool {
+            stays.contains { $0.groupID == group && $0.isThere(on: day) } || timetable.part(group)?.isWhole == true
+        }
+
+        func hasGroup(for subject: String) -> Bool {
+            timetable.parts(of: schoolClass, learning: subject, on: day).contains { isMember(of: $0.id) }
+        }
+    }
+
+    /// Whether a pupil attends a group's lessons on a day; a nil `part` is the whole class.
     func learns(
         _ pupil: UUID, in part: SchoolTimetable.Part?, _ subject: String, of schoolClass: UUID, on day: Day, by timetable: SchoolTimetable
     ) -> Bool {
-        if timetable.curricula.exempts(pupil, from: subject, in: part?.id, on: day) { return false }
-        guard let part else { return true }
-        let own = stays[pupil] ?? []
-        func isIn(_ part: SchoolTimetable.Part) -> Bool { part.isWhole || own.contains { $0.groupID == part.id && $0.isThere(on: day) } }
-        return isIn(part) || !timetable.parts(of: schoolClass, learning: subject, on: day).contains(where: isIn)
+        // Reports ask about every lesson of a year, and most lessons are of whole classes.
+        guard let part, !part.isWhole else { return !timetable.curricula.exempts(pupil, from: subject, in: part?.id, on: day) }
+        let groups = InClass(stays: stays(of: pupil), schoolClass: schoolClass, day: day, timetable: timetable)
+        return timetable.curricula.gives(LessonOutline(id: nil, subject: subject, groupID: part.id), to: pupil, in: groups, on: day)
     }
 
     /// Returns the lessons among `slots` that a pupil attends: those of the whole class and of his own groups.

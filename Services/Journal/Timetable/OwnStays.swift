@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -6,7 +7,7 @@ import Postgres
 /// Every stay of one pupil in a group, read once for both his lessons (`OwnGroups`) and his clubs (`OwnClubs`).
 struct OwnStays: Sendable {
     private struct Stay: Sendable {
-        let days: GroupPeople.Learner
+        let member: GroupPeople.Learner
         let schoolID: UUID
         let isClub: Bool
         let isClosed: Bool
@@ -19,21 +20,23 @@ struct OwnStays: Sendable {
     init(of pupil: UUID, in transaction: borrowing Transaction) throws {
         stays = try transaction.records(
             """
-            select m.group_id, m.person_id, m.from_on, m.until_on, g.school_id, g.kind, g.ended, g.purpose
+            select m.group_id, m.person_id, m.from_on, g.school_id, g.kind, g.ended, g.purpose,
+                case when g.kind = any(\(ClubLessons.kinds.map(\.rawValue)))
+                    then \(Directory.lastDayInGroup) else m.until_on end as until_on
             from study_group_member m join study_group g on g.id = m.group_id where m.person_id = \(pupil) order by g.title, g.id
             """
         ) { row in
             try Stay(
-                days: GroupPeople.Learner(row: row), schoolID: row["school_id"],
+                member: GroupPeople.Learner(row: row), schoolID: row["school_id"],
                 isClub: GroupKind(rawValue: row["kind"]).map(ClubLessons.kinds.contains) ?? false, isClosed: row["ended"],
                 isIndividual: row["purpose", as: String?.self] == GroupPurpose.individual.rawValue)
         }
     }
 
-    var groups: OwnGroups { OwnGroups(stays.map(\.days)) }
+    var groups: OwnGroups { OwnGroups(stays.map(\.member)) }
 
     /// Whether he is in an open club, course or programme on a day.
-    func hasClubs(on day: Day) -> Bool { stays.contains { $0.isClub && !$0.isClosed && !$0.isIndividual && $0.days.isThere(on: day) } }
+    func hasClubs(on day: Day) -> Bool { stays.contains { $0.isClub && !$0.isClosed && !$0.isIndividual && $0.member.isThere(on: day) } }
 
     /// The schools and organisations that his clubs of some days belong to.
     func schoolsOfClubs(from: Day, to: Day) -> Set<UUID> { Set(inClubs(from: from, to: to).map(\.schoolID)) }
@@ -41,11 +44,11 @@ struct OwnStays: Sendable {
     /// - Parameter snapshots: at least those of ``schoolsOfClubs(from:to:)``.
     func clubs(from: Day, to: Day, _ snapshots: [UUID: TimetableSnapshot]) -> OwnClubs {
         let stays = inClubs(from: from, to: to)
-        let places = stays.compactMap { stay in snapshots[stay.schoolID].map { (group: stay.days.groupID, timetable: $0.clubs) } }
-        return OwnClubs(timetable: ClubTimetable(picking: places), stays: stays.map(\.days))
+        let places = stays.compactMap { stay in snapshots[stay.schoolID].map { (group: stay.member.groupID, timetable: $0.clubs) } }
+        return OwnClubs(timetable: ClubTimetable(picking: places), stays: stays.map(\.member))
     }
 
     private func inClubs(from: Day, to: Day) -> [Stay] {
-        stays.filter { $0.isClub && ($0.days.from ?? to) <= to && from <= ($0.days.until ?? from) }
+        stays.filter { $0.isClub && $0.member.days.overlaps(DayRange(from: from, until: to)) }
     }
 }

@@ -331,9 +331,11 @@ package struct SchoolTimetable: Sendable, Equatable {
         // A lesson that is held at another hour stands there alone.
         let isListed: Bool = slot.isHeld || slot.isSuspended || slot.change?.isCancelled == true
         guard isListed, let bell = bell(slot.number, of: schoolClass, on: day) else { return nil }
+        let named: [UUID] = names.teachers(of: slot, on: day, at: school)
         return LessonSlot(
             lessonID: slot.key(in: schoolClass, on: day).lessonID, number: slot.number, startsAt: bell.starts, endsAt: bell.ends,
-            subject: slot.subject, room: slot.room, teacher: names.of(slot, on: day, at: school), isCancelled: !slot.isHeld, isClub: false,
+            subject: slot.subject, room: slot.room, teacher: names.of(slot, on: day, at: school),
+            teacherIDs: named.isEmpty ? nil : named, isCancelled: !slot.isHeld, isClub: false,
             groupID: slot.part.flatMap { $0.isWhole ? nil : $0.id },
             insteadOf: slot.change?.was.flatMap { $0.subject == slot.subject ? nil : $0.subject },
             isAdded: slot.change?.kind == .added ? true : nil)

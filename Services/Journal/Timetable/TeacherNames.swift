@@ -26,7 +26,7 @@ struct TeacherNames: Sendable {
 
     /// Returns the same names, but in full for those who share surname and initials with a colleague.
     ///
-    /// Access finds a published lesson's teacher by this name, for the roll call.
+    /// An older Access finds a published lesson's teacher by this name, for the roll call.
     func tellingNamesakesApart(at school: UUID, in transaction: borrowing Transaction) throws -> TeacherNames {
         guard !byID.isEmpty else { return self }
         let staff: [PersonRecord] = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: transaction)
@@ -51,7 +51,12 @@ struct TeacherNames: Sendable {
 
     /// The names of those who teach a lesson.
     func of(_ slot: SchoolTimetable.Slot, on day: Day, at school: UUID) -> String? {
-        let names = slot.teachers.filter { !hasLeft($0, on: day, at: school) }.compactMap { byID[$0] }
+        let names = teachers(of: slot, on: day, at: school).compactMap { byID[$0] }
         return names.isEmpty ? nil : names.joined(separator: ", ")
+    }
+
+    /// Returns those who teach a lesson and can be named.
+    func teachers(of slot: SchoolTimetable.Slot, on day: Day, at school: UUID) -> [UUID] {
+        slot.teachers.filter { byID[$0] != nil && !hasLeft($0, on: day, at: school) }
     }
 }

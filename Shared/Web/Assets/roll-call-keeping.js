@@ -26,8 +26,9 @@
  */
 /** @typedef {Pick<List, "building" | "buildingName" | "groups" | "call" | "ended" | "isByLessons" | "taught">} Building */
 /** @typedef {{ from: number, until: number, name: string, group?: string, people?: string[] }} Taught */
-/** @typedef {{ hours?: { from: number, until: number }[], reason?: string }} ByLessons */
-/** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean } & ByLessons} Listed */
+/** @typedef {{ from: number, until: number }} Hours */
+/** @typedef {{ hours?: Hours[], seen?: Hours, reason?: string }} Evidence */
+/** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean } & Evidence} Listed */
 /** @typedef {{ id: string, person: string, name?: string }} Tick */
 /** @typedef {{ start: string, beganAt: number, ticks: Tick[] }} Call */
 /** @typedef {{ start: string, person: string, name?: string, by?: string, isWithdrawn?: boolean }} TickFields */

@@ -5,12 +5,15 @@ import Testing
 
 @Suite("Every class's own school day through all six services", .serialized) struct DayJourneyTests {
     @Test(
-        "HM-1 to HM-5, HM-10: in schools of odd shapes, diary, letter, kitchen, gate and report agree about every pupil and day",
+        "HM-1 to HM-5, HM-10, BY-09: diary, home, letter, kitchen, gate, roll call and report agree about every pupil and day",
         arguments: Seeds.of(0..<8))
     func week(seed: Int) async throws {
         var dice = SeededGenerator(seed: 8600 + seed)
         var drawn = DayModel(plan: DayPlan(using: &dice))
-        for _ in 0..<20 where !drawn.idleShapes.isEmpty { drawn = DayModel(plan: DayPlan(using: &dice)) }
+        for _ in 0..<50 {
+            guard !drawn.idleShapes.isEmpty else { break }
+            drawn = DayModel(plan: DayPlan(using: &dice))
+        }
         let model: DayModel = drawn
         try #require(model.idleShapes == [], "every shape must change what some page says")
         try await DaySchool.with(model.plan) { [dice] school in
@@ -46,7 +49,7 @@ private struct PlayedWeek {
             for shift in [1, 2] { try await begin(shift, on: day) }
             try await end(day)
             try await wait(until: DayModel.evening(of: day))
-            seen.formUnion(try await school.letters())
+            seen.formUnion(try await school.letters() + school.homePage())
         }
         try await wait(until: DayModel.afterWeek)
         for day in DayPlan.days { seen.formUnion(try await school.portions(on: day)) }
@@ -59,13 +62,21 @@ private struct PlayedWeek {
     private mutating func begin(_ shift: Int, on day: Int) async throws {
         let bell: Int = DayModel.firstBell(of: shift, on: day).minute
         try await wait(until: Moment(day, 0, bell - 20))
-        try await school.pass(passing(on: day).filter { model.plan.shift(of: DayPlan.schoolClass(of: $0), on: day) == shift }, .entered)
+        let isOfShift: (Int) -> Bool = { [model] in model.attended($0, on: day).map { model.plan.shift(of: $0, on: day) } == shift }
+        try await school.pass(passing(on: day).filter(isOfShift), .entered)
+        try await wait(until: Moment(day, 0, bell + 10))
+        for pupil in DayPlan.pupils where model.hasCardAtHome(pupil, on: day) && isOfShift(pupil) { try await school.mark(pupil, on: day) }
         for minutes in [15, 80] {
             try await wait(until: Moment(day, 0, bell + minutes))
             try await school.lookForMissing()
         }
         try await school.portal.six.carry(using: &dice)
         seen.formUnion(try await school.alarms().filter { $0.day == day }.map { .alarm(pupil: $0.pupil, day: day, inShift: shift) })
+        for moment in DayModel.looks(at: shift, on: day) {
+            school.setClock(to: moment)
+            let inside: [Int] = DayPlan.pupils.filter { model.hasEntered($0, on: day, by: moment) }
+            seen.formUnion(try await school.heldAtGate(among: inside, at: moment) + school.roll(at: moment))
+        }
     }
 
     /// Everybody goes home, and the day's lessons are recorded.
@@ -73,7 +84,9 @@ private struct PlayedWeek {
         try await wait(until: Moment(day, 17))
         try await school.pass(passing(on: day), .left)
         for schoolClass in DayPlan.classes {
-            let absent: [Int] = DayPlan.pupils.filter { DayPlan.schoolClass(of: $0) == schoolClass && !model.takesPart($0, on: day) }
+            let absent: [Int] = DayPlan.pupils.filter {
+                model.listed($0, on: day, at: Moment(day, 17)) == schoolClass && !model.takesPart($0, on: day)
+            }
             for number in model.recorded(schoolClass, on: day) { try await school.record(number, of: schoolClass, on: day, absent: absent) }
         }
     }

@@ -14,9 +14,9 @@ extension DaySchool {
     /// Returns the reason of a period, by which a letter that names it is recognised.
     static func reason(of period: DayPlan.Shape) -> String { "Приказ \(period)" }
 
-    /// Does what the deputy head does, through her forms.
+    /// Does what the deputy head or the mother does, through their forms.
     ///
-    /// - Parameter periods: the address of each period that has been entered.
+    /// - Parameter periods: the address of each period and order that has been entered.
     func perform(_ act: DayPlan.Act, periods: inout [DayPlan.Shape: String]) async throws {
         switch act {
         case .enter(let name, let period):
@@ -46,7 +46,42 @@ extension DaySchool {
                 "\(journal)/absent-teachers", ["teacher": teacher.text, "from": (monday + day).iso, "until": (monday + day).iso])
             let lessons: [String] = DayPlan.combined.flatMap { one in DayPlan.lessons.map { lesson($0, of: one, on: day) } }
             try await head().submit(absence, Dictionary(uniqueKeysWithValues: lessons.map { ("do-\($0)", "teacher-\(substitute.text)") }))
+        case .order(let name, let pupil, let home, let from):
+            periods[name] = try await order(pupil, to: home, from: from, number: periods.count + 1)
+        case .cancelOrder(let name):
+            try await head().submit(#require(periods[name]) + "/cancellation")
+        case .note(let pupil, let day):
+            let form: [String: String] = ["reason": "doctor", "from": (monday + day).iso, "first": "2"]
+            try await mother().submit("/journal/children/\(pupils[pupil].text)/absence", form)
         }
+    }
+
+    /// Enters an order, and returns its address.
+    private func order(_ pupil: Int, to home: Int?, from: Int, number: Int) async throws -> String {
+        let today: Day = Self.zone.day(of: now)
+        // Identity's trigger notes the day by the database's clock, which this week is ahead of.
+        try await portal.at("identity") { tx, _ in
+            _ = try tx.execute(
+                """
+                insert into begun_day (person_id, day, school_id, class_id)
+                select person_id, \(today), school_id, class_id from pupil where person_id = \(pupils[pupil])
+                """)
+        }
+        let form: [String: String] = [
+            "pupil": pupils[pupil].text, "effective": (monday + from).iso, "order": "\(number)", "signed": today.iso,
+        ]
+        let kind: [String: String] =
+            home.map { ["kind": "otherClass", "class": classes[$0].text] } ?? ["kind": "leaving", "reason": "familysWish"]
+        try await head().submit("/identity/schools/\(school.text)/orders/new", form.merging(kind) { $1 })
+        let papers: [UUID] = try await portal.six.member("identity").database.rows(
+            "select id from pupil_order where number = \("\(number)")", as: UUID.self)
+        return "/identity/schools/\(school.text)/orders/\(try #require(papers.first).text)"
+    }
+
+    /// Gives a pupil a mark in the first lesson, while it runs.
+    func mark(_ pupil: Int, on day: Int) async throws {
+        let address: String = "/journal/classes/\(classes[DayPlan.schoolClass(of: pupil)].text)/lessons/\(monday + day)/1"
+        try await head().submit(address, ["cell-\(pupils[pupil].text)": "5"])
     }
 
     private func lesson(_ number: Int, of schoolClass: Int, on day: Int) -> String {
@@ -71,10 +106,12 @@ extension DaySchool {
         }
     }
 
-    /// Runs Journal's job that compares the gate with the register.
+    /// Runs Journal's jobs that compare the gate with the register, and tell Access who has been seen.
     func lookForMissing() async throws {
         let parts: Parts = portal.six.member("journal").parts
-        try await DiscrepancyRound(context: JobContext(parts.database, parts.outbox, logger: parts.logger)).round(at: now)
+        let context = JobContext(parts.database, parts.outbox, logger: parts.logger)
+        try await ReportPresence(context: context).round(at: now)
+        try await DiscrepancyRound(context: context).round(at: now)
     }
 
     /// Writes a lesson's topic into the gradebook, and a plain «н» for those who took no part.

@@ -1,9 +1,12 @@
+import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
 import Support
 import Testing
 
+@testable import Access
 @testable import JournalCore
 @testable import Notifier
 
@@ -18,6 +21,7 @@ extension DaySchool {
     private static let statuses: [String: DayModel.Status] = [
         "каникулы": .atHome(.holidays), "уроки отменены": .atHome(.suspended), "уроки дистанционно": .atHome(.remote),
         "можно остаться дома": .atHome(.mayStayHome), "сегодня нет уроков": .lessons(0), "1 урок": .lessons(1), "2 урока": .lessons(2),
+        "3 урока": .lessons(3), "4 урока": .lessons(4), "5 уроков": .lessons(5),
         "пропущен 1 урок": .missed(1), "пропущено 2 урока": .missed(2),
     ]
 
@@ -60,6 +64,45 @@ extension DaySchool {
         }
     }
 
+    /// Reads whose days the home page has, and the lessons from which it draws them.
+    func homePage() async throws -> [DayModel.Fact] {
+        let kids: [Object] = objects(try await mother().json("/notifier/home")["kids"])
+        let shown: [UUID] = kids.compactMap { ($0["id"] as? String).flatMap(UUID.init(uuidString:)) }
+        let (day, number) = (Self.zone.day(of: now), today)
+        return try await portal.six.member("notifier").database.read { tx in
+            let children: [ChildRecord] = try Directory.children(shown, in: tx)
+            let material = try LessonMaterial(of: children, on: day, in: tx)
+            return children.map { child in
+                let starts: [Int] = material.lessons(of: child, on: day).map(\.startsAt.minutes)
+                return .home(pupil: pupils.firstIndex(of: child.id) ?? -1, day: number, lessons: starts)
+            }
+        }
+    }
+
+    /// Asks the gate about the exit of some pupils.
+    func heldAtGate(among inside: [Int], at moment: DayPlan.Moment) async throws -> [DayModel.Fact] {
+        let now: Date = now
+        return try await portal.six.member("access").database.read { tx in
+            let device: Device = try #require(try Device.named(["hall"], in: tx)["hall"])
+            return try inside.filter { pupil in
+                let question = GateQuestion(id: "1", card: Self.card(of: pupil), direction: "out")
+                return try DecideAtGate(device: device, question: question, now: now).decide(in: tx).verdict == .refused(.earlyLeave)
+            }.map { .heldAtGate(pupil: $0, day: moment.day, minute: moment.minute) }
+        }
+    }
+
+    /// Reads for which pupils a phone would wait in any building, if a roll call began now.
+    func roll(at moment: DayPlan.Moment) async throws -> [DayModel.Fact] {
+        let body: String = try await head().get("/access/roll-call/list", accept: "application/json").body
+        let list: RollCallList = try JSONDecoder().decode(RollCallList.self, from: Data(body.utf8))
+        let people: [RollCallList.Somebody] = (list.groups + (list.otherBuildings ?? []).flatMap(\.groups)).flatMap(\.people)
+        return people.compactMap { person in
+            let hours: [RollCallList.Hours] = (person.hours ?? []) + [person.seen].compactMap(\.self)
+            guard person.isInside || hours.contains(where: { $0.from <= list.now && list.now < $0.until }) else { return nil }
+            return pupils.firstIndex { $0.text == person.id }.map { .onRoll(pupil: $0, day: moment.day, minute: moment.minute) }
+        }
+    }
+
     func portions(on day: Int) async throws -> [DayModel.Fact] {
         let page: Object = try await head().json("/canteen/kitchen/portions?day=\(monday + day)")
         return try objects((page["now"] as? Object)?["classes"]).map { row in
@@ -83,9 +126,9 @@ extension DaySchool {
     func report(of schoolClass: Int) async throws -> [DayModel.Fact] {
         let address: String = "/journal/classes/\(classes[schoolClass].text)/reports/view?kind=attendance"
         var facts: [DayModel.Fact] = []
-        let own: [Int] = DayPlan.pupils.filter { DayPlan.schoolClass(of: $0) == schoolClass }
-        for (pupil, row) in zip(own, try await rows(ofReport: address)) {
-            if !row.cells[0].isEmpty { facts.append(.attended(pupil: pupil, share: figure(row.cells[0]))) }
+        for row in try await rows(ofReport: address) {
+            let pupil: Int = try #require(Self.names.firstIndex { row.name.contains(" \($0)") }, "\(row.name)")
+            if !row.cells[0].isEmpty { facts.append(.attended(pupil: pupil, schoolClass: schoolClass, share: figure(row.cells[0]))) }
             for day in try await rows(ofReport: "\(address)&pupil=\(pupils[pupil].text)") {
                 let number: Int = try #require(DayPlan.days.first { day.name.hasPrefix((monday + $0).short) }, "\(day.name)")
                 facts.append(.missed(pupil: pupil, day: number, lessons: figure(day.cells[2]), excused: figure(day.cells[4])))

@@ -77,8 +77,9 @@ struct DaySchool: Sendable {
     /// Returns the number of a class's teacher and of her room, which the класс-комплект shares.
     static func teacher(of schoolClass: Int) -> Int { DayPlan.combined.contains(schoolClass) ? DayPlan.combined[0] : schoolClass }
 
+    static let names: [String] = ["Анна", "Вера", "Дина", "Ева", "Зоя", "Инна", "Кира", "Лада", "Майя", "Нина", "Ольга", "Рита"]
+
     private static var roster: KeyValuePairs<String, [String]> {
-        let names: [String] = ["Анна", "Вера", "Дина", "Ева", "Зоя", "Инна", "Кира", "Лада", "Майя", "Нина", "Ольга", "Рита"]
         let pupils: [String] = DayPlan.pupils.map {
             "demo,\(name(of: DayPlan.schoolClass(of: $0))),P\($0),Агеева,\(names[$0]),f,2015-03-04"
         }
@@ -97,26 +98,35 @@ struct DaySchool: Sendable {
     /// Every class has two lessons a day. The two grades of the класс-комплект have different subjects at each hour.
     private func openLessons() async throws {
         let bells: NamedRows = try NamedRows(
-            "number,starts,ends,shift", ["1,08:30,09:15,1", "2,09:25,10:10,1", "1,13:30,14:15,2", "2,14:25,15:10,2"])
+            "number,starts,ends,shift",
+            ["1,08:30,09:15,1", "2,09:25,10:10,1", "3,10:20,11:05,1", "1,13:30,14:15,2", "2,14:25,15:10,2", "3,15:20,16:05,2"])
         let terms: NamedRows = try NamedRows(
             "name,starts,ends", (0..<3).map { "\($0 + 1) триместр,\(monday + $0 * 35),\(monday + ($0 * 35 + 25))" })
-        var lines: [String] = []
+        let weekdays: [String] = ["mon", "tue", "wed", "thu", "fri", "sat"]
+        var lines: [String] = (plan.divided?.days ?? []).enumerated().map { group, day in
+            let home: Int = plan.divided?.schoolClass ?? 0
+            return "\(Self.name(of: home)),\(weekdays[day]),\(DayPlan.dividedLesson),Труд,T\(Self.teacher(of: home)),20,\(group + 1)"
+        }
         for schoolClass in DayPlan.classes {
             let teacher: Int = Self.teacher(of: schoolClass)
-            for (day, weekday) in ["mon", "tue", "wed", "thu", "fri", "sat"].enumerated() where plan.isInTimetable(schoolClass, on: day) {
+            for (day, weekday) in weekdays.enumerated() where plan.isInTimetable(schoolClass, on: day) {
                 lines += DayPlan.lessons.map { number in
                     let subject: String = (schoolClass + number).isMultiple(of: 2) ? "Математика" : "Русский язык"
-                    return "\(Self.name(of: schoolClass)),\(weekday),\(number),\(subject),T\(teacher),1\(teacher)"
+                    return "\(Self.name(of: schoolClass)),\(weekday),\(number),\(subject),T\(teacher),1\(teacher),"
                 }
             }
         }
-        let timetable: NamedRows = try NamedRows("class,day,number,subject,teacher,room", lines)
-        try await portal.at("journal") { tx, _ in
+        let timetable: NamedRows = try NamedRows("class,day,number,subject,teacher,room,group", lines)
+        try await portal.at("journal") { tx, outbox in
             let reports = [
                 try ImportBells(table: bells).run(school: school, in: tx), try ImportTerms(table: terms).run(school: school, in: tx),
                 try ImportTimetable(table: timetable).run(school: school, at: now, in: tx),
             ]
             expectEqual(reports.flatMap(\.bad), [])
+            let groups: [UUID] = try tx.rows("select id from study_group where kind = 'subgroup' order by title", as: UUID.self)
+            if let home = plan.divided?.schoolClass { _ = try GroupPeople.join(pupils[home * 2], groups[1], from: monday, in: tx) }
+            try GroupStates.changed(Set(groups), in: tx)
+            try GroupStates.tell(in: tx, outbox: outbox)
         }
         try await head().submit("\(journal)/school-year/shifts", Self.field("late", plan.lateClasses.map { classes[$0] }))
         guard let (schoolClass, day) = plan.lateOnce else { return }
@@ -132,6 +142,7 @@ struct DaySchool: Sendable {
         try await portal.carry()
         try await portal.at("access") { tx, outbox in
             _ = try RegisterDevice(school: school, name: "hall", place: "Главный вход", direction: nil).run(in: tx, outbox: outbox)
+            try EarlyLeaveRule.set(lastGrade: 11, at: school, in: tx)
             for pupil in DayPlan.pupils where pupil != plan.pupilWithoutCard {
                 let written: String = Self.card(of: pupil)
                 try AssignCard(person: pupils[pupil], number: CardNumber(written), written: written, kind: .serviceCard)

@@ -31,6 +31,7 @@ import Testing
         "ledger.certificate-claims identity.certificate.printed.v1": "keeps every number",
         "ledger.cash-sales canteen.cash-sale.changed.v1": "books a sale and its undoing once each",
         "ledger.cash-sales canteen.cash-share.changed.v1": "books the cash and its return once each",
+        "journal.purchases canteen.cash-sale.changed.v1": "notes a sale and its undoing once each",
         "ledger.charges ledger.charge.v1": "decides a charge and books the cash in it once",
         "notifier.pickups journal.pickup-permission.changed.v1": "tells of a permission and of its withdrawal once each",
         "ledger.erasures identity.person.erased.v1": "deletes",

@@ -22,7 +22,7 @@ import Testing
         BankDetailsChanged.name: "kbk", CompensationChanged.name: "owed",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "files", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
-        SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacher", CardChanged.name: "changedAt",
+        SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacherIDs", CardChanged.name: "changedAt",
     ]
 
     /// Their revision adds no field. It keeps them from asking an older owner, whose catalogue does not let them hear the state.

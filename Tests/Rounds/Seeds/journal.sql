@@ -51,6 +51,10 @@ select put('submission_setting', 'quota_bytes', '1000'), put('submission_file');
 -- served: ended and version = 2 from gradebook_reminder where id = own()
 select put('gradebook_reminder', 'year', '2019', 'part', 'year');
 
+-- round ReportPresence fails in stale_presence
+-- served: count(*) = 0 from stale_presence where school_id = own()
+select put('stale_presence');
+
 -- round PublishAverages fails in stale_average
 -- served: count(*) = 0 from stale_average where person_id = own()
 select put('stale_average');

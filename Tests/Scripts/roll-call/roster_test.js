@@ -39,6 +39,15 @@ Deno.test("the roll call waits for those who are inside, have just left, or whos
   assert.deepEqual(groups[0].people.map(({ note }) => note), ["", "not in", "left", "not in", ""]);
 });
 
+Deno.test("a sighting adds its person with the evidence, and says nothing of the others", () => {
+  const seen = person("seen", { seen: { from: beganAt, until: beganAt + 1 }, reason: "a mark" });
+  const over = person("over", { seen: { from: beganAt - 9, until: beganAt }, reason: "a mark" });
+  const { missing, groups } = roster([inside, seen, over]);
+  assert.deepEqual(missing, ["inside", "seen", "guest"]);
+  assert.deepEqual(groups[0].people.map(({ note }) => note), ["", "a mark", "not in"]);
+  assert.deepEqual(roster([seen, home]).missing, ["seen", "home", "guest"]);
+});
+
 Deno.test("with a list of half an hour ago it waits for the whole school", () => {
   assert.deepEqual(roster([inside, home], { now: beganAt - 30 * 60000 }).missing, ["inside", "home", "guest"]);
   assert.deepEqual(roster([inside, home], { now: beganAt - 30 * 60000 + 1 }).missing, ["inside", "guest"]);

@@ -77,7 +77,8 @@ extension GuardDesk {
 
     private static func find(_ typed: String, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [Found] {
         let search = try GateSearch(typed, at: school, on: visit.today, in: tx)
-        let inside = try Presence.inside(school: school, on: visit.today, in: tx)
+        let present = try PeopleInside(at: school, on: visit.today, now: max(visit.now, Date()), in: tx)
+        let inside: [UUID: Date] = present.since
         func state(_ since: Date?) -> String {
             since.map { visit.tr("at school since %@", visit.format.time($0)) } ?? visit.tr("not in the building")
         }
@@ -85,7 +86,8 @@ extension GuardDesk {
             Found(
                 id: person.id.text, name: person.listedName ?? visit.tr("Name not known"),
                 group: visit.group(of: person),
-                isInside: inside[person.id] != nil, state: state(inside[person.id]),
+                isInside: inside[person.id] != nil,
+                state: present.sightings[person.id]?.words(for: visit) ?? state(inside[person.id]),
                 address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]))
         }
         let visitors = try Visitor.all(at: school, on: visit.today, in: tx).filter { search.fits($0.facts.name) }.map { visitor in

@@ -46,8 +46,9 @@ extension InsideList {
     init(of record: SchoolRecord?, for visit: Visit, in tx: borrowing Transaction) throws {
         let school = try visit.uuid("school")
         let today = visit.today
+        let present = try PeopleInside(at: school, on: today, now: max(visit.now, Date()), in: tx)
         let read = (
-            inside: try Presence.inside(school: school, on: today, in: tx),
+            inside: present.since,
             keepsCards: try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: today, in: tx) == .allowed,
             byHand: try Presence.letInByHand(school: school, on: today, in: tx),
             visitors: try Visitor.inside(school: school, on: today, in: tx),
@@ -89,8 +90,9 @@ extension InsideList {
         let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
         withoutGate = ungated.map(\.description).joined(separator: ", ")
         gateGap = try Self.words(for: GateGaps.of(school: school, at: visit.now, in: tx), at: record, visit)
-        /// Since when somebody is there, whether a guard says so and no gate, and in which of several buildings.
+        /// Since when somebody is there, who says so if no gate does, and in which of several buildings.
         func since(_ time: Date, _ person: UUID) -> String {
+            if let sighting = present.sightings[person] { return sighting.words(for: visit) }
             let text: String = read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
             return buildings[person].map { "\(text), \($0)" } ?? text
         }

@@ -62,7 +62,8 @@ extension ByHandPage {
             (
                 found: asked.isEmpty ? nil : try Reader.find(asked, at: school, on: today, in: tx),
                 last: try last.flatMap { try Reader.these([$0], at: school, on: today, in: tx)[$0] },
-                inside: try Presence.inside(school: school, on: today, in: tx),
+                inside: try PeopleInside(at: school, on: today, now: visit.now, in: tx),
+                entered: try Presence.inside(school: school, on: today, in: tx),
                 buildings: try Directory.school(school, in: tx)?.buildings ?? []
             )
         }
@@ -98,12 +99,14 @@ extension ByHandPage {
         let out = Way(value: "left", title: visit.tr("Goes out"))
         let shown = errors.messages.isEmpty ? here : []
         found = shown.map { person -> Somebody in
-            let since = read.inside[person.id]
-            // Where he is now says nothing of an earlier hour.
-            let ways = earlier == nil ? [since == nil ? into : out] : [into, out]
+            let since = read.inside.since[person.id]
+            // Where he is now says nothing of an earlier hour. Where the gates and the sightings differ, either passage may be missing.
+            let isCertain: Bool = earlier == nil && (since == nil) == (read.entered[person.id] == nil)
+            let ways = isCertain ? [since == nil ? into : out] : [into, out]
+            let sighting: String? = read.inside.sightings[person.id]?.words(for: visit)
             return Somebody(
                 id: person.id.text, name: visit.name(person),
-                state: since.map { visit.tr("at school since %@", visit.format.time($0)) }, ways: ways,
+                state: sighting ?? since.map { visit.tr("at school since %@", visit.format.time($0)) }, ways: ways,
                 cards: person.isPupil && !person.isFinishingDay ? Routes.address("/access/children/{child}/cards", person.id) : nil)
         }
         hasFound = !found.isEmpty

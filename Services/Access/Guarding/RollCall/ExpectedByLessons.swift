@@ -44,19 +44,15 @@ struct ExpectedByLessons: Sendable {
         let lessons: [UUID: [PupilsDay.Lesson]] = hours.reduce(into: [:]) { found, row in
             if !calendar.learningDay(day, of: row.0).isAtHome { found[row.0] = row.1.value }
         }
-        let gone: Set<UUID> = try Attending.leftEarlier(school.id, than: day, in: tx)
-        let pupils: [ChildRecord] = try Attending.pupils(at: school.id, on: day, in: tx).filter { pupil in
-            guard let home = pupil.classID, hasMeetings || lessons[home] != nil, !gone.contains(pupil.id) else { return false }
-            return !calendar.learningDay(day, of: home, pupil: pupil.id).isAtHome
+        let moves: [UUID: DayPlaces] = try Directory.moves(at: school.id, on: day, in: tx).reduce(into: [:]) { $0[$1.pupilID] = $1 }
+        let attending: [ChildRecord] = try Attending.pupils(at: school.id, on: day, in: tx)
+        let pupils: [ChildRecord] = attending.filter { pupil in
+            guard let home = pupil.classID, hasMeetings || lessons[home] != nil else { return false }
+            return moves[pupil.id]?.finishing(at: school.id)?.move != .earlierDeparture
+                && !calendar.learningDay(day, of: home, pupil: pupil.id).isAtHome
         }
-        let moves: [(UUID, UUID, UUID)] = try tx.rows(
-            "select person_id, former_id, next_id from \(Directory.daysOfMoves) m where school_id = \(school.id) and day = \(day)",
-            as: UUID.self, UUID.self, UUID.self)
-        let moved: Set<UUID> = Set(moves.map { $0.0 })
-        let later: [UUID: UUID] = moves.filter { calendar.attendsLaterShift($0.0, movedFrom: $0.1, to: $0.2, on: day) }
-            .reduce(into: [:]) { $0[$1.0] = $1.2 }
         let staff: [PersonRecord] = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools), in: tx)
-        let holders: Set<UUID> = Set(pupils.map(\.id) + staff.map(\.id)).union(later.keys)
+        let holders: Set<UUID> = Set(pupils.map(\.id) + staff.map(\.id)).union(moves.keys)
         let cards: [UUID: [Card]] = try Card.open(of: Array(holders), in: tx)
         let unwatched: [UUID: Reason] = try Self.unwatchedBuildings(of: school, at: moment, in: tx)
         func reason(for person: UUID, in building: UUID) -> Reason? {
@@ -66,16 +62,14 @@ struct ExpectedByLessons: Sendable {
         var minutes: [UUID: [UUID: [Range<Int>]]] = [:]
         let unseen: [ChildRecord] = pupils.filter { reason(for: $0.id, in: school.buildingID(of: $0)) != nil }
         let afternoons: [UUID: Afternoon] = try Afternoon.of(hasMeetings ? pupils.map(\.id) : [], at: school.id, on: day, in: tx)
-        let begun: [UUID: UUID] = unseen.reduce(into: [:]) { $0[$1.id] = $1.classID }
-        let own: [UUID: [Range<Int>]] = try Self.minutes(
-            of: begun, moved: moved, left: moved, lessons, afternoons, calendar.curricula, at: school.id, on: day, in: tx)
-        for pupil in unseen { minutes[school.buildingID(of: pupil), default: [:]][pupil.id] = own[pupil.id] }
-        // The later shift is a day by itself: it has its own marks, and may be in another building.
-        let unseenLater: [UUID: UUID] = later.filter { reason(for: $0.key, in: school.buildingID(ofClass: $0.value)) != nil }
-        let ownLater: [UUID: [Range<Int>]] = try Self.minutes(
-            of: unseenLater, moved: moved, left: [], lessons, [:], calendar.curricula, at: school.id, on: day, in: tx)
-        for (pupil, next) in unseenLater {
-            minutes[school.buildingID(ofClass: next), default: [:]][pupil, default: []].append(contentsOf: ownLater[pupil] ?? [])
+        var places: [UUID: DayPlaces] = moves
+        for pupil in unseen where moves[pupil.id] == nil {
+            places[pupil.id] = pupil.classID.map { DayPlaces(of: pupil.id, on: day, in: .init(schoolID: school.id, classID: $0)) }
+        }
+        let byClass: [UUID: [PupilsDay.Lesson]] = hours.reduce(into: [:]) { $0[$1.0] = $1.1.value }
+        let known = LessonsOfDay(school: school.id, day: day, byClass: byClass, calendar: calendar)
+        for part in try known.minutes(of: Array(places.values), afternoons, in: tx) {
+            minutes[school.buildingID(ofClass: part.classID), default: [:]][part.pupil, default: []] += part.minutes
         }
         let groups: Set<UUID> = Set(afternoons.values.flatMap(\.meetings).compactMap(\.groupID))
         let leaders: [UUID: [GroupTeacher]] = try Directory.teachers(of: Array(groups), on: day, in: tx)
@@ -139,63 +133,11 @@ struct ExpectedByLessons: Sendable {
             }
         }
     }
-
-    /// Returns each pupil's minutes at school by his own lessons and groups, his parents' notes, his trips and his teachers' marks.
-    ///
-    /// - Parameters:
-    ///   - pupils: the class of each pupil.
-    ///   - moved: those who change class on this day, and may have marks in both.
-    ///   - left: those for whom `pupils` names the former class, where they keep their subgroups of the day before.
-    private static func minutes(
-        of pupils: [UUID: UUID], moved: Set<UUID>, left: Set<UUID>, _ lessons: [UUID: [PupilsDay.Lesson]],
-        _ afternoons: [UUID: Afternoon], _ curricula: Curricula, at school: UUID, on day: Day, in tx: borrowing Transaction
-    ) throws -> [UUID: [Range<Int>]] {
-        guard !pupils.isEmpty else { return [:] }
-        let ids: [UUID] = Array(pupils.keys)
-        let dividedClasses: Set<UUID> = Set(lessons.filter { $0.value.contains { $0.groupID != nil } }.keys)
-        let divided: [UUID] = pupils.filter { dividedClasses.contains($0.value) }.map(\.key)
-        let groups: [UUID: [UUID: String]] = try Directory.groups(beside: divided, on: day, in: tx)
-        let former: [UUID: [UUID: String]] = try Directory.groups(beside: divided.filter { left.contains($0) }, on: day - 1, in: tx)
-        var days: [UUID: PupilsDay] = [:]
-        for (pupil, home) in pupils {
-            let all: [PupilsDay.Lesson] = lessons[home] ?? []
-            let own: [UUID: String] = (left.contains(pupil) ? former[pupil] : groups[pupil]) ?? [:]
-            days[pupil] = PupilsDay(lessons: all.filter { lesson in lesson.groupID.map { own[$0] != nil } ?? true })
-            days[pupil]?.follow(curricula, of: pupil, on: day)
-            days[pupil]?.afternoon = afternoons[pupil] ?? Afternoon()
-        }
-        let notes: [(UUID, JSON<PupilsDay.Absence>)] = try tx.rows(
-            """
-            select person_id, \(PupilsDay.Absence.json) from noted_absence n
-            where school_id = \(school) and until_on >= \(day) and from_on <= \(day) and not ended
-            """, as: UUID.self, JSON<PupilsDay.Absence>.self)
-        for (person, note) in notes { days[person]?.absences.append(note.value) }
-        for place in try TripPlace.of(school: school, on: day, in: tx) {
-            days[place.personID]?.trips.append(
-                PupilsDay.Trip(leaves: place.from == day ? place.leavesAt : nil, returns: place.until == day ? place.returnsAt : nil))
-        }
-        let noted: [(UUID, Int, Bool, UUID?)] = try tx.rows(
-            """
-            select person_id, lesson_number, is_absent, lesson_id from noted_attendance
-            where person_id = any(\(ids)) and day = \(day) and is_absent is not null
-            """, as: UUID.self, Int.self, Bool.self, UUID?.self)
-        var marks: [UUID: [Int: Bool]] = [:]
-        for (person, number, isAbsent, lesson) in noted {
-            // Two classes number their lessons alike. Where the mark or the lesson has no ID, the number decides.
-            if moved.contains(person), let lesson {
-                let own: [PupilsDay.Lesson] = days[person]?.lessons ?? []
-                guard own.contains(where: { $0.id == nil || $0.id == lesson }) else { continue }
-            }
-            let wasAbsent: Bool = marks[person]?[number] ?? true
-            marks[person, default: [:]][number] = wasAbsent && isAbsent
-        }
-        return days.reduce(into: [:]) { $0[$1.key] = $1.value.minutesAtSchool(marks: marks[$1.key] ?? [:]) }
-    }
 }
 
 extension RollCall {
     /// How long after its start a roll call can still learn whom lessons placed in the building: copies of marks are kept no longer.
-    private static let lessonsKnown: TimeInterval = 2 * 86_400
+    static let lessonsKnown: TimeInterval = 2 * 86_400
 
     /// Stores whom lessons placed in the building, once for each recent roll call of a school.
     ///

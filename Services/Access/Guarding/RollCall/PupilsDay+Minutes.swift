@@ -15,7 +15,7 @@ extension PupilsDay {
         for (place, lesson) in ordered.enumerated() {
             let before: Lesson? = place > 0 ? ordered[place - 1] : nil
             let isAbsent: Bool = marks[lesson.number] ?? before.flatMap { marks[$0.number] } ?? false
-            guard !isAbsent, !absences.contains(where: { $0.covers(lesson) }) else { continue }
+            guard !isAbsent, !isExcused(from: lesson) else { continue }
             let from: Int = min(before?.ends.minutes ?? lesson.starts.minutes - Self.minutesAroundLessons, lesson.starts.minutes)
             let until: Int = max(from, lesson.ends.minutes + (place == ordered.count - 1 ? Self.minutesAroundLessons : 0))
             if let last = spans.last, from <= last.upperBound {
@@ -32,7 +32,7 @@ extension PupilsDay {
     /// Returns the minutes of his groups until he is released. A short wait after his lessons goes with the group.
     private func minutesInGroups(after lessons: [Range<Int>]) -> [Range<Int>] {
         meetings.compactMap { meeting in
-            guard !absences.contains(where: { $0.covers(meeting) }) else { return nil }
+            guard !isExcused(from: meeting) else { return nil }
             let begins: Int = meeting.starts.minutes - Self.minutesAroundLessons
             let waits: Int? = lessons.map(\.upperBound).last { $0 <= begins && begins - $0 <= Self.minutesBeforeLessons }
             let from: Int = waits ?? begins

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Everybody who might be in the building, by class, with each person's whereabouts according to the gates and the lessons.
+/// Everybody who might be in the building, by class, with each person's whereabouts according to the gates, lessons and sightings.
 struct Roll: Sendable {
     struct Somebody: Sendable {
         let id: UUID
@@ -17,19 +17,30 @@ struct Roll: Sendable {
         let isGuest: Bool
         /// The hours in which lessons place the person here, where no gate can tell.
         var byLessons: ExpectedByLessons.Entry?
+        /// The sighting that places the person here without an entry.
+        var bySighting: ExpectedBySightings.Entry?
+        /// The passage by which the person is inside.
+        var entry: Whereabouts.Last?
         /// Whether nothing says which of the school's buildings the person has entered, as with a visitor.
         var isInAnyBuilding: Bool = false
 
         /// Whether the roll call waits for this person.
         /// Passing the turnstile outwards does not prove reaching the others.
-        func isExpected(at call: RollCall) -> Bool { wasInside(at: call) || byLessons != nil }
+        func isExpected(at call: RollCall) -> Bool { isDue(at: call) || bySighting != nil }
+
+        /// Whether gates or lessons place the person here. A sighting says nothing of the others, so only these show that a roll is whole.
+        func isDue(at call: RollCall) -> Bool { wasInside(at: call) || byLessons != nil }
 
         func wasInside(at call: RollCall) -> Bool { isInside || (leftAt ?? .distantPast) >= call.beganAt - RollCall.lead }
 
-        /// Returns why the person is on the roll without a passage into this building.
-        func reason(for visit: Visit) -> String? {
-            if isInAnyBuilding, isInside { return visit.tr("may be in another building") }
-            return isInside ? nil : byLessons?.reason.words(for: visit)
+        /// Returns the evidence by which the person is on the roll.
+        func reason(for visit: Visit, _ zone: SchoolZone) -> String? {
+            guard isInside else { return bySighting?.evidence.words(for: visit) ?? byLessons?.reason.words(for: visit) }
+            if isInAnyBuilding { return visit.tr("may be in another building") }
+            return entry.map { entry in
+                let words: String = PresenceRecord(.entry, at: entry.time, zone).words(for: visit)
+                return entry.isByHand ? visit.tr("%@, by hand", words) : words
+            }
         }
     }
 
@@ -44,11 +55,12 @@ struct Roll: Sendable {
     /// - Parameters:
     ///   - building: nil for the whole school.
     ///   - byLessons: the people whom lessons place in the building.
+    ///   - sighted: the people whom sightings place in the building.
     ///   - past: a roll call that is over, for the roll as it was at its end; nil for the roll of now.
     ///   - ticked: people to be named, even if they have left the school since.
     init(
-        of school: SchoolRecord, building: UUID?, byLessons: [UUID: ExpectedByLessons.Entry], past: RollCall? = nil,
-        ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction
+        of school: SchoolRecord, building: UUID?, byLessons: [UUID: ExpectedByLessons.Entry], sighted: [UUID: ExpectedBySightings.Entry],
+        past: RollCall? = nil, ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction
     ) throws {
         let moment = past?.overAt ?? visit.now
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
@@ -57,10 +69,10 @@ struct Roll: Sendable {
         let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, pupils: pupils.map(\.id), in: tx)
         let inside: Set<UUID> = gates.inside(building)
         let leftAt: [UUID: Date] = gates.leftAt(building)
-        let named: Set<UUID> = inside.union(leftAt.keys).union(ticked).union(byLessons.keys)
+        let named: Set<UUID> = inside.union(leftAt.keys).union(ticked).union(byLessons.keys).union(sighted.keys)
         // So is a pupil who began the day at another school, and one whose order is dated back.
         let away: Set<UUID> = gates.elsewhere.union(try Attending.leftEarlier(school.id, than: days.upperBound, in: tx))
-        let seen: Set<UUID> = inside.union(leftAt.filter { school.zone.day(of: $0.value) == days.upperBound }.keys)
+        let seen: Set<UUID> = inside.union(leftAt.filter { school.zone.day(of: $0.value) == days.upperBound }.keys).union(sighted.keys)
         pupils.removeAll { away.contains($0.id) && !seen.contains($0.id) && !ticked.contains($0.id) && byLessons[$0.id] == nil }
         let ofOtherBuildings: Set<UUID> = Set(pupils.filter { building != nil && school.buildingID(of: $0) != building }.map(\.id))
         pupils.removeAll { ofOtherBuildings.contains($0.id) && !named.contains($0.id) }
@@ -73,7 +85,8 @@ struct Roll: Sendable {
             let isInside = inside.contains(id)
             return Somebody(
                 id: id, name: name, isInside: isInside, leftAt: isInside ? nil : leftAt[id],
-                isGuest: others.contains(id) || ofOtherBuildings.contains(id), byLessons: byLessons[id])
+                isGuest: others.contains(id) || ofOtherBuildings.contains(id), byLessons: byLessons[id], bySighting: sighted[id],
+                entry: gates.entry(of: id))
         }
 
         let earlier = past == nil ? [:] : try Self.classes(of: pupils, at: school.id, on: days.upperBound, in: tx)

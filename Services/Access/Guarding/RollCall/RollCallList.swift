@@ -18,7 +18,9 @@ struct RollCallList: Codable, Sendable {
         var isWithheld: Bool?
         /// The hours in which lessons place the person here, where no gate can tell.
         var hours: [Hours]?
-        /// Why the person is expected without a passage into this building.
+        /// The hours in which a sighting places the person here.
+        var seen: Hours?
+        /// The evidence by which the person is expected.
         var reason: String?
     }
 
@@ -121,20 +123,25 @@ extension RollCallList {
         let sight = try RollSight(of: visit.viewer, at: school.id, on: school.zone.day(of: visit.now), isAlarm: isAlarm, in: tx)
         let unwatched: [UUID: ExpectedByLessons.Reason] = try ExpectedByLessons.unwatchedBuildings(of: school, at: visit.now, in: tx)
         let usual: UUID = try RollCallSchool.usualBuilding(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
-        let taughtToday = try TaughtGroup.all(of: visit.viewer.personID, at: school, on: school.zone.day(of: visit.now), in: tx)
+        let taughtToday: [TaughtGroup] = try TaughtGroup.today(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
         var today: ExpectedByLessons?
+        var seenToday: ExpectedBySightings?
         var parts: [Building] = []
         for id in [usual] + school.buildings.map(\.id).filter({ $0 != usual }) {
             let last: RollCall? = calls.last { $0.concerns(id, of: school) && visit.now < $0.beganAt + RollCall.longest }
             let running: RollCall? = last?.endedAt == nil ? last : nil
-            if running == nil, today == nil { today = try ExpectedByLessons(at: school, visit.now, in: tx) }
+            if running == nil, today == nil {
+                today = try ExpectedByLessons(at: school, visit.now, in: tx)
+                seenToday = try ExpectedBySightings(at: school, visit.now, in: tx)
+            }
             let byLessons: [UUID: ExpectedByLessons.Entry] = try running?.expected(at: school.id, in: tx) ?? today?.people[id] ?? [:]
             let ticks: [RollCallTick] = try running?.ticks(at: school.id, in: tx) ?? []
             let roll: Roll = try Roll(
                 of: school, building: school.buildings.isEmpty ? nil : running.map(\.building) ?? id, byLessons: byLessons,
+                sighted: running?.sighted(at: school, now: visit.now, in: tx) ?? seenToday?.people[id] ?? [:],
                 ticked: Set(ticks.filter { $0.typedName == nil }.map(\.person)), for: visit, in: tx)
             var part: Building = Building(
-                building: id.text, buildingName: school.nameOfBuilding(id), groups: Self.groups(of: roll, sight, for: visit))
+                building: id.text, buildingName: school.nameOfBuilding(id), groups: Self.groups(of: roll, sight, school.zone, for: visit))
             if unwatched[id] != nil || byLessons.values.contains(where: { $0.reason != .noCard }) { part.isByLessons = true }
             // Where a working gate would have shown her entry, the timetable does not lead her phone into another building.
             if id == usual || unwatched[id] != nil { part.taught = Self.taught(taughtToday.filter { $0.building == id }) }
@@ -168,18 +175,17 @@ extension RollCallList {
         }
     }
 
-    private static func groups(of roll: Roll, _ sight: RollSight, for visit: Visit) -> [Group] {
-        roll.groups.compactMap { group in
+    private static func groups(of roll: Roll, _ sight: RollSight, _ zone: SchoolZone, for visit: Visit) -> [Group] {
+        func hours(_ range: Range<Date>) -> Hours { Hours(from: milliseconds(range.lowerBound), until: milliseconds(range.upperBound)) }
+        return roll.groups.compactMap { group in
             let people = group.people.compactMap { one -> Somebody? in
                 guard sight.includes(one.id) else {
                     return one.isGuest ? nil : Somebody(id: one.id.text, name: one.name, isInside: false, leftAt: nil, isWithheld: true)
                 }
-                let hours: [Hours]? = one.byLessons?.hours.map {
-                    Hours(from: milliseconds($0.lowerBound), until: milliseconds($0.upperBound))
-                }
                 return Somebody(
-                    id: one.id.text, name: one.name, isInside: one.isInside, leftAt: one.leftAt.map(milliseconds), hours: hours,
-                    reason: one.reason(for: visit))
+                    id: one.id.text, name: one.name, isInside: one.isInside, leftAt: one.leftAt.map(milliseconds),
+                    hours: one.byLessons?.hours.map(hours), seen: one.bySighting.map { hours($0.hours) },
+                    reason: one.reason(for: visit, zone))
             }
             return people.isEmpty ? nil : Group(id: group.id, name: group.name, people: people)
         }

@@ -106,7 +106,10 @@ struct RollCallMarks: Codable, Sendable, Equatable {
                 where s.school_id = \(school) and s.id = sent.id
                 """)
         }
-        if let record { try RollCall.noteExpected(at: record, now: now, in: tx) }
+        if let record {
+            try RollCall.noteExpected(at: record, now: now, in: tx)
+            try RollCall.noteSighted(at: record, now: now, in: tx)
+        }
         try mergeTicks(at: school, from: sender, now: now, in: tx)
     }
 
@@ -132,7 +135,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
             """)
     }
 
-    /// Returns the people among these who study or work at the school, visit it, have passed its gates or finished a day there.
+    /// Returns the people among these who study or work at the school, visit it, have been seen at it or finished a day there.
     private static func known(_ people: Set<UUID>, at school: UUID, in tx: borrowing Transaction) throws -> Set<UUID> {
         let own = try Reader.these(Array(people), at: school, in: tx).values.filter { !$0.hasLeft }.map(\.id)
         let others = Array(people.subtracting(own))
@@ -141,9 +144,10 @@ struct RollCallMarks: Codable, Sendable, Equatable {
             """
             select id from visitor where id = any(\(others)) and school_id = \(school)
             union select person_id from passage where person_id = any(\(others)) and school_id = \(school)
-            union select b.person_id from \(Directory.begunDays) b where b.person_id = any(\(others)) and b.school_id = \(school)
+            union select person_id from noted_presence where person_id = any(\(others)) and school_id = \(school)
             """, as: UUID.self)
-        return Set(own + guests)
+        let moves: [DayPlaces] = try Directory.moves(of: others, during: DayRange(from: nil, until: nil), in: tx)
+        return Set(own + guests + moves.filter { $0.finishing(at: school) != nil }.map(\.pupilID))
     }
 
     /// Returns a typed name trimmed, shortened and without control characters; nil when nothing is left.

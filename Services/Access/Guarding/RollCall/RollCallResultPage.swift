@@ -76,7 +76,7 @@ extension RollCallResultPage {
         missing = read.roll.groups.compactMap { one in
             let people = one.people.filter { isMissing($0) && read.sight.includes($0.id) }.map { person in
                 let exit: Date? = person.wasInside(at: call) ? person.leftAt : nil
-                let note: String? = exit.map { visit.tr("went out at %@", format.time($0)) } ?? person.reason(for: visit)
+                let note: String? = exit.map { visit.tr("went out at %@", format.time($0)) } ?? person.reason(for: visit, read.school.zone)
                 return Somebody(id: person.id.text, name: person.name, note: note ?? "")
             }
             return group(one.id, one.name, people)
@@ -100,7 +100,7 @@ extension RollCallResultPage {
         summary = visit.tr("Not ticked: %@. Came out: %@.", all.count(where: isMissing), all.count { ticked[$0.id] != nil } + typed.count)
         isUnknown =
             read.wasEmpty
-            || !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
+            || !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isDue(at: call) } }
         let isRunning = call.isRunning(at: visit.now)
         isFolded = !isRunning && missing.flatMap(\.people).count > Self.maximumUnfolded
         ticks = isRunning ? Routes.address("/access/roll-calls/{call}/ticks", call.id) : nil
@@ -125,8 +125,8 @@ extension RollCallResultPage {
         return Read(
             school: school, call: call,
             roll: try Roll(
-                of: school, building: call.building, byLessons: byLessons, past: call.isRunning(at: visit.now) ? nil : call,
-                ticked: named, for: visit, in: tx),
+                of: school, building: call.building, byLessons: byLessons, sighted: call.sighted(at: school, now: visit.now, in: tx),
+                past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
             sight: try RollSight(
                 of: visit.viewer, at: id, on: school.zone.day(of: visit.now), isAlarm: call.isRunning(at: visit.now), in: tx),
             ticks: ticks,

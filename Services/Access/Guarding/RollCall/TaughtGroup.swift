@@ -7,7 +7,7 @@ import Postgres
 /// The pupils whom a teacher has in one lesson or meeting. Her phone opens on them if a roll call begins in these hours.
 struct TaughtGroup: Sendable {
     let building: UUID
-    let hours: Range<Date>
+    var hours: Range<Date>
     let name: String
     /// The class's name, if she has all of it.
     let wholeClass: ClassName?
@@ -35,6 +35,24 @@ struct TaughtGroup: Sendable {
             }
         }
         return found.sorted { ($0.hours.lowerBound, $0.name) < ($1.hours.lowerBound, $1.name) }
+    }
+
+    /// Returns a teacher's groups of today. The one that ends her day lasts until night while children are on her door list.
+    static func today(of person: UUID, at school: SchoolRecord, now: Date, in tx: borrowing Transaction) throws -> [TaughtGroup] {
+        let day: Day = school.zone.day(of: now)
+        var groups: [TaughtGroup] = try all(of: person, at: school, on: day, in: tx)
+        let end: Date? = groups.map(\.hours.upperBound).max()
+        let last: [Int] = groups.indices.filter { groups[$0].wholeClass == nil && groups[$0].hours.upperBound == end }
+        guard !last.isEmpty else { return groups }
+        let records: JSON<[PresenceRecord]>? = try tx.first(
+            """
+            select records from noted_presence
+            where school_id = \(school.id) and day = \(day) and list_id = \(school.id) and person_id = \(person)
+            """, as: JSON<[PresenceRecord]>.self)
+        let evidence: PresenceRecord? = Sightings(records?.value ?? [], dayEndsAt: nil).expectation(at: school.zone.second(of: now))?.record
+        guard evidence?.kind == .doorList || evidence?.kind == .awaitedAtDoor else { return groups }
+        for index in last { groups[index].hours = groups[index].hours.lowerBound..<school.zone.start(of: day + 1) }
+        return groups
     }
 
     /// Returns a teacher's lessons and meetings, each with its class or group. A lesson of several classes stands once.
@@ -67,9 +85,13 @@ extension PupilsDay {
     /// Returns a teacher's lessons and meetings. A meeting names only a substitute; without one, its group's teachers hold it.
     func part(taughtBy teacher: PersonRecord, _ leaders: [UUID: [GroupTeacher]], at school: UUID) -> PupilsDay {
         let keys: [UUID] = [teacher.name.initials, teacher.name.full].map { Lesson.key(ofTeacher: $0, at: school) }
-        var taught = PupilsDay(lessons: lessons.filter { $0.teachers?.contains(where: keys.contains) == true })
+        /// Nil if the lesson names nobody.
+        func isNamed(in lesson: Lesson) -> Bool? {
+            lesson.teacherIDs?.contains(teacher.id) ?? lesson.teachers?.contains(where: keys.contains)
+        }
+        var taught = PupilsDay(lessons: lessons.filter { isNamed(in: $0) == true })
         taught.afternoon.meetings = afternoon.meetings.filter { meeting in
-            if let substitutes = meeting.teachers { return substitutes.contains(where: keys.contains) }
+            if let isSubstitute = isNamed(in: meeting) { return isSubstitute }
             return meeting.groupID.flatMap { leaders[$0] }?.contains { $0.personID == teacher.id } == true
         }
         return taught

@@ -66,6 +66,9 @@ struct Whereabouts {
     /// Returns who is inside a building, by the gate that each has passed; nil means the whole school.
     func inside(_ building: UUID?) -> Set<UUID> { inside.filter { isOf(building, last[$0]) } }
 
+    /// Returns the entry by which somebody is inside, if it was today's or yesterday's last passage.
+    func entry(of person: UUID) -> Last? { last[person].flatMap { $0.hasLeft ? nil : $0 } }
+
     /// Returns when people left a building, if that is their last known passage; nil means the whole school.
     func leftAt(_ building: UUID?) -> [UUID: Date] { last.filter { $0.value.hasLeft && isOf(building, $0.value) }.mapValues(\.time) }
 

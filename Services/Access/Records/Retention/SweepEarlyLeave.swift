@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Service
 
-/// Deletes permissions to leave early after their term, and the copies of past lessons, notes, marks of attendance, pickups and trips.
+/// Deletes permissions to leave early after their term, and the copies of past lessons, notes, attendance, sightings, pickups and trips.
 struct SweepEarlyLeave: ScheduledJob {
     static let name = "old permissions to leave early"
 
@@ -31,6 +31,7 @@ struct SweepEarlyLeave: ScheduledJob {
         count += try await database.execute("delete from trip_place where until_on < \(today - Self.copyDays)")
         count += try await database.execute("delete from noted_pickup where day < \(today - Self.copyDays)")
         count += try await database.execute("delete from noted_attendance where day < \(today - WhenHoursChange.attendanceDays)")
+        count += try await database.execute("delete from presence_report where day < \(today - WhenHoursChange.attendanceDays)")
         if let permissionDays { count += try await database.execute("delete from leave_permission where day < \(today - permissionDays)") }
         return count
     }

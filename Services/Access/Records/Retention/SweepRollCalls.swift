@@ -1,9 +1,13 @@
 import Configuration
+import Directory
 import Foundation
+import Kernel
 import Postgres
 import Service
 
 /// Deletes roll calls and their ticks after their term or, if it is shorter, that of the passages they rely on.
+///
+/// It also stores the sightings of recent roll calls, whose copies will be deleted in a few days.
 struct SweepRollCalls: ScheduledJob {
     static let name = "old roll calls"
 
@@ -20,6 +24,15 @@ struct SweepRollCalls: ScheduledJob {
 
     /// - Returns: how many starts were deleted.
     func round(at now: Date) async throws -> Int {
+        let recent: [UUID] = try await database.rows(
+            "select distinct school_id from roll_call_start where began_at > \(now - RollCall.lessonsKnown) order by school_id",
+            as: UUID.self)
+        _ = try await Round.each("school", of: recent, in: database) { id in
+            try await database.transaction { tx in
+                if let school = try Directory.school(id, in: tx) { try RollCall.noteSighted(at: school, now: now, in: tx) }
+                return 0
+            }
+        }
         guard let days else { return 0 }
         return try await database.execute("delete from roll_call_start where began_at < \(now - Double(days) * 86_400)")
     }

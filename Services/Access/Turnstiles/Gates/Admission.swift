@@ -97,7 +97,8 @@ enum Admission: Sendable, Equatable {
                 """
                 select c.id, c.person_id, c.written, c.value, c.mask, c.kind, c.status, c.valid_until, c.version, c.is_lost,
                     array(select p.school_id from \(Directory.peopleOfSchools) p where p.person_id = c.person_id
-                        union select b.school_id from \(Directory.begunDays) b where b.person_id = c.person_id and b.day = \(day)) as schools
+                        union select b.school_id from \(Directory.places(of: "c.person_id", on: "\(day)::date")) b
+                        where b.is_finishing) as schools
                 from card c where c.status <> 'ended' and c.low16 = any(\(Array(Set(numbers.map(\.low16)))))
                 """
             ) { row in try (card: Card(row: row), schools: row["schools", as: [UUID].self]) }
@@ -128,8 +129,8 @@ enum Admission: Sendable, Equatable {
             """
             select id, person_id, written, value, mask, kind, status, least(valid_until, \(day)) as valid_until, version, is_lost from card
             where status <> 'ended' and person_id = any(array(
-                select b.person_id from \(Directory.begunDays) b
-                where b.school_id = \(school) and b.day = \(day) and not exists (
+                select b.person_id from \(Directory.places(at: "\(school)", on: "\(day)")) b
+                where b.is_finishing and not exists (
                     select from \(Directory.peopleOfSchools) p where p.person_id = b.person_id and p.school_id = \(school))))
             """, as: Card.self)
     }

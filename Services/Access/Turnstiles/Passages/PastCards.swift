@@ -98,19 +98,14 @@ struct PastCards {
         private var stays: [UUID: [ClassStay]] = [:]
         private var belonging: [UUID: Set<UUID>] = [:]
         private var records: [UUID: PersonRecord] = [:]
-        /// The person, the school and the day of each day that was begun before an order moved its pupil.
-        private var begun: [(UUID, UUID, Day)] = []
+        private var moves: [DayPlaces] = []
 
         init(_ people: Set<UUID>, since day: Day?, in tx: borrowing Transaction) throws {
             guard let day else { return }
             stays = Dictionary(grouping: try Directory.stays(ofPupils: Array(people), in: tx), by: \.personID)
             belonging = try Directory.belonging(of: people, on: day, in: tx)
             records = try Directory.people(Array(people), in: tx)
-            begun = try tx.rows(
-                """
-                select b.person_id, b.school_id, b.day from \(Directory.begunDays) b
-                where b.person_id = any(\(Array(people))) and b.day >= \(day)
-                """, as: UUID.self, UUID.self, Day.self)
+            moves = try Directory.moves(of: Array(people), during: DayRange(from: day, until: nil), in: tx)
         }
 
         /// Whether a person who is not at the school now counts there for this reading.
@@ -122,10 +117,10 @@ struct PastCards {
         func includes(_ person: UUID, _ schools: [UUID], _ question: Question) -> Bool {
             let school = question.schoolID
             if stays[person]?.contains(where: { $0.schoolID == school && $0.includes(question.day) }) == true { return true }
-            let begunDays = begun.filter { $0.0 == person && $0.1 == school }.map(\.2)
-            if begunDays.contains(question.day) { return true }
+            let finished = moves.filter { $0.pupilID == person && $0.finishing(at: school) != nil }.map(\.day)
+            if finished.contains(question.day) { return true }
             guard question.hasPassed else { return false }
-            if begunDays.contains(where: { question.day < $0 }) { return true }
+            if finished.contains(where: { question.day < $0 }) { return true }
             return belonging[person]?.contains(school) == true || schools.isEmpty && (records[person]?.schoolID ?? school) == school
         }
     }

@@ -28,12 +28,10 @@ struct FreeDays: Sendable, Equatable {
 
     /// Returns whether the meal of the row `w` is free in the class where the child began a day; null if no order moved him that day.
     static func isFree(onBegunDay day: SQL) -> SQL {
-        let sameDay: SQL = "b.person_id = begun.person_id and b.day = begun.day and b.school_id = begun.school_id"
+        let place: SQL = "(select begun.person_id, begun.school_id, begun.class_id, \(day)::date as day)"
         return """
-            (select exists (
-                select from (\(EntitledAtMeals.ofBegunDays(where: sameDay))) e where e.kind <> 'home' and w.meal = any(e.category_meals))
-            from \(Directory.begunDays) begun
-            where begun.person_id = w.person_id and begun.day = \(day) and begun.school_id = w.school_id)
+            (select exists (select from (\(EntitledAtMeals.of(place))) e where e.kind <> 'home' and w.meal = any(e.category_meals))
+            from \(Directory.places(of: "w.person_id", on: day)) begun where begun.is_finishing and begun.school_id = w.school_id)
             """
     }
 }

@@ -7,23 +7,27 @@ import Postgres
 enum EntitledAtMeals {
     /// Returns a subquery with the columns of `entitled` and one row for each category that holds for these children on a day.
     static func rows(of children: [UUID], on day: Day) -> SQL {
-        """
-        (select * from entitled e where e.person_id = any(\(children)) and \(day) between e.from_on and e.until_on and not exists (
-            select from \(Directory.begunDays) b where b.person_id = e.person_id and b.day = \(day) and b.school_id = e.school_id offset 0)
-        union all \(ofBegunDays(where: "b.person_id = any(\(children)) and b.day = \(day)")))
-        """
+        let finishing: SQL = """
+            (select p.*, \(day)::date as day from \(Directory.places(of: "any(\(children))", on: "\(day)")) p where p.is_finishing)
+            """
+        return """
+            (select * from entitled e where e.person_id = any(\(children)) and \(day) between e.from_on and e.until_on and not exists (
+                select from \(Directory.places(of: "e.person_id", on: "\(day)")) p
+                where p.is_finishing and p.school_id = e.school_id offset 0)
+            union all \(of(finishing)))
+            """
     }
 
-    /// Returns a query with the columns of `entitled`, whose rows each hold on one begun day.
+    /// Returns a query with the columns of `entitled`, whose rows each hold on one day.
     ///
-    /// It applies the view's rules to begun days, which the view cannot read.
+    /// It applies the view's rules to the places that pupils finish, which the view cannot read.
     ///
-    /// - Parameter condition: This chooses the begun days `b`, by person or by school and day.
-    static func ofBegunDays(where condition: SQL) -> SQL {
+    /// - Parameter places: a subquery with `person_id, school_id, class_id, day`.
+    static func of(_ places: SQL) -> SQL {
         """
         select b.person_id, b.school_id, b.class_id, home.grade, category.id as category_id, category.kind, held.id as entitlement_id,
             b.day as from_on, b.day as until_on, category.title as category_title, category.meals as category_meals
-        from \(Directory.begunDays) b
+        from \(places) b
         cross join lateral (select grade from stay_with_grade where class_id = b.class_id limit 1) home
         cross join lateral (
             select c.id, c.kind, c.title, c.meals from meal_category c
@@ -38,7 +42,6 @@ enum EntitledAtMeals {
             where category.kind <> 'grade' and d.person_id = b.person_id and d.category_id = category.id and not d.ended
                 and d.valid_from <= b.day and coalesce(d.valid_until >= b.day, true)
         ) held
-        where \(condition)
         """
     }
 }

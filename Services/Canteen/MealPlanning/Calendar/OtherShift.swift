@@ -14,11 +14,12 @@ enum OtherShift {
 
     /// Returns the day from which such a move has ended the row `w` of `meal_wish`; null if none has by `day`.
     static func endOfOrder(on day: SQL) -> SQL {
+        // His old class cooks for him through the day of an order that takes effect at once or is dated back.
         """
         (case when w.side = 'class' and w.is_wanted and w.meal <> 'lunch' then (
-            select max(moved.eats_from) from \(moves(on: day)) moved
+            select max(moved.begins_on) from \(Directory.classChanges(of: "w.person_id", at: "w.school_id", seenOn: day)) moved
             cross join lateral (select moved.from_on + (\(day)::date - moved.from_on) % 7 as day) compared
-            where case when moved.eats_from <= \(day) and \(isOfOldClass) then
+            where case when moved.begins_on <= \(day) and \(isOfOldClass) then
                 sign(\(shift(of: "moved.new_class")) - \(shift(of: "moved.old_class")))
                     = case when w.meal in ('breakfast', 'secondBreakfast') then 1 else -1 end
                 and not \(isChangeOfYear) and not \(isUsualInNewClass) end
@@ -26,31 +27,9 @@ enum OtherShift {
         """
     }
 
-    /// Returns a subquery with `old_class, new_class, from_on, eats_from` of the pupil's moves within the school.
-    ///
-    /// His old class cooks for him through the day of an order that takes effect at once or is dated back. A move that is cancelled
-    /// during `day` leaves no stay, but he finishes that day with its class.
-    private static func moves(on day: SQL) -> SQL {
-        """
-        (select former.class_id as old_class, s.class_id as new_class, s.from_on, coalesce((
-            select max(b.day) + 1 from \(begunDays) b
-            where b.class_id = former.class_id and \(DiningPlace.stayIncludes("b.day"))), s.from_on) as eats_from
-        from \(stays) s join \(stays) former on former.until_on = s.from_on - 1
-        where s.school_id = w.school_id and former.school_id = w.school_id
-        union all
-        select s.class_id, b.class_id, b.day, b.day from \(begunDays) b join \(stays) s on \(DiningPlace.stayIncludes("b.day"))
-        where b.day = \(day) and b.school_id = w.school_id and s.school_id = w.school_id
-            and not exists (select from \(stays) own where own.class_id = b.class_id and not own.is_coming)
-        offset 0)
-        """
-    }
-
-    private static let stays: SQL = "(select * from \(Directory.allStays) s where s.person_id = w.person_id offset 0)"
-    private static let begunDays: SQL = "(select * from \(Directory.begunDays) b where b.person_id = w.person_id offset 0)"
-
     /// Whether the order began before the move, or was given before it by the class that he leaves.
     private static let isOfOldClass: SQL = """
-        (w.from_on < moved.eats_from or coalesce(w.prepared_for = moved.old_class, true) and moved.from_on > (w.said_at at time zone
+        (w.from_on < moved.begins_on or coalesce(w.prepared_for = moved.old_class, true) and moved.from_on > (w.said_at at time zone
             coalesce((select time_zone from \(Directory.pupilsWithZones) p where p.person_id = w.person_id), 'Europe/Moscow'))::date)
         """
 

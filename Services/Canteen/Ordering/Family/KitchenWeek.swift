@@ -41,7 +41,7 @@ struct KitchenWeek: Sendable {
             """
             select school.id, \(MealCalendar.columns(from: day.monday, through: day.monday + lookAhead)),
                 \(MenuOfDay.neighbourColumns(of: day)),
-                \(OrderRules.columns), \(DiningPlace.changes(of: children, from: day.monday)) as has_moves,
+                \(OrderRules.columns), \(Directory.changesPlace(of: children, from: day.monday)) as has_moves,
                 array(select child_id from \(endings)) as ending_for, array(select until_on from \(endings)) as ending_on
             from unnest(\(schools)) as school (id) left join order_rules on order_rules.school_id = school.id
             """

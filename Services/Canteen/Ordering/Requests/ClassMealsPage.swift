@@ -254,7 +254,8 @@ extension ClassMealsPage {
             let accounts = try tx.rows(
                 """
                 select a.person_id, case
-                    when a.is_open or exists (select from \(Directory.begunDays) b where b.person_id = a.person_id and b.day = \(day) offset 0)
+                    when a.is_open or exists (select from \(Directory.places(of: "a.person_id", on: "\(day)")) p
+                        where p.is_finishing offset 0)
                     then a.balance_kopecks - a.held_kopecks else 0 end
                 from account_hint a where a.person_id = any(\(places.pupils.map(\.id)))
                 """, as: UUID.self, Money.self)

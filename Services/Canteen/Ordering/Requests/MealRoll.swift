@@ -68,18 +68,14 @@ struct MealRoll: Sendable {
         finishing = Set(classOf.keys).subtracting(seats.filter(\.isByStay).map(\.pupil))
     }
 
-    /// - Parameter condition: This chooses among the stays and begun days `s` by their class.
+    /// - Parameter condition: This chooses among the places `s` by their class.
     private static func seats(at school: UUID, where condition: SQL, on day: Day, in tx: borrowing Transaction) throws -> [Seat] {
         let rows: [(UUID, UUID, Bool, Bool)] = try tx.rows(
             """
-            select seat.person_id, seat.class_id, seat.is_coming, seat.is_by_stay from (
-                select s.person_id, s.class_id, s.is_coming, true as is_by_stay from \(Directory.allStays) s
-                where s.school_id = \(school) and \(condition) and \(DiningPlace.stayIncludes("\(day)"))
-                union all
-                select s.person_id, s.class_id, false, false from \(Directory.begunDays) s
-                where s.school_id = \(school) and s.day = \(day) and \(condition) offset 0
+            select seat.person_id, seat.class_id, seat.is_coming, not seat.is_finishing from (
+                select * from \(Directory.places(at: "\(school)", on: "\(day)")) s where \(condition) offset 0
             ) seat
-            where case when exists (select from \(Directory.begunDays) b where b.person_id = seat.person_id and b.day = \(day) offset 0)
+            where case when exists (select from \(Directory.places(of: "seat.person_id", on: "\(day)")) p where p.is_finishing offset 0)
                 then seat.class_id = (select class_id from \(DiningPlace.row(of: "seat.person_id", on: "\(day)")) place) else true end
             """, as: UUID.self, UUID.self, Bool.self, Bool.self)
         return rows.map { Seat(pupil: $0.0, schoolClass: $0.1, isComing: $0.2, isByStay: $0.3) }

@@ -132,16 +132,12 @@ struct MonthChecks: Sendable {
             where person_id = any(\(eaters)) and is_whole and not ended and until_on >= \(month.first) and from_on <= \(month.last)
                 and reason <> \(ToldAbsence.trip)
             union all
-            select 'begun', person_id, day, day from \(Directory.begunDays) b where \(begun(at: school, in: month))
+            select 'begun', person_id, day, day from \(DiningPlace.finishing(at: school, on: Array(month.first...month.last))) b
             union all
             select 'home', person_id, greatest(from_on, \(month.first)), least(until_on, \(month.last)) from entitled
             where school_id = \(school) and kind = 'home' and from_on <= \(month.last) and until_on >= \(month.first)
             """, as: String.self, UUID.self, Day.self, Day.self)
         return rows.reduce(into: [:]) { $0[$1.0, default: []].append((pupil: $1.1, first: $1.2, last: $1.3)) }
-    }
-
-    private static func begun(at school: UUID, in month: SheetMonth) -> SQL {
-        "b.school_id = \(school) and b.day between \(month.first) and \(month.last)"
     }
 
     private static func holdings(at school: UUID, in month: SheetMonth, _ transaction: borrowing Transaction) throws -> [Holding] {
@@ -158,7 +154,7 @@ struct MonthChecks: Sendable {
                     and until_on >= \(month.first - 1)
                 union all
                 select person_id, class_id, category_id, entitlement_id, from_on, until_on, true
-                from (\(EntitledAtMeals.ofBegunDays(where: begun(at: school, in: month)))) begun
+                from (\(EntitledAtMeals.of(DiningPlace.finishing(at: school, on: Array(month.first...month.last))))) begun
             )
             select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates,
                 c.kind = 'grade' as is_by_grade, e.is_of_begun_day,

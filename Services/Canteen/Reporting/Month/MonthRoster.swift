@@ -111,8 +111,9 @@ extension MonthRoster {
         let stays = Dictionary(grouping: try Directory.stays(inClasses: classes, in: transaction), by: \.personID)
         let begun: [(UUID, Day, UUID)] = try transaction.rows(
             """
-            select person_id, day, class_id from \(DiningPlace.begunDays) b
-            where school_id = \(school) and day between \(booked.month.first) and \(booked.month.last) order by day
+            select b.person_id, b.day, b.class_id
+            from \(DiningPlace.finishing(at: school, on: Array(booked.month.first...booked.month.last))) b
+            where b.class_id = (select class_id from \(DiningPlace.row(of: "b.person_id", on: "b.day")) place) order by b.day
             """, as: UUID.self, Day.self, UUID.self)
         var pupils: [UUID: [Seat]] = [:]
         for child in try Directory.children(Array(named.union(stays.keys)), in: transaction) {

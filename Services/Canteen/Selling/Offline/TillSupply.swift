@@ -119,7 +119,8 @@ struct TillSupply: Encodable, Sendable {
                 limitLeft: hint?.limitLeft, aside: aside[child.id], diets: (diets[child.id] ?? []).map { $0.words(visit) },
                 banned: bans[child.id].map { bans in products.compactMap { bans.ban(on: $0)?.item } } ?? [],
                 meals: own.map { $0[child.id] ?? [] },
-                served: (servings[child.id] ?? []).map { ServedMeal($0, visit) }, blockedCards: blocked[child.id] ?? [],
+                served: (servings[child.id] ?? []).map { ServedMeal($0, visit, zone: school.zone) },
+                blockedCards: blocked[child.id] ?? [],
                 allergic: marks.allergic, unchecked: marks.unchecked, covers: coverage.map { $0[child.id]?.offers ?? [] },
                 isStaff: child.isStaff)
         }

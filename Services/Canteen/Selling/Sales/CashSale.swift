@@ -32,7 +32,7 @@ struct CashSale: Sendable, Equatable {
 
     var event: CashSaleChanged {
         CashSaleChanged(
-            saleID: id, schoolID: schoolID, day: day, amount: amount,
+            saleID: id, schoolID: schoolID, personID: personID, day: day, amount: amount,
             what: Basket.Priced(items: items, amount: amount, meal: nil, goods: []).description,
             portions: portions.isEmpty ? nil : portions, soldAt: soldAt, isUndone: isUndone)
     }

@@ -108,9 +108,9 @@ struct Serving: Sendable, Equatable {
     }
 
     /// What the cashier reads: «Завтрак уже списан с классом в 9:40».
-    func words(_ visit: Visit) -> String {
+    func words(_ visit: Visit, zone: SchoolZone? = nil) -> String {
         let title = visit.tr(meal.title)
-        let time = visit.format.time(soldAt)
+        let time = Format(visit.language, zone: zone ?? visit.zone).time(soldAt)
         guard let till else { return visit.tr("%@ was already charged with the class at %@", title, time) }
         return visit.tr("%@ was already sold at %@, %@", title, time, till.isEmpty ? visit.tr("Till") : till)
     }
@@ -122,5 +122,6 @@ struct ServedMeal: Encodable, Sendable, Equatable {
     /// A sentence for the cashier on when and where the meal was charged.
     let words: String
 
-    init(_ serving: Serving, _ visit: Visit) { (meal, words) = (serving.meal, serving.words(visit)) }
+    /// - Parameter zone: the till's, because a till's token names no school whose clock the visit could use.
+    init(_ serving: Serving, _ visit: Visit, zone: SchoolZone) { (meal, words) = (serving.meal, serving.words(visit, zone: zone)) }
 }

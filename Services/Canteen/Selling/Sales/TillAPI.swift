@@ -113,7 +113,8 @@ struct TillAPI {
                     balance: row["balance_kopecks", as: Money.self], free: row["free_kopecks", as: Money.self],
                     heardAt: row["heard_at", as: Date.self])
             }
-            let day = try Directory.zone(of: till.schoolID, in: tx).day(of: visit.now)
+            let zone: SchoolZone = try Directory.zone(of: till.schoolID, in: tx)
+            let day = zone.day(of: visit.now)
             let (meals, diets) = try (MenuOfDay.served(school: till.schoolID, day: day, in: tx), Diet.of([person], on: day, in: tx)[person] ?? [])
             let marks = AllergyMarks(for: diets, meals: meals, products: try diets.isEmpty ? [] : Product.all(of: till.schoolID, in: tx))
             return Buyer(
@@ -122,7 +123,7 @@ struct TillAPI {
                 banned: try Self.banned(for: person, school: till.schoolID, in: tx),
                 meals: try Eater.of(child, on: day, in: tx).meals(of: meals).map(\.id),
                 diets: diets.map { $0.words(visit) },
-                served: try Serving.of([person], on: day, in: tx)[person]?.map { ServedMeal($0, visit) } ?? [],
+                served: try Serving.of([person], on: day, in: tx)[person]?.map { ServedMeal($0, visit, zone: zone) } ?? [],
                 allergic: marks.allergic, unchecked: marks.unchecked,
                 covers: try Coverage.of(person, at: till.schoolID, on: day, in: tx)?.offers ?? [])
         }

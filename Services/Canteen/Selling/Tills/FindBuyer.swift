@@ -54,8 +54,7 @@ enum FindBuyer {
     /// Returns the same pupils for a caller who already knows the school's day.
     static func pupils(of school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let present: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
-        let begun: [UUID] = try tx.rows(
-            "select person_id from \(Directory.begunDays) b where school_id = \(school) and day = \(day)", as: UUID.self)
+        let begun: [UUID] = try Directory.moves(at: school, on: day, in: tx).map(\.pupilID)
         let moved: [UUID] = Set(begun).subtracting(present.map(\.id)).sorted()
         return try present + Directory.attending(school, among: moved, on: day, in: tx)
     }

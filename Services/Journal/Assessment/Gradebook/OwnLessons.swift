@@ -158,7 +158,7 @@ extension OwnLessons {
         whyFree = reasons.contains(nil) ? nil : reasons.first ?? nil
         self.gradebooks = gradebooks
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
-        members = try GroupPeople.learners(of: lessons.compactMap { $0.club?.id }.withoutRepeats, in: tx)
+        members = try GroupPeople.attendees(of: lessons.compactMap { $0.club?.id }.withoutRepeats, in: tx)
     }
 
     /// Returns the schools in which a teacher may have lessons. Whoever has no group yet may have taken one over.

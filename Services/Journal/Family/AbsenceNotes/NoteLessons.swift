@@ -71,16 +71,13 @@ struct NoteLessons {
         let note: AbsenceNote? = corrected?.schoolID == school ? corrected : nil
         let own: UUID? = finishing?.classID ?? home(on: day)
         let next: UUID = own ?? note?.classID ?? schoolClass
-        var begun: [UUID] = []
-        if let eve = home(on: day - 1), eve != next {
-            begun = try tx.rows(
-                "select former_id from \(Directory.daysOfMoves) m where person_id = \(child.id) and day = \(day) and former_id = \(eve)",
-                as: UUID.self)
-        }
+        var move: DayPlaces?
+        if let eve = home(on: day - 1), eve != next { move = try Directory.move(of: child.id, on: day, in: tx) }
+        let left: UUID? = move?.classChange?.former.classID
         // A note that already begins on the day of a move keeps its class.
         let kept: UUID? = note?.term.from == day && note?.namesOtherClass == false ? note?.numberedIn : nil
         var both: [LessonPick.Side: UUID] = [:]
-        if let former = begun.first { both = [.former: former, .new: next] }
+        if let former = left { both = [.former: former, .new: next] }
         self.day = day
         self.snapshot = snapshot
         self.finishing = finishing
@@ -93,15 +90,14 @@ struct NoteLessons {
         let timetable: SchoolTimetable = snapshot.timetable(only: next)
         let planned: [Int] = Set(timetable.slots(of: next, on: day).map(\.number)).sorted()
         let numbers: [Int] = planned.isEmpty ? timetable.numbers.filter { timetable.bell($0, of: next, on: day) != nil } : planned
-        guard let former = begun.first else {
+        guard let move, let former = left else {
             picks = numbers.map { LessonPick(number: $0, side: nil) }
             return
         }
         let timetables: [UUID: SchoolTimetable] = [former: snapshot.timetable(only: former), next: timetable]
         let written: [UUID: [UUID: WrittenLesson]] = try WrittenLesson.of(timetables, from: day, to: day, in: tx)
-        let began: [UUID: [PupilPlaces.Place]] = [child.id: [PupilPlaces.Place(schoolID: school, classID: former)]]
         let finished: FinishedClass? = try FinishedClass.all(
-            began, on: day, [next: timetable], written: written, formerWritten: written, isForGates: false, in: tx)[child.id]
+            [move], on: day, [next: timetable], written: written, formerWritten: written, isForGates: false, in: tx)[child.id]
         var listed: [LessonPick] = (finished?.slots ?? []).map { LessonPick(number: $0.number, side: .former) }
         if finished?.isInBoth != false { listed += (finished == nil ? numbers : planned).map { LessonPick(number: $0, side: .new) } }
         // What the note names stays on offer, even if that class's lessons no longer count.
@@ -128,12 +124,9 @@ struct NoteLessons {
                 return PupilPlaces.Place(schoolID: corrected.schoolID, classID: left)
             }
         }
-        // Nobody begins a school year in last year's class.
-        guard let former = places?.school(on: day - 1), former != school, (day - 1).month != 8 else { return nil }
-        let begun: [UUID] = try tx.rows(
-            "select class_id from \(Directory.begunDays) b where person_id = \(child) and day = \(day) and school_id = \(former)",
-            as: UUID.self)
-        guard let left = begun.first else { return nil }
+        guard let former = places?.school(on: day - 1), former != school, let move = try Directory.move(of: child, on: day, in: tx),
+            !move.opensSchoolYear, let left = move.finishing(at: former)?.place.classID
+        else { return nil }
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: former, only: left, in: tx)
         if timetable.hasLessons(left), timetable.slots(of: left, on: day).isEmpty { return nil }
         return PupilPlaces.Place(schoolID: former, classID: left)

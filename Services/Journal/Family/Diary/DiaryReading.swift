@@ -37,7 +37,7 @@ struct DiaryReading: Sendable {
     private let groups: OwnGroups
     private let seesAbsence: Bool
     private var releases = Releases.none
-    /// The former class's lessons on each day that he began there before a move within the school.
+    /// The former class's lessons on each day that he began there before an order moved him.
     private var begunLessons: [Day: [WrittenLesson]] = [:]
     /// Those of these days on which he had none of the new class's lessons.
     private var daysInFormerClass: Set<Day> = []
@@ -76,7 +76,9 @@ struct DiaryReading: Sendable {
         let ahead: Day = today.monday == monday ? sunday + 21 : sunday
         groupHomework = try GroupHomework(ownClubs, childDays, from: monday, to: ahead, linkingFor: visit, in: tx)
         guard places != nil else { return }
-        for day in monday...sunday where day <= today { try readMove(on: day, snapshots, in: tx) }
+        for move in try Directory.moves(of: former.isEmpty ? [] : [id], during: DayRange(from: monday, until: sunday), in: tx) {
+            try readMove(move, snapshots, in: tx)
+        }
         try readHomework(of: monday...sunday, visit, in: tx)
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
         siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
@@ -89,42 +91,26 @@ struct DiaryReading: Sendable {
         if !child.hasLeft, powers.may(.readCalendar, id) { links = try childDays.links(on: monday...sunday, timetables, groups, in: tx) }
     }
 
-    /// A day is finished in the class where it began, unless only the new class has written about him. A later shift follows it.
-    private mutating func readMove(on day: Day, _ snapshots: [UUID: TimetableSnapshot], in tx: borrowing Transaction) throws {
-        // Nobody begins a school year in last year's class.
-        guard let former = places?.place(on: day - 1), let next = places?.place(on: day), former != next, (day - 1).month != 8,
-            former.schoolID == next.schoolID, ![former.classID, next.classID].contains(child.id), let snapshot = snapshots[next.schoolID]
-        else { return }
-        let begun: [UUID] = try tx.rows(
-            "select class_id from \(Directory.begunDays) b where person_id = \(child.id) and day = \(day)", as: UUID.self)
-        guard begun.contains(former.classID) else { return }
-        let timetable: SchoolTimetable = snapshot.timetable(only: former.classID)
-        let recorded: [UUID: WrittenLesson] = written[former.classID] ?? [:]
-        let held: [SchoolTimetable.Slot] = timetable.slots(of: former.classID, on: day, written: recorded.values.filter { $0.day == day })
-        let lessons: [WrittenLesson] = groups.own(held, of: child.id, in: former.classID, on: day - 1, by: timetable).map { slot in
-            let id: UUID = slot.key(in: former.classID, on: day).lessonID
-            return recorded[id]
+    /// Gives a day on which an order moved him the lessons of the class where he began it, if they are his.
+    private mutating func readMove(_ places: DayPlaces, _ snapshots: [UUID: TimetableSnapshot], in tx: borrowing Transaction) throws {
+        let day: Day = places.day
+        let seenAt: Set<UUID> = try places.schoolsThatSawHim(in: tx)
+        guard let left = places.began(seenAt: seenAt)?.place else { return }
+        var known: [UUID: SchoolTimetable] = timetables
+        let snapshot: TimetableSnapshot = try snapshots[left.schoolID] ?? TimetableSnapshot.of(school: left.schoolID, in: tx)
+        known[left.classID] = snapshot.timetable(only: left.classID)
+        let own: DayOfPupil<KeyedSlot> = groups.day(places, seenAt: seenAt, known, written: written, cells: cells)
+        guard let former = own.former, former.isOwn else { return }
+        begunLessons[day] = former.lessons.map { lesson in
+            written[left.classID]?[lesson.key.lessonID]
                 ?? WrittenLesson(
-                    id: id, classID: former.classID, day: day, number: slot.number, subject: slot.subject, topic: nil, homework: nil,
-                    works: [:], due: nil, groupID: slot.part?.id)
+                    id: lesson.key.lessonID, classID: left.classID, day: day, number: lesson.slot.number, subject: lesson.slot.subject,
+                    topic: nil, homework: nil, works: [:], due: nil, groupID: lesson.slot.part?.id)
         }
-        func hasEntry(_ lesson: UUID) -> Bool {
-            cells[lesson].map { !$0.marks.isEmpty || $0.attendance?.state ?? .present != .present } ?? false
-        }
-        let calendar: SchoolDays = snapshot.timetable().schoolDays
-        let isNotedInNext: Bool = slots(on: day).contains { hasEntry($0.key(in: next.classID, on: day).lessonID) }
-        let isNotedInFormer: Bool = lessons.contains { hasEntry($0.id) }
-        let move: DayOfMove = calendar.dayOfMove(
-            day, from: former.classID, to: next.classID, hasFormerLessons: !lessons.isEmpty, isNotedInFormer: isNotedInFormer,
-            isNotedInNew: isNotedInNext)
-        guard move != .inNewClass else { return }
-        begunLessons[day] = lessons
-        guard move == .inBoth else {
-            daysInFormerClass.insert(day)
-            return
-        }
-        let records: [ClassRecord] = try Directory.classes([former.classID, next.classID], in: tx)
-        if let old = records.first(where: { $0.id == former.classID }), let new = records.first(where: { $0.id == next.classID }) {
+        if !own.isInBoth { daysInFormerClass.insert(day) }
+        guard own.isInBoth, let next = places.classChange?.next else { return }
+        let records: [ClassRecord] = try Directory.classes([left.classID, next.classID], in: tx)
+        if let old = records.first(where: { $0.id == left.classID }), let new = records.first(where: { $0.id == next.classID }) {
             bothClasses[day] = (former: old, next: new)
         }
     }

@@ -93,13 +93,12 @@ extension ClassTodayPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let viewer = visit.viewer
         let (record, today, files, mayReason, hasMeals, risks, achieved, sight) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let today = try ClassToday.of(record, on: visit.today, visit.zone, in: tx)
             return (
                 record, today, try AttachedFile.on(today.waiting.map(\.id), in: tx),
-                try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed,
+                try Directory.decide(visit.viewer, .giveReasons, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed,
                 try Self.hasMeals(record, visit, in: tx),
                 try TermRisks.of(today.members.map(\.id), in: record, today.timetable.calendar, today: visit.today, in: tx),
                 try ClassPortfolioPage.waiting(of: today.members.map(\.id), in: tx), try ClassSight(of: visit, at: schoolClass, in: tx)
@@ -135,7 +134,7 @@ extension ClassTodayPage {
             }
             return pupils.isEmpty ? nil : Part(id: id, title: title, count: pupils.count, pupils: pupils, isOpen: isOpen)
         }
-        isFree = today.pupils.allSatisfy(\.day.lessons.isEmpty)
+        isFree = today.isFree(on: visit.today)
         gateGap = AbsenceWords.gateGap(today, visit)
         needsCheck = AttendanceChecks.dueSince(in: today, at: visit.now, visit.zone) != nil
         parts = [
@@ -143,6 +142,7 @@ extension ClassTodayPage {
             part("excused", visit.tr("Away with a reason"), isOpen: true) { $0 == .excused },
             part("left", visit.tr("Went out"), isOpen: true) { if case .left = $0 { true } else { false } },
             part("here", visit.tr("Here"), isOpen: false) { if case .here = $0 { true } else { false } },
+            part("finished", visit.tr("Came, their lessons are over"), isOpen: false) { $0 == .finished },
             part("home", visit.tr("At home"), isOpen: false) { $0 == .atHome },
             part("unknown", visit.tr("Not noted yet"), isOpen: gateGap != nil) { $0 == .unknown },
         ].compactMap(\.self)
@@ -229,12 +229,20 @@ extension ClassTodayPage {
         }
     }
 
+    /// Names a sighting that the class's own register does not show.
+    private static func evidence(_ record: PresenceRecord?, _ visit: Visit) -> String {
+        guard let record else { return "" }
+        if record.kind == .purchase { return visit.tr("a purchase at %@", record.time.text) }
+        return record.kind == .doorList ? visit.tr("in the extended-day group") : ""
+    }
+
     /// Returns the detail beside a pupil's name: the time of entry or exit, the missed lessons, or the reason.
     private static func detail(_ day: PupilDay, _ place: PupilDay.Place, at time: TimeOfDay, _ visit: Visit) -> String {
         switch place {
-        case .here(let since): return since.map { visit.tr("since %@", $0.text) } ?? ""
+        case .here(let since):
+            return since.map { visit.tr("since %@", $0.text) } ?? evidence(day.sighting(at: time), visit)
         case .left(let at): return visit.tr("at %@", at.text)
-        case .unknown: return ""
+        case .unknown, .finished: return ""
         case .atHome:
             if let own = day.learning?.homePeriod, own.pupilID != nil { return AtHomeWords.sentence(own, visit) }
             if let note = day.notes.first { return AbsenceWords.reason(note.reason, visit) }

@@ -13,7 +13,7 @@ struct ClassPresence: Sendable {
     private(set) var came: Int = 0
     /// The number of pupils who are at school now, in their shift or outside it.
     private(set) var inside: Int = 0
-    /// The pupils who left while their shift's lessons go on.
+    /// The pupils who left, or whose own day is over, while their shift's lessons go on.
     private(set) var gone: [ChildRecord] = []
     /// The pupils of whom neither a gate, a teacher nor a note says anything.
     private(set) var unheard: [ChildRecord] = []
@@ -55,15 +55,16 @@ struct ClassPresence: Sendable {
             let place: PupilDay.Place = day.place(at: time)
             let countsAsCome: Bool = isDayOver && day.hasCome(by: time)
             if countsAsCome || (place != .missing && place != .excused), day.discrepancy(at: time) != nil { unclear.append(child) }
-            if day.isInside(at: time) { inside += 1 }
+            if case .here = place { inside += 1 }
             if place != .atHome, !isShiftAhead, day.hasCome(by: time) { came += 1 }
             switch place {
             case .atHome: atHome.append(child)
-            case .here where isShiftAhead, .left where isShiftAhead, .unknown where isShiftAhead, .missing where isShiftAhead:
+            case .here where isShiftAhead, .left where isShiftAhead, .finished where isShiftAhead, .unknown where isShiftAhead,
+                .missing where isShiftAhead:
                 ofOtherShift += 1
             case .here: here += 1
-            case .left where isDayOver: here += 1
-            case .left: gone.append(child)
+            case .left where isDayOver, .finished where isDayOver: here += 1
+            case .left, .finished: gone.append(child)
             case .unknown: unheard.append(child)
             case .missing where countsAsCome: here += 1
             case .missing: missing.append(child)
@@ -120,14 +121,6 @@ struct ClassPresence: Sendable {
         if all == 0, let ahead = classes.first(where: { $0.ofOtherShift > 0 }) { return visit.tr("Shift %@", ahead.shift) }
         if all == 0, classes.contains(where: { !$0.atHome.isEmpty }) { return visit.tr("at home") }
         return visit.tr("%@ of %@", classes.map(\.here).reduce(0, +), all)
-    }
-}
-
-extension PupilDay {
-    /// Whether the pupil is at school now. Without an entry through a gate, a teacher's record counts until his last lesson ends.
-    fileprivate func isInside(at time: TimeOfDay) -> Bool {
-        guard case .here(let since) = place(at: time) else { return false }
-        return since != nil || lessons.contains { time < $0.ends }
     }
 }
 

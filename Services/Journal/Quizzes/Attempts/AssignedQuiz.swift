@@ -95,22 +95,16 @@ struct AssignedQuiz: Sendable, Equatable {
     /// since the last change of year), and closed tests that he attempted elsewhere. On the day of a move within the school,
     /// the former class and his groups in it on the day before are still his.
     static func of(_ pupil: UUID, on day: Day, at now: Date, in transaction: borrowing Transaction) throws -> [AssignedQuiz] {
-        let groups = try Directory.groups(of: pupil, on: day, in: transaction).map(\.id)
-        let eve: Day = day - 1
-        let former: SQL = """
-            select place.id from \(Directory.daysOfMoves) m cross join lateral (
-                select m.former_id as id
-                union all
-                select g.id from study_group g
-                where g.class_ids @> array[m.former_id] and g.kind <> 'wholeClass' and not g.ended and (g.kind = 'merged' or exists (
-                    select from study_group_member l where l.group_id = g.id and l.person_id = m.person_id
-                        and (l.from_on is null or l.from_on <= \(eve)) and (l.until_on is null or l.until_on >= \(eve)) offset 0))
-                offset 0) place
-            where m.person_id = \(pupil) and m.day = \(day)
-            """
+        var groups: [UUID] = try Directory.groups(of: pupil, on: day, in: transaction).map(\.id)
+        if try Directory.stays(ofPupils: [pupil], in: transaction).contains(where: { $0.until == day - 1 }),
+            let former = try Directory.move(of: pupil, on: day, in: transaction)?.classChange?.former
+        {
+            let earlier: [GroupRecord] = try Directory.groups(of: pupil, on: day - 1, in: transaction)
+            groups += earlier.filter { $0.classIDs.contains(former.classID) }.map(\.id)
+        }
         return try found(
             """
-            opens_at <= \(now) and (is_for_all and group_id = any(\(groups)::uuid[] || array(\(former))) and not exists (
+            opens_at <= \(now) and (is_for_all and group_id = any(\(groups)) and not exists (
                     select from year_change y join study_group g on g.id = assigned_quiz.group_id and g.class_ids <> '{}'
                     where y.school_id = assigned_quiz.school_id and y.applied_on > assigned_quiz.opens_at::date offset 0)
                 and not exists (

@@ -23,9 +23,9 @@ package enum FollowStays {
         let isOfEndedGroup: Bool
         /// The identifier in `interrupted_member`; nil for a membership that holds on all its days.
         let id: UUID?
-        var own: DayStretch
+        var own: DayRange
         /// The days of its row in `study_group_member`; nil when it holds on no day.
-        let held: DayStretch?
+        let held: DayRange?
         let takenWithChange: UUID?
         let interruptedAt: Date?
 
@@ -37,8 +37,8 @@ package enum FollowStays {
             classIDs = try row["class_ids"]
             isOfEndedGroup = try row["ended"]
             id = try row["id"]
-            own = try DayStretch(from: row["from_on"], until: row["until_on"])
-            held = try row["has_row", as: Bool.self] ? DayStretch(from: row["row_from_on"], until: row["row_until_on"]) : nil
+            own = try DayRange(from: row["from_on"], until: row["until_on"])
+            held = try row["has_row", as: Bool.self] ? DayRange(from: row["row_from_on"], until: row["row_until_on"]) : nil
             takenWithChange = try row["taken_with_change"]
             interruptedAt = try row["interrupted_at"]
         }
@@ -73,7 +73,7 @@ package enum FollowStays {
     /// Adds the statements for one pupil's places in one group, and returns whether the days that hold have changed.
     private static func follow(_ places: [Place], _ stays: UnbrokenStays, today: Day, at now: Date, writing statements: inout [SQL]) -> Bool
     {
-        var rows: [DayStretch] = places.filter { $0.id == nil }.map(\.own)
+        var rows: [DayRange] = places.filter { $0.id == nil }.map(\.own)
         let horizon: Day = min(today - recentDays, stays.lastMove ?? today)
         let whole: [Place] = places.filter { place in
             place.id == nil && !place.isOfEndedGroup && place.own.until ?? horizon >= horizon
@@ -89,10 +89,10 @@ package enum FollowStays {
                 }
                 rows.remove(at: index)
             }
-            var holding: DayStretch? = days(of: place, stays, today: today, at: now)
+            var holding: DayRange? = days(of: place, stays, today: today, at: now)
             // The days that come back stop where a later membership in the same group begins.
             for other in rows where place.id != nil && holding != place.held && holding?.overlaps(other) == true {
-                let before: DayStretch? = other.from.flatMap { holding?.shared(with: DayStretch(from: nil, until: $0 - 1)) }
+                let before: DayRange? = other.from.flatMap { holding?.shared(with: DayRange(from: nil, until: $0 - 1)) }
                 holding = before?.isEmpty == false ? before : place.held
                 if let holding { place.own.until = holding.until }
             }
@@ -108,35 +108,35 @@ package enum FollowStays {
     }
 
     /// Returns the days on which a membership holds; nil when there are none.
-    private static func days(of place: Place, _ stays: UnbrokenStays, today: Day, at now: Date) -> DayStretch? {
+    private static func days(of place: Place, _ stays: UnbrokenStays, today: Day, at now: Date) -> DayRange? {
         let school: UUID? = place.takesAnySchool ? nil : place.schoolID
-        let begun: [DayStretch] = stays.stretches(at: school, in: place.classIDs)
-        let coming: [DayStretch] = stays.comingStretch(at: school, in: place.classIDs).map { [$0] } ?? []
+        let begun: [DayRange] = stays.stretches(at: school, in: place.classIDs)
+        let coming: [DayRange] = stays.comingStretch(at: school, in: place.classIDs).map { [$0] } ?? []
         // The days before the pupil's records began take nothing from a membership.
-        func widened(_ days: DayStretch) -> DayStretch { days.from == stays.firstDay ? DayStretch(from: nil, until: days.until) : days }
-        var found: [DayStretch] = []
+        func widened(_ days: DayRange) -> DayRange { days.from == stays.firstDay ? DayRange(from: nil, until: days.until) : days }
+        var found: [DayRange] = []
         if let held = place.held {
             found = begun.filter { (place.id == nil ? widened($0) : $0).overlaps(held) }
             if found.isEmpty { found = coming.filter(held.overlaps) }
             if found.isEmpty, stays.isWithoutPast {
-                let past: DayStretch = place.id == nil ? held.shared(with: DayStretch(from: nil, until: today - 1)) : held
+                let past: DayRange = place.id == nil ? held.shared(with: DayRange(from: nil, until: today - 1)) : held
                 return past.isEmpty ? nil : past
             }
         }
         if found.isEmpty {
             // An order that is corrected soon takes the places that were given under it to its new day.
             let isRecent: Bool = place.interruptedAt.map { now < $0 + SuspendedSeat.keptFor } ?? true
-            let stay: DayStretch? =
+            let stay: DayRange? =
                 (begun + coming).first { place.own.from.map($0.includes) ?? ($0.from == stays.firstDay) }
                 ?? (begun + coming).first { isRecent && $0.overlaps(place.own) }
             found = stay.map { [$0] } ?? []
         }
         guard let first = found.first, let last = found.last else { return nil }
-        let holding: DayStretch = place.own.shared(with: DayStretch(from: widened(first).from, until: last.until))
+        let holding: DayRange = place.own.shared(with: DayRange(from: widened(first).from, until: last.until))
         return holding.isEmpty ? nil : holding
     }
 
-    private static func store(_ place: Place, holding: DayStretch?, at now: Date) -> [SQL] {
+    private static func store(_ place: Place, holding: DayRange?, at now: Date) -> [SQL] {
         let isRow: SQL = """
             group_id = \(place.groupID) and person_id = \(place.personID)
                 and from_on is not distinct from \(place.held?.from)::date and until_on is not distinct from \(place.held?.until)::date

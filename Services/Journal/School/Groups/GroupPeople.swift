@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -12,7 +13,9 @@ package enum GroupPeople {
         /// The pupil's last day in the group; nil while he is still a member.
         package let until: Day?
 
-        package func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+        var days: DayRange { DayRange(from: from, until: until) }
+
+        package func isThere(on day: Day) -> Bool { days.includes(day) }
     }
 
     package struct Teacher: Sendable, Equatable {
@@ -33,7 +36,7 @@ package enum GroupPeople {
             self.isByTimetable = isByTimetable
         }
 
-        package func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+        package func isThere(on day: Day) -> Bool { DayRange(from: from, until: until).includes(day) }
     }
 
     /// The memberships that a read has fetched. They also answer a later question about some of the same groups.
@@ -55,6 +58,17 @@ package enum GroupPeople {
             """, as: Learner.self)
         known.answers.append((groups: asked, learners: found))
         return found
+    }
+
+    /// Returns the memberships of groups that meet apart from the classes, each with the last day that the orders leave it.
+    static func attendees(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Learner] {
+        guard !groups.isEmpty else { return [] }
+        return try transaction.records(
+            """
+            select m.group_id, m.person_id, m.from_on, \(Directory.lastDayInGroup) as until_on
+            from study_group g join study_group_member m on m.group_id = g.id
+            where g.id = any(\(groups)) and m.group_id = any(\(groups)) order by m.from_on nulls first, m.person_id
+            """, as: Learner.self)
     }
 
     package static func teachers(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Teacher] {

@@ -25,7 +25,10 @@ package struct Roll: Sendable {
     /// - Parameter includingComing: whether orders for later days count; such a roll is no ground for a right.
     init(of group: GroupRecord, today: Day, includingComing: Bool = false, in transaction: borrowing Transaction) throws {
         guard group.kind.takesWholeClasses || group.kind == .subgroup else {
-            self.init(try GroupPeople.learners(of: [group.id], in: transaction), ended: [])
+            let members: [GroupPeople.Learner] =
+                try includingComing
+                ? GroupPeople.attendees(of: [group.id], in: transaction) : GroupPeople.learners(of: [group.id], in: transaction)
+            self.init(members, ended: [])
             return
         }
         self.init(
@@ -97,22 +100,14 @@ package struct Roll: Sendable {
     ///
     /// - Returns: their former classes, by day and pupil.
     func moveDays(in transaction: borrowing Transaction) throws -> [Day: [UUID: UUID]] {
-        // Nobody begins a school year in last year's class.
-        let left: [ClassStay] = ended.filter { $0.until?.month != 8 && stays[$0.personID] != nil }
-        guard !left.isEmpty else { return [:] }
-        let begun: [(UUID, UUID, Day)] = try transaction.rows(
-            """
-            select b.person_id, b.class_id, b.day from \(Directory.begunDays) b
-            where b.person_id = any(\(Set(left.map(\.personID)).sorted())) and exists (
-                select from \(Directory.allStays) s where s.person_id = b.person_id and s.school_id = b.school_id
-                    and s.class_id <> b.class_id and b.day between coalesce(s.from_on, '-infinity') and coalesce(s.until_on, 'infinity')
-                offset 0)
-            """, as: UUID.self, UUID.self, Day.self)
+        let left: [ClassStay] = ended.filter { stays[$0.personID] != nil }
         var found: [Day: [UUID: UUID]] = [:]
-        for (pupil, former, day) in begun {
-            let eve: Day = day - 1
-            let isMoved: Bool = left.contains { $0.personID == pupil && $0.classID == former && $0.until == eve }
-            if isMoved, stays[pupil]?.contains(where: { $0.isThere(on: eve) }) == true { found[day, default: [:]][pupil] = former }
+        for places in try Directory.moves(of: left.map(\.personID), during: DayRange(from: nil, until: nil), in: transaction) {
+            let pupil: UUID = places.pupilID
+            guard let former = places.classChange?.former.classID, left.contains(where: { $0.personID == pupil && $0.classID == former }),
+                stays[pupil]?.contains(where: { $0.isThere(on: places.day - 1) }) == true
+            else { continue }
+            found[places.day, default: [:]][pupil] = former
         }
         return found
     }

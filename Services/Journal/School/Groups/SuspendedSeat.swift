@@ -78,8 +78,8 @@ package struct SuspendedSeat: Sendable, Equatable {
         let stays: [UUID: UnbrokenStays] = try UnbrokenStays.of(seats.map(\.personID), in: tx)
         var lost: [UUID: Set<String>] = [:]
         for seat in seats {
-            let stretches: [DayStretch] = stays[seat.personID]?.stretches(at: seat.schoolID) ?? []
-            let left: DayStretch? = stretches.last { $0.from ?? seat.leftOn <= seat.leftOn }
+            let stretches: [DayRange] = stays[seat.personID]?.stretches(at: seat.schoolID) ?? []
+            let left: DayRange? = stretches.last { $0.from ?? seat.leftOn <= seat.leftOn }
             let isBack: Bool = stretches.contains { $0.until == nil }
             if let left, left.until == nil {
                 if seat.isReleased { lost[seat.personID, default: []].insert(seat.title) }
@@ -104,7 +104,7 @@ package struct SuspendedSeat: Sendable, Equatable {
     ///
     /// - Parameter isLost: false when the pupil had nothing there any more, so that no cancellation has to name it.
     package func release(isLost: Bool, in tx: borrowing Transaction) throws {
-        let stretches: [DayStretch] = try UnbrokenStays.of([personID], in: tx)[personID]?.stretches(at: schoolID) ?? []
+        let stretches: [DayRange] = try UnbrokenStays.of([personID], in: tx)[personID]?.stretches(at: schoolID) ?? []
         guard isLost, !stretches.contains(where: { $0.until == nil }) else { return try forget(in: tx) }
         try tx.execute("update suspended_seat set is_released = true where \(isThis)")
     }

@@ -3,23 +3,6 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A stretch of days with both ends included; nil stands for an open end.
-struct DayStretch: Sendable, Equatable {
-    var from: Day?
-    var until: Day?
-
-    var isEmpty: Bool { until.map { $0 < from ?? $0 } ?? false }
-
-    func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
-
-    /// Returns the days that both stretches have, which may be none.
-    func shared(with other: DayStretch) -> DayStretch {
-        DayStretch(from: [from, other.from].compactMap(\.self).max(), until: [until, other.until].compactMap(\.self).min())
-    }
-
-    func overlaps(_ other: DayStretch) -> Bool { !shared(with: other).isEmpty }
-}
-
 /// Tells for how long a pupil has been in some classes or in a school without a break.
 struct UnbrokenStays: Sendable {
     let pupil: ChildRecord
@@ -52,25 +35,22 @@ struct UnbrokenStays: Sendable {
     /// - Parameters:
     ///   - school: nil for any school.
     ///   - classes: empty for any class.
-    func stretches(at school: UUID?, in classes: [UUID] = []) -> [DayStretch] {
-        var days: [DayStretch] = Self.days(of: begun, at: school, in: classes)
+    func stretches(at school: UUID?, in classes: [UUID] = []) -> [DayRange] {
+        var days: [DayRange] = Self.days(of: begun, at: school, in: classes)
         // A pupil without a class has no stay, and still belongs to his school.
         if !pupil.hasLeft, pupil.classID == nil, classes.isEmpty, pupil.schoolID == school ?? pupil.schoolID {
-            days.append(DayStretch(from: lastMove, until: nil))
+            days.append(DayRange(from: lastMove, until: nil))
         }
-        return days.reduce(into: []) { joined, next in
-            guard let until = joined.last?.until, next.from ?? until <= until + 1 else { return joined.append(next) }
-            joined[joined.count - 1].until = next.until
-        }
+        return DayRangeSet(days).ranges
     }
 
     /// Returns the days from which an order for a later day, or a scheduled change of year, brings the pupil there.
-    func comingStretch(at school: UUID?, in classes: [UUID]) -> DayStretch? {
-        Self.days(of: coming, at: school, in: classes).first.map { DayStretch(from: $0.from, until: nil) }
+    func comingStretch(at school: UUID?, in classes: [UUID]) -> DayRange? {
+        Self.days(of: coming, at: school, in: classes).first.map { DayRange(from: $0.from, until: nil) }
     }
 
-    private static func days(of stays: [ClassStay], at school: UUID?, in classes: [UUID]) -> [DayStretch] {
+    private static func days(of stays: [ClassStay], at school: UUID?, in classes: [UUID]) -> [DayRange] {
         stays.filter { $0.schoolID == school ?? $0.schoolID && (classes.isEmpty || classes.contains($0.classID)) }
-            .map { DayStretch(from: $0.from, until: $0.until) }
+            .map(\.days)
     }
 }

@@ -51,7 +51,8 @@ package struct AnnounceClubDays {
         let teacher: String? = substitutes.isEmpty ? nil : Array(names.byID.values).sortedByName().joined(separator: ", ")
         return LessonSlot(
             lessonID: meeting.id, number: meeting.number, startsAt: meeting.time.starts, endsAt: meeting.time.ends,
-            subject: meeting.group.title, room: meeting.room, teacher: teacher, isCancelled: meeting.isCancelled, isClub: true,
-            groupID: meeting.group.id)
+            subject: meeting.group.title, room: meeting.room, teacher: teacher,
+            teacherIDs: teacher == nil ? nil : substitutes.keys.sorted(),
+            isCancelled: meeting.isCancelled, isClub: true, groupID: meeting.group.id)
     }
 }

@@ -108,13 +108,13 @@ package enum FollowCurricula {
         let isHis: SQL = "group_id = \(group) and person_id = \(pupil)"
         // The group's page opens the end of a membership that it takes over.
         let isComputed: SQL = "(by_curriculum is true and until_on is not null)"
-        let stored: [(days: DayStretch, isComputed: Bool)] = try tx.rows(
+        let stored: [(days: DayRange, isComputed: Bool)] = try tx.rows(
             "select from_on, until_on, \(isComputed) from study_group_member where \(isHis) order by from_on",
             as: Day?.self, Day?.self, Bool.self
-        ).map { (days: DayStretch(from: $0.0, until: $0.1), isComputed: $0.2) }
+        ).map { (days: DayRange(from: $0.0, until: $0.1), isComputed: $0.2) }
         let lacking: [Day] = days.filter { day in !stored.contains { !$0.isComputed && $0.days.includes(day) } }
         let runs: [DayRun<Bool>] = DayRun.all(in: Dictionary(lacking.map { ($0, true) }) { $1 })
-        guard runs.map({ DayStretch(from: $0.first, until: $0.last) }) != stored.filter(\.isComputed).map(\.days) else { return false }
+        guard runs.map({ DayRange(from: $0.first, until: $0.last) }) != stored.filter(\.isComputed).map(\.days) else { return false }
         try tx.execute("delete from study_group_member where \(isHis) and \(isComputed)")
         try tx.execute(
             """

@@ -14,13 +14,13 @@ struct GroupOfOne {
     private struct Handover: Record {
         let teacher: UUID
         let successor: UUID
-        let days: DayStretch
+        let days: DayRange
         let madeAt: Date
 
         init(row: DatabaseRow) throws {
             teacher = try row["from_person_id"]
             successor = try row["to_person_id"]
-            days = try DayStretch(from: row["from_on"], until: row["until_on"])
+            days = try DayRange(from: row["from_on"], until: row["until_on"])
             madeAt = try row["made_at"]
         }
     }

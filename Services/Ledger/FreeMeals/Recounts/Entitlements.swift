@@ -69,13 +69,11 @@ struct Entitlements: Sendable {
                 as: UUID.self))
         let all: [ClassStay] = try Directory.stays(ofPupils: children.filter { !erased.contains($0) }, in: transaction)
         stays = Dictionary(grouping: all, by: \.personID).mapValues { $0.filter { $0.schoolID == school } }
-        let begunDays: [(UUID, Day, UUID)] = try transaction.rows(
-            """
-            select b.person_id, b.day, b.class_id from \(Directory.begunDays) b
-            where b.person_id = any(\(children.filter { !erased.contains($0) })) and b.school_id = \(school)
-            """, as: UUID.self, Day.self, UUID.self)
-        begun = begunDays.reduce(into: [:]) { $0[$1.0, default: [:]][$1.1] = $1.2 }
-        let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID) + begunDays.map(\.2))), in: transaction)
+        let moves: [DayPlaces] = try Directory.moves(
+            of: children.filter { !erased.contains($0) }, during: DayRange(from: nil, until: nil), in: transaction)
+        begun = moves.reduce(into: [:]) { $0[$1.pupilID, default: [:]][$1.day] = $1.finishing(at: school)?.place.classID }
+        let finished: [UUID] = begun.values.flatMap(\.values)
+        let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID) + finished)), in: transaction)
         grades = Dictionary(classes.map { ($0.id, $0.name.grade) }, uniquingKeysWith: { $1 })
         let held: [(UUID, [Document])] = try transaction.rows(
             """

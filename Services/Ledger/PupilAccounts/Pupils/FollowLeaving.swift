@@ -19,7 +19,7 @@ struct FollowLeaving {
         let told: Day? = pupil.pastClasses?.last?.until.adding(days: 1)
         let away: Day? = pupil.ended ? .some(told ?? leftOn ?? today) : nil
         if away != leftOn { try tx.execute("update meals_account set left_on = \(away) where id = \(id)") }
-        if let begun = pupil.begunDays?.map(\.day).max() {
+        if let begun = pupil.lastDayOfMove {
             try tx.execute("update meals_account set finishes_on = \(begun) where id = \(id) and coalesce(finishes_on < \(begun), true)")
         }
         // The next round finds out whether his automatic top-ups hold in his new place. A pupil's first state has moved nobody.

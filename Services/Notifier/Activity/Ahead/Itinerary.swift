@@ -25,15 +25,19 @@ struct Itinerary: Sendable {
         var groups: [UUID: String]?
         /// For a begun day, the lessons of either class in which he has a mark, an absence or a lateness; nil until they are read.
         var notedLessons: Set<UUID>?
+        /// For a begun day, all his places of that day.
+        var places: DayPlaces?
 
         /// The JSON of one of `Itinerary.rows`.
-        static let json: SQL =
-            "jsonb_build_object('kind', kind, 'schoolID', school_id, 'classID', class_id, 'from', from_on, 'until', until_on)"
+        static let json: SQL = """
+            jsonb_build_object('kind', kind, 'schoolID', school_id, 'classID', class_id, 'from', from_on, 'until', until_on, 'places',
+                case when kind = 'begun' then \(Directory.dayPlaces(of: "person_id", on: "from_on")) end)
+            """
 
         /// The class and his groups in it.
         var classAndGroups: [UUID] { [classID] + (groups ?? [:]).keys.sorted() }
 
-        func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+        func includes(_ day: Day) -> Bool { DayRange(from: from, until: until).includes(day) }
     }
 
     /// His last day in the present class; nil while nothing ends it.
@@ -42,8 +46,6 @@ struct Itinerary: Sendable {
     var others: [Place] = []
 
     /// Returns the rows `person_id, kind, school_id, class_id, from_on, until_on` of these children's places, seen from a day.
-    ///
-    /// A begun day is left out if he is still at that school and the order does not stand for that day: it was dated back or cancelled.
     static func rows(of children: [UUID], on day: Day) -> SQL {
         """
         select asked.id as person_id, own.* from unnest(\(children.withoutRepeats)::uuid[]) as asked (id) cross join lateral (
@@ -54,26 +56,42 @@ struct Itinerary: Sendable {
             union all
             select 'coming', school_id, class_id, from_on, until_on from \(Directory.allStays) s where person_id = asked.id and is_coming
             union all
-            select 'begun', school_id, class_id, day, day from \(Directory.begunDays) b where person_id = asked.id and day = \(day)
-                and (exists (
-                    select from \(Directory.allStays) s where s.person_id = b.person_id and s.class_id = b.class_id
-                        and s.until_on = b.day - 1 and (s.from_on <= s.until_on) is not false offset 0)
-                or not exists (
-                    select from \(Directory.begunDays) began join \(Directory.allStays) s on s.school_id = began.school_id
-                    where began.person_id = b.person_id and began.day = b.day and s.person_id = b.person_id
-                        and b.day between coalesce(s.from_on, '-infinity') and coalesce(s.until_on, 'infinity') offset 0))
+            select 'begun', school_id, class_id, \(day)::date, \(day)::date from \(expectedPlace(of: "asked.id", on: day)) p
+            where is_finishing
             offset 0) own
         """
+    }
+
+    /// Returns the children who learn somewhere, and those who finish a day at a school from which an order has withdrawn them.
+    static func attending(_ children: [ChildRecord], on day: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        let leavers: [UUID] = children.filter(\.hasLeft).map(\.id)
+        guard !leavers.isEmpty else { return children }
+        let finishing: [UUID] = try tx.rows(
+            """
+            select child.id from unnest(\(leavers)::uuid[]) as child (id)
+            cross join lateral \(expectedPlace(of: "child.id", on: day)) place where place.is_finishing
+            """, as: UUID.self)
+        return children.filter { !$0.hasLeft || finishing.contains($0.id) }
+    }
+
+    /// Returns the subquery of the place where the family expects a child on a day. A passage or a purchase shows where he has been.
+    private static func expectedPlace(of child: SQL, on day: Day) -> SQL {
+        Directory.expectedPlace(of: child, on: "\(day)") { school in
+            """
+            exists (select from notice seen where seen.child_id = \(child) and seen.day = \(day) and seen.school_id = \(school)
+                and seen.kind in ('entered', 'left', 'purchase') and not seen.ended offset 0)
+            """
+        }
     }
 
     /// Returns the pupils who are in a class on a day or began that day in it, each with whether an order has moved him during the day.
     static func pupils(in schoolClass: UUID, on day: Day, in tx: borrowing Transaction) throws -> [(id: UUID, isMoved: Bool)] {
         try tx.records(
             """
-            select distinct s.person_id, b.person_id is not null as is_moved from \(Directory.allStays) s
-            left join \(Directory.begunDays) b on b.person_id = s.person_id and b.day = \(day)
-            where s.class_id = \(schoolClass)
-                and (b.class_id = s.class_id or \(day) between coalesce(s.from_on, '-infinity') and coalesce(s.until_on, 'infinity'))
+            select distinct s.person_id, own.is_moved from \(Directory.allStays) s cross join lateral (
+                select bool_or(p.is_finishing) as is_moved, bool_or(p.class_id = s.class_id) as is_here
+                from \(Directory.places(of: "s.person_id", on: "\(day)")) p) own
+            where s.class_id = \(schoolClass) and own.is_here
             """
         ) { row -> (id: UUID, isMoved: Bool) in try (id: row["person_id"], isMoved: row["is_moved"]) }
     }

@@ -188,16 +188,8 @@ struct LessonMaterial: Sendable {
 
     /// Of a divided class a child has the lessons of his group, and of all groups where he is in none yet.
     func learns(_ child: UUID, _ subject: String, in group: UUID?, on day: Day) -> Bool {
-        let own: [UUID: String] = groups(of: child, on: day)
-        guard !published.curricula.exempts(child, from: subject, in: group, on: day) else { return false }
-        return Self.attends(subject, in: group, asMemberOf: own)
-    }
-
-    /// Whether a group's lesson is for a pupil. Who is in no group of a divided subject yet has the lessons of all its groups.
-    ///
-    /// - Parameter own: his groups, with what is learned there.
-    static func attends(_ subject: String, in group: UUID?, asMemberOf own: [UUID: String]) -> Bool {
-        group.map { own[$0] != nil } ?? true || !own.values.contains(subject)
+        let lesson = LessonOutline(id: nil, subject: subject, groupID: group)
+        return published.curricula.gives(lesson, to: child, in: groups(of: child, on: day), on: day)
     }
 
     func own(_ lessons: [LessonSlot], of child: UUID, on day: Day) -> [LessonSlot] {
@@ -225,7 +217,7 @@ struct LessonMaterial: Sendable {
 
     private func lessonsAfterMove(of child: ChildRecord, on day: Day) -> [LessonSlot] {
         guard let begun = itinerary(of: child).other(on: day) else { return [] }
-        return published.lessons(after: begun, of: child, in: homes[child.id], groups: groups[child.id] ?? [:])
+        return published.lessons(after: begun, groups: groups[child.id] ?? [:])
     }
 
     /// Returns the new class's lessons if the day is that of a child's transfer.
@@ -240,7 +232,7 @@ struct LessonMaterial: Sendable {
         // The cancelling of the former class's last lesson is news too, although it gives the day to the new class.
         if let place = other ?? published.emptyMornings[child.id], place.classID == schoolClass { return place.groups ?? [:] }
         guard homes[child.id] == schoolClass else { return nil }
-        if let other, published.dayOfMove(from: other, of: child, to: schoolClass) != .inBoth { return nil }
+        if let other, published.ownDay(from: other)?.isInBoth != true { return nil }
         return groups[child.id] ?? [:]
     }
 

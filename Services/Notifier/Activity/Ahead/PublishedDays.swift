@@ -136,25 +136,22 @@ struct PublishedDays: Sendable {
         let own: [OwnSubject] = children.flatMap { child in calendars.values.flatMap { $0.curricula.subjects(of: child.id) } }
         curricula = Curricula(own.filter { $0.first <= last + WhatComes.reach && day - Self.memory <= $0.last }.withoutRepeats)
         try readOtherGroups(known: groups, on: (earliest ?? day)...last, in: tx)
-        try followMoves(of: children, homes: homes, on: day, in: tx)
+        try followMoves(of: children, on: day, in: tx)
     }
 
-    /// Reads what both registers say of the children who move within their school on a day. Who has only the new class's lessons then
-    /// loses his begun place.
-    private mutating func followMoves(of children: [ChildRecord], homes: [UUID: UUID], on day: Day, in tx: borrowing Transaction) throws {
-        let moved: [ChildRecord] = children.filter { child in
-            itinerary(of: child.id).other(on: day).flatMap { dayOfMove(from: $0, of: child, to: homes[child.id]) } != nil
-        }
+    /// Reads what both registers say of the children whom an order has moved during a day. Who has none of the former class's lessons
+    /// then loses his begun place.
+    private mutating func followMoves(of children: [ChildRecord], on day: Day, in tx: borrowing Transaction) throws {
+        let moved: [ChildRecord] = children.filter { itinerary(of: $0.id).other(on: day)?.kind == .begun }
         let noted: [UUID: Set<UUID>] = try Itinerary.notedLessons(of: moved.map(\.id), on: day, in: tx)
         for child in moved {
             var own: Itinerary = itinerary(of: child.id)
             guard let index = own.others.firstIndex(where: { $0.kind == .begun }) else { continue }
             own.others[index].notedLessons = noted[child.id] ?? []
             let begun: Itinerary.Place = own.others[index]
-            if dayOfMove(from: begun, of: child, to: homes[child.id]) == .inNewClass {
+            if ownDay(from: begun)?.former?.isOwn != true {
                 own.others.remove(at: index)
-                let planned: DayOfMove? = dayOfMove(from: begun, of: child, to: homes[child.id], asPlanned: true)
-                if planned != .inNewClass { emptyMornings[child.id] = begun }
+                if ownDay(from: begun, asPlanned: true)?.former?.isOwn == true { emptyMornings[child.id] = begun }
             }
             itineraries[child.id] = own
         }
@@ -242,41 +239,32 @@ struct PublishedDays: Sendable {
         return calendars[itinerary.school(of: child, on: day)]?.suspension(besideOwnLessonsOf: child.id, in: schoolClass, on: day) != nil
     }
 
-    /// Returns whose lessons a child has on a begun day; nil unless he has moved to `home` within the school.
+    /// Returns a child's day that he began in another place than the orders give him; nil for any other place.
     ///
-    /// - Parameter asPlanned: whether to assume that the former class holds its lessons.
-    func dayOfMove(from begun: Itinerary.Place, of child: ChildRecord, to home: UUID?, asPlanned: Bool = false) -> DayOfMove? {
-        guard begun.kind == .begun, begun.schoolID == child.schoolID, let day = begun.until, let home, home != begun.classID,
-            day <= itinerary(of: child.id).lastDay ?? day
-        else { return nil }
-        let noted: Set<UUID> = begun.notedLessons ?? []
-        let planned: [LessonSlot] = days[begun.classID]?.last { $0.day == day }?.lessons ?? []
-        let former: [LessonSlot] = asPlanned ? planned : held(in: begun.classID, for: child, groups: begun.groups ?? [:], on: day)
-        let next: [LessonSlot] = days[home]?.last { $0.day == day }?.lessons ?? []
-        return (calendars[child.schoolID] ?? SchoolDays()).dayOfMove(
-            day, from: begun.classID, to: home, hasFormerLessons: asPlanned || !former.isEmpty,
-            isNotedInFormer: former.contains { noted.contains($0.lessonID) }, isNotedInNew: next.contains { noted.contains($0.lessonID) })
+    /// - Parameters:
+    ///   - groups: his groups beside the new class, with what is learned there.
+    ///   - asPlanned: whether to assume that the former class holds its cancelled lessons.
+    func ownDay(from begun: Itinerary.Place, groups: [UUID: String] = [:], asPlanned: Bool = false) -> DayOfPupil<LessonSlot>? {
+        guard begun.kind == .begun, let places = begun.places else { return nil }
+        return DayOfPupil<LessonSlot>(places, seenAt: [begun.schoolID], noted: begun.notedLessons ?? []) { place, groupsOn in
+            let isFormer: Bool = groupsOn < places.day
+            // An entry shows that he has gone to the new class, even if its lesson was cancelled afterwards.
+            func counts(_ cancelled: LessonSlot) -> Bool { isFormer ? asPlanned : begun.notedLessons?.contains(cancelled.lessonID) == true }
+            let all: [LessonSlot] = days[place.classID]?.last { $0.day == places.day }?.lessons ?? []
+            return DayOfPupil<LessonSlot>.ClassFacts(
+                lessons: all.filter { !$0.isCancelled || counts($0) }, groups: isFormer ? begun.groups ?? [:] : groups,
+                calendar: calendars[place.schoolID] ?? SchoolDays())
+        }
     }
 
     /// Returns the new class's lessons on the day of a move within a school, if he has them beside the former class's.
     ///
     /// - Parameter groups: his groups beside the new class, with what is learned there.
-    func lessons(after begun: Itinerary.Place, of child: ChildRecord, in home: UUID?, groups: [UUID: String]) -> [LessonSlot] {
-        guard let home, let day = begun.until, dayOfMove(from: begun, of: child, to: home) == .inBoth,
-            !calendar(of: child, in: home, at: child.schoolID).learningDay(day).isWithoutClassLessons
+    func lessons(after begun: Itinerary.Place, groups: [UUID: String]) -> [LessonSlot] {
+        guard let own = ownDay(from: begun, groups: groups), own.places.classChange != nil, own.isInBoth,
+            own.ordered?.learning.isWithoutClassLessons == false
         else { return [] }
-        // A joint lesson of both classes is among the former class's already.
-        let former: [UUID] = held(in: begun.classID, for: child, groups: begun.groups ?? [:], on: day).map(\.lessonID)
-        return held(in: home, for: child, groups: groups, on: day).filter { !$0.isClub && !former.contains($0.lessonID) }
-    }
-
-    /// Returns the lessons that a class holds for a child on a day; of a divided subject, all groups' if he is in none yet.
-    private func held(in schoolClass: UUID, for child: ChildRecord, groups: [UUID: String], on day: Day) -> [LessonSlot] {
-        let all: [LessonSlot] = days[schoolClass]?.last { $0.day == day }?.lessons ?? []
-        return all.filter { lesson in
-            guard !lesson.isCancelled, !curricula.exempts(child.id, from: lesson.subject, on: day) else { return false }
-            return lesson.groupID.map { groups[$0] != nil } ?? true || !groups.values.contains(lesson.subject)
-        }
+        return own.lessonsInOrdered.filter { !$0.isClub && !$0.isCancelled }
     }
 
     /// Returns a child's days at home other than holidays, each by the class that he has on it, the nearest first.

@@ -42,7 +42,7 @@ struct SubgroupNames: Sendable {
 
     /// Returns a lesson's group if the pupil has the lesson without being a member; else nil.
     static func group(toName group: UUID?, of subject: String, asMemberOf own: [UUID: String]) -> UUID? {
-        guard let group, own[group] == nil, LessonMaterial.attends(subject, in: group, asMemberOf: own) else { return nil }
+        guard let group, own[group] == nil, own.hasLesson(in: subject, of: group) else { return nil }
         return group
     }
 

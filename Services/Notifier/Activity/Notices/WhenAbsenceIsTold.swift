@@ -30,60 +30,50 @@ enum WhenAbsenceIsTold {
         LiveFeed.touch(received.map(\.event.personID), in: tx)
     }
 
-    /// The lessons of a day that a note covers; nil at an end that is open.
+    /// The lessons of a day that a note covers.
     struct Lessons: Sendable, Codable {
-        /// The note's hours, and the lessons of the class that the pupil has on its day, then those of a class in which he began it.
+        /// The places of a day that the pupil does not simply spend in the note's class, and the lessons of all their classes.
         struct Move: Sendable, Codable {
-            let from: TimeOfDay?
-            let until: TimeOfDay?
+            let places: DayPlaces
             let lessons: [LessonSlot]
         }
 
-        let first: Int?
-        let last: Int?
-        /// Set for a part of the day of a move or transfer, or of a day on which he has another class of the school than the note names.
+        let note: ExcusedHours.Note
+        /// Nil for a note of whole days.
         let move: Move?
 
         /// The JSON of the row `note` of `absence_note`.
         static let json: SQL = """
-            jsonb_build_object('first', note.first_lesson, 'last', note.last_lesson, 'move',
-                case when note.away_from is not null or note.away_until is not null then coalesce((
-                    select jsonb_build_object(
-                        'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
-                        coalesce((select d.lessons from class_day d where d.class_id = m.next_id and d.day = m.day), '[]')
-                            || coalesce((select d.lessons from class_day d where d.class_id = m.former_id and d.day = m.day), '[]'))
-                    from \(Directory.daysOfMoves) m where m.person_id = note.child_id and m.day = note.from_on limit 1), (
-                    select jsonb_build_object(
-                        'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
-                        coalesce((select d.lessons from class_day d where d.class_id = s.class_id and d.day = b.day), '[]')
-                            || coalesce((select d.lessons from class_day d where d.class_id = b.class_id and d.day = b.day), '[]'))
-                    from \(Directory.begunDays) b join \(Directory.allStays) s on s.person_id = b.person_id and s.school_id <> b.school_id
-                    where b.person_id = note.child_id and b.day = note.from_on
-                        and (s.from_on <= b.day) is not false and (b.day <= s.until_on) is not false
-                    limit 1), (
-                    select jsonb_build_object(
-                        'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5), 'lessons',
-                        coalesce((select d.lessons from class_day d where d.class_id = s.class_id and d.day = note.from_on), '[]'))
-                    from \(Directory.allStays) s
-                    where s.person_id = note.child_id and s.school_id = note.school_id and s.class_id <> note.class_id
-                        and (s.from_on <= note.from_on) is not false and (note.from_on <= s.until_on) is not false
-                    limit 1)) end)
+            jsonb_build_object(
+                'note', jsonb_build_object('classID', note.class_id, 'first', note.first_lesson, 'last', note.last_lesson,
+                    'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5)),
+                'move', case when note.away_from is not null or note.away_until is not null then (
+                    select jsonb_build_object('places', unusual.places, 'lessons', array(
+                        select jsonb_array_elements(d.lessons) from class_day d
+                        where d.day = note.from_on and d.class_id = any(array(
+                            select class_id from \(Directory.places(of: "note.child_id", on: "note.from_on")) p))))
+                    from (select \(Directory.dayPlaces(of: "note.child_id", on: "note.from_on", unlessIn: "note.class_id")) as places
+                        offset 0) unusual
+                    where unusual.places is not null) end)
             """
+
+        var excused: ExcusedHours { ExcusedHours(note, on: move?.places) }
+        /// The first lesson that is missed; nil from the morning.
+        var first: Int? { note.first }
+        /// The last lesson that is missed; nil to the end of the day.
+        var last: Int? { note.last }
 
         /// - Parameter lesson: its ID. Without one, the note must cover both classes' lessons of that number on a day with two classes.
         func contains(_ number: Int, lesson: UUID?) -> Bool {
+            let excused: ExcusedHours = excused
             let slots: [LessonSlot] = (move?.lessons ?? []).filter { $0.number == number && (lesson == nil || $0.lessonID == lesson) }
-            guard let move, !slots.isEmpty, !LessonNumber.isOfMeeting(number),
-                let hours = MissedHours(firstLesson: first, from: move.from, lastLesson: last, until: move.until)
-            else { return (first ?? .min) <= number && number <= (last ?? .max) }
-            return slots.allSatisfy { hours.overlap(starts: $0.startsAt, ends: $0.endsAt) }
+            guard !slots.isEmpty else { return excused.covers(number) }
+            return slots.allSatisfy { excused.covers(number, starts: $0.startsAt, ends: $0.endsAt) }
         }
 
         /// Whether the note covers the day's first lesson. Where hours decide, that is the earliest of both classes, whatever its number.
         var containsFirst: Bool {
-            guard let move, let hours = MissedHours(firstLesson: first, from: move.from, lastLesson: last, until: move.until) else {
-                return contains(1, lesson: nil)
-            }
+            guard let move, let hours = excused.hours else { return contains(1, lesson: nil) }
             let held: [LessonSlot] = move.lessons.filter { !$0.isCancelled && !$0.isClub }
             guard let earliest = held.min(by: { $0.startsAt < $1.startsAt }) else { return hours.from == nil }
             return hours.overlap(starts: earliest.startsAt, ends: earliest.endsAt)

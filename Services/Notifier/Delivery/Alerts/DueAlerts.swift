@@ -78,9 +78,10 @@ struct DueAlerts: Sendable {
         guard !foreign.isEmpty else { return [:] }
         let rows: [(UUID, UUID)] = try tx.rows(
             """
-            select n.id, b.school_id from notice n
-            join \(Directory.begunDays) b on b.person_id = n.child_id and b.day = n.day and b.school_id = n.school_id
-            where n.id = any(\(foreign))
+            select n.id, n.school_id from notice n
+            where n.id = any(\(foreign)) and exists (
+                select from \(Directory.places(of: "n.child_id", on: "n.day")) p
+                where p.is_finishing and p.school_id = n.school_id offset 0)
             """, as: UUID.self, UUID.self)
         return Dictionary(rows) { $1 }
     }

@@ -52,6 +52,9 @@ struct DigestReader: Sendable {
                     select g.time_zone from \(Directory.childrenOfGuardians) g
                     where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
                     order by g.child_id limit 1), (
+                    select g.time_zone from \(Directory.childrenOfGuardians(finishing: day)) g
+                    where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
+                    order by g.child_id limit 1), (
                     select held.time_zone from \(Directory.rolesHeld) held
                     join staff_notice n on n.school_id = held.school_id and held.role = any(n.roles)
                         and n.class_id is not distinct from held.class_id

@@ -19,20 +19,18 @@ struct FormerClasses: Sendable {
             if last + 1 >= week.lowerBound { ended[last, default: []].append(stay) }
         }
         guard !ended.isEmpty else { return }
-        let begun: [(UUID, UUID, Day)] = try tx.rows(
-            "select person_id, class_id, day from \(Directory.begunDays) b where person_id = any(\(ended.values.joined().map(\.personID)))",
-            as: UUID.self, UUID.self, Day.self)
+        let begun: [DayPlaces] = try Directory.moves(
+            of: ended.values.joined().map(\.personID), during: DayRange(from: week.lowerBound, until: nil), in: tx)
         for (last, stays) in ended.sorted(by: { $0.key < $1.key }) {
             let groups: [UUID: [UUID: String]] = try Directory.groups(beside: stays.map(\.personID), on: last, in: tx)
-            let moved: [UUID] = begun.compactMap { pupil, _, day in day == last + 1 ? pupil : nil }
-            let noted: [UUID: Set<UUID>] = try Itinerary.notedLessons(of: moved, on: last + 1, in: tx)
+            let moved: [DayPlaces] = begun.filter { $0.day == last + 1 }
+            let noted: [UUID: Set<UUID>] = try Itinerary.notedLessons(of: moved.map(\.pupilID), on: last + 1, in: tx)
             for stay in stays {
-                let morning: (UUID, UUID, Day) = (stay.personID, stay.classID, last + 1)
-                let isBegun: Bool = begun.contains { $0 == morning }
+                let own: DayPlaces? = moved.first { $0.pupilID == stay.personID && $0.began()?.place.classID == stay.classID }
                 places[stay.personID, default: []].append(
                     Itinerary.Place(
-                        kind: isBegun ? .begun : .last, schoolID: stay.schoolID, classID: stay.classID, from: stay.from,
-                        until: isBegun ? last + 1 : last, groups: groups[stay.personID] ?? [:], notedLessons: noted[stay.personID]))
+                        kind: own == nil ? .last : .begun, schoolID: stay.schoolID, classID: stay.classID, from: stay.from,
+                        until: own?.day ?? last, groups: groups[stay.personID] ?? [:], notedLessons: noted[stay.personID], places: own))
             }
         }
     }
@@ -41,7 +39,7 @@ struct FormerClasses: Sendable {
     mutating func followMoves(of children: [ChildRecord], _ published: PublishedDays) {
         for child in children {
             guard let own = places[child.id], let begun = own.last, let day = begun.until,
-                published.dayOfMove(from: begun, of: child, to: child.classID) == .inNewClass
+                published.ownDay(from: begun)?.former?.isOwn == false
             else { continue }
             places[child.id]?[own.count - 1] = Itinerary.Place(
                 kind: .last, schoolID: begun.schoolID, classID: begun.classID, from: begun.from, until: day - 1, groups: begun.groups)

@@ -297,7 +297,7 @@ struct WeekMaterial: Sendable {
     /// Returns the present class's lessons that followed the former class's on the day of a child's move.
     func lessonsAfterMove(of child: ChildRecord, on day: Day) -> [LessonSlot] {
         guard former.moves[child.id] == day, let begun = former.place(of: child.id, on: day) else { return [] }
-        return published.lessons(after: begun, of: child, in: child.classID, groups: groups[child.id] ?? [:])
+        return published.lessons(after: begun, groups: groups[child.id] ?? [:])
     }
 
     /// Returns the present class's lessons on the day of a child's transfer.
@@ -339,10 +339,7 @@ struct WeekMaterial: Sendable {
             place.map { published.days[$0.classID] ?? [] } ?? published.days(of: child.id, in: child.classID)
         let isAway: Bool = (forHomework ? learning?.areClassLessonsOff : learning?.isWithoutClassLessons) == true
         let held: [LessonSlot] = isAway ? [] : days.last { $0.day == day }?.lessons ?? []
-        let ofClass = held.filter { lesson in
-            guard !published.curricula.exempts(child.id, from: lesson.subject, on: day) else { return false }
-            return lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
-        }
+        let ofClass = held.filter { published.curricula.gives($0.outline, to: child.id, in: own, on: day) }
         // A club that he joined during the week may have met without him.
         let clubs = own.keys.filter {
             others != nil || day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil

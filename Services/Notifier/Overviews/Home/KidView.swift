@@ -243,9 +243,7 @@ extension HomePage {
         var gone: Set<UUID> = []
         for (school, leavers) in Dictionary(grouping: family.filter(\.hasLeft), by: \.schoolID) {
             let today: Day = try Directory.zone(of: school, in: tx).day(of: visit.now)
-            let finishing: [UUID] = try tx.rows(
-                "select person_id from \(Directory.begunDays) b where person_id = any(\(leavers.map(\.id))) and day = \(today)",
-                as: UUID.self)
+            let finishing: [UUID] = try Itinerary.attending(leavers, on: today, in: tx).map(\.id)
             gone.formUnion(Set(leavers.map(\.id)).subtracting(finishing))
         }
         return family.filter { !gone.contains($0.id) }

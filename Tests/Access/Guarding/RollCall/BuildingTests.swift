@@ -133,6 +133,19 @@ import Testing
             }
             expectEqual(taught.map(\.pupils), isExpected ? [[school.masha]] : [], "\(version)")
         }
+        // After closing time the group stays hers until her last child has gone.
+        let records: [PresenceRecord] = [.init(kind: .doorList, second: 15 * 3600), .init(kind: .pickup, second: 19 * 3600)]
+        let report = PresenceReported(
+            schoolID: school.school, classID: nil, day: school.today, reportedAt: school.now,
+            people: [PersonPresence(personID: school.teacher, records: records)])
+        try await site.database.transaction { try WhenPresenceIsReported.store(report, in: $0) }
+        for (moment, isHers) in [(site.at("18:00"), true), (site.at("19:30"), false)] {
+            let taught: [TaughtGroup] = try await site.database.read { tx in
+                let record: SchoolRecord = try #require(try Directory.school(school.school, in: tx))
+                return try TaughtGroup.today(of: school.teacher, at: record, now: moment, in: tx)
+            }
+            expectEqual(taught.map { $0.hours.contains(moment) }, [isHers])
+        }
     }
 
     @Test("each building has its own roll call, and one without a gate expects those who have lessons and are not absent")
@@ -164,7 +177,7 @@ import Testing
             let keeper: Browser = try await school.browser(client, school.gateGuard)
             try await expect(keeper.get("\(here)/inside").body.contains("в здании нет турникета"))
             let (main, other) = try await (begin(in: school.school, by: keeper), begin(in: annex, by: keeper))
-            try await expectEqual(missing(main, keeper), ["Белова Маша: "])
+            try await expectEqual(missing(main, keeper), ["Белова Маша: вход в 0:00"])
             let expected: [String] = ["Гусева Анна", "Дятлов Пётр", "Ежова Нина", "Ветрова Анна"].map {
                 "\($0): по расписанию"
             }
@@ -187,7 +200,8 @@ import Testing
             if isRemote { try await stayHome(.remote) }
             let keeper: Browser = try await school.browser(client, school.gateGuard)
             let cardless: [String] = ["Волков Егор", "Ветрова Анна"].map { "\($0): по расписанию: нет карты" }
-            try await expectEqual(missing(begin(in: school.school, by: keeper), keeper), ["Белова Маша: "] + (isRemote ? [] : cardless))
+            let expected: [String] = ["Белова Маша: вход в 0:00"] + (isRemote ? [] : cardless)
+            try await expectEqual(missing(begin(in: school.school, by: keeper), keeper), expected)
             try await expect(keeper.get("\(here)/inside").body.contains(isRemote ? "1 из 1" : "1 из 5"))
             try await stayHome(.mayStayHome, version: 2)
             try await expect(keeper.get("\(here)/inside").body.contains("1 из 1, могут быть дома: 4"))
@@ -232,9 +246,9 @@ import Testing
         expectEqual(day.minutesAtSchool(), [45..<300])
         expectEqual(day.minutesAtSchool(marks: [1: true]), [165..<300])
         expectEqual(day.minutesAtSchool(marks: [1: true, 2: false]), [105..<300])
-        expectEqual(PupilsDay(lessons: lessons, absences: [PupilsDay.Absence(first: 2, last: 3)]).minutesAtSchool(), [45..<105, 225..<300])
-        let hours: PupilsDay.Absence.Hours = PupilsDay.Absence.Hours(from: lessons[3].starts, until: nil)
-        expectEqual(PupilsDay(lessons: lessons, absences: [PupilsDay.Absence(first: 2, move: hours)]).minutesAtSchool(), [45..<225])
+        expectEqual(PupilsDay(lessons: lessons, absences: [ExcusedHours(first: 2, last: 3)]).minutesAtSchool(), [45..<105, 225..<300])
+        let hours: MissedHours? = MissedHours(firstLesson: 2, from: lessons[3].starts, lastLesson: nil, until: nil)
+        expectEqual(PupilsDay(lessons: lessons, absences: [ExcusedHours(first: 2, hours: hours)]).minutesAtSchool(), [45..<225])
         let trip: PupilsDay.Trip = PupilsDay.Trip(leaves: .midnight.adding(minutes: 100), returns: nil)
         expectEqual(PupilsDay(lessons: lessons, trips: [trip]).minutesAtSchool(), [45..<100])
     }

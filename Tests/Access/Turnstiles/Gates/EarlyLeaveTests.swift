@@ -46,8 +46,9 @@ import Testing
         ]
         try await site.publish([1: [], 3: lessons, 2: []])
         try await site.publish([2: []])
+        // Until she is in a subgroup, the lessons of both hold her.
         try await expectEqual(
-            [isHeld(at: "7:59"), isHeld(at: "8:00"), isHeld(at: "10:44"), isHeld(at: "10:45")], [false, true, true, false])
+            [isHeld(at: "7:59"), isHeld(at: "8:00"), isHeld(at: "12:44"), isHeld(at: "12:45")], [false, true, true, false])
         let groups = [(own, school.masha), (other, school.pupils[1])].map { id, member in
             GroupChanged(
                 groupID: id, schoolID: school.school, version: 1, kind: .subgroup, title: "Группа", subject: "Чтение",

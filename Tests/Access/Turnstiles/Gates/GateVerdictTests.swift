@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Support
@@ -62,7 +63,7 @@ import Web
                 return PupilsDay.Lesson(number: number, starts: starts, ends: starts.adding(minutes: 45))
             }
             let first = 1 + dice.below(7)
-            let absence = PupilsDay.Absence(first: dice.chance(70) ? first : nil, last: dice.chance(50) ? first + dice.below(3) : nil)
+            let absence = ExcusedHours(first: dice.chance(70) ? first : nil, last: dice.chance(50) ? first + dice.below(3) : nil)
             let permission = dice.chance(30) ? 8 * 60 + dice.below(8 * 60) : nil
             let day = PupilsDay(
                 lessons: lessons, absences: dice.chance(30) ? [absence] : [], permittedFrom: permission.flatMap { TimeOfDay(minutes: $0) })

@@ -193,21 +193,23 @@ import Testing
         }
     }
 
-    @Test("On the day when a transfer is cancelled he eats at his own school, unless the other one cooks", arguments: [false, true])
-    func cancelledTransfer(isOrderedThere: Bool) async throws {
+    @Test("On the day when a transfer is cancelled he eats at his own school, unless the other one has seen him", arguments: [false, true])
+    func cancelledTransfer(isSeenThere: Bool) async throws {
         try await canteen.open()
         try await prepare()
         let order = OrderMeals(
             school: newSchool, day: today, isStanding: false, side: .schoolClass,
-            choices: isOrderedThere ? [.init(child: canteen.masha, meal: .lunch, isWanted: true)] : [], by: newTeacher)
+            choices: [.init(child: canteen.masha, meal: .lunch, isWanted: true)], by: newTeacher)
         let back = PupilChanged(
             personID: canteen.masha, version: 3, schoolID: canteen.school, classID: canteen.ownClass, accountNumber: "0270000001",
             pupilCode: "I44F2EUE1", pastClasses: [], begunDays: [BegunDay(day: today, schoolID: newSchool, classID: newClass)])
         try await canteen.database.transaction { tx in
             try order.run(in: tx, at: canteen.morning)
             try Directory.apply([Told(back, at: canteen.now)], in: tx)
+            guard isSeenThere else { return }
+            try tx.execute("insert into gate_day (school_id, day, person_id) values (\(newSchool), \(today), \(canteen.masha))")
         }
-        try await expectEqual(classes(on: today), [isOrderedThere ? newClass : canteen.ownClass])
+        try await expectEqual(classes(on: today), [isSeenThere ? newClass : canteen.ownClass])
         try await expect(isLunchOrdered(on: today))
     }
 

@@ -143,8 +143,8 @@ import Testing
             try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             covered.append(try await isExcused())
         }
-        // A note of her own class, or of another school, goes by its number.
-        expectEqual(covered, [false, true, true, true])
+        // She began the day in another class, so every note goes by its hours, whichever class or school it names.
+        expectEqual(covered, [false, true, false, false])
     }
 
     @Test("JR-17: on the day of a transfer a note of either school goes by its hours", arguments: [0, 1])
@@ -227,8 +227,9 @@ import Testing
                 isCancelled: false, isClub: false, groupID: nil)
         }
         let covered: [Bool] = slots.map { (from: LessonSlot) -> Bool in
-            let hours: WhenAbsenceIsTold.Lessons.Move = WhenAbsenceIsTold.Lessons.Move(from: from.startsAt, until: nil, lessons: slots)
-            return WhenAbsenceIsTold.Lessons(first: 2, last: nil, move: hours).contains(2, lesson: nil)
+            let places = DayPlaces(of: school.masha, on: school.day, in: DayPlaces.Place(schoolID: school.school, classID: .v7()))
+            let note = ExcusedHours.Note(classID: school.schoolClass, first: 2, from: from.startsAt)
+            return WhenAbsenceIsTold.Lessons(note: note, move: .init(places: places, lessons: slots)).contains(2, lesson: nil)
         }
         expectEqual(covered, [false, true])
     }

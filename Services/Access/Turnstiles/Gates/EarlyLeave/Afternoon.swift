@@ -21,7 +21,6 @@ struct Afternoon: Sendable, Equatable {
     /// Reads the afternoons of some pupils of a school; a pupil without a meeting is left out.
     static func of(_ pupils: [UUID], at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [UUID: Afternoon] {
         guard !pupils.isEmpty else { return [:] }
-        // An order of today ends a membership as of yesterday, but the day ends where it began.
         let rows: [(UUID, JSON<[PupilsDay.Lesson]>, [UUID], TimeOfDay?)] = try tx.rows(
             """
             select m.person_id, h.meetings,
@@ -29,11 +28,8 @@ struct Afternoon: Sendable, Equatable {
                     where a.person_id = m.person_id and a.day = h.day and a.is_absent and a.lesson_id is not null),
                 (select max(l.from_time) from alone_permission l where l.person_id = m.person_id and l.school_id = h.school_id
                     and not l.ended and \(Directory.giverHasRights("l.given_by", about: "l.person_id", on: "h.day")))
-            from class_hours h join \(Directory.placesOfLearning) m on m.place_id = h.class_id
-            where h.school_id = \(school) and h.day = \(day) and h.meetings <> '[]' and m.person_id = any(\(pupils))
-                and coalesce(m.from_on, h.day) <= h.day
-                and (coalesce(m.until_on, h.day) >= h.day or m.until_on = h.day - 1 and exists (
-                    select from \(Directory.begunDays) b where b.person_id = m.person_id and b.day = h.day offset 0))
+            from class_hours h join \(Directory.memberships(of: pupils, on: day)) m on m.group_id = h.class_id
+            where h.school_id = \(school) and h.day = \(day) and h.meetings <> '[]'
             """, as: UUID.self, JSON<[PupilsDay.Lesson]>.self, [UUID].self, TimeOfDay?.self)
         guard !rows.isEmpty else { return [:] }
         let open: [UUID: GroupRecord] = try Directory.groups(Array(Set(rows.flatMap(\.1.value).compactMap(\.groupID))), in: tx)

@@ -22,12 +22,12 @@ struct LeavePermission: Sendable, Equatable {
 
     /// The pupil must begin or spend that day in the class for which it was given, or in the one to which a change of year will carry it.
     private static let isInClass: SQL = """
-        (l.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) or exists (
+        (l.class_id = \(Directory.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) or exists (
                 select from \(Directory.allStays) own where own.person_id = l.person_id and own.class_id = l.class_id
                     and l.day between coalesce(own.from_on, '-infinity') and coalesce(own.until_on, 'infinity') offset 0) or exists (
                 select from \(Directory.comingPlaces) coming join \(Directory.pupilsInClasses) present using (person_id)
                 where coming.person_id = l.person_id and coming.day <= l.day and present.class_id = l.class_id
-                    and coming.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) offset 0))
+                    and coming.class_id = \(Directory.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) offset 0))
         """
 
     /// Returns the pupils' valid permissions from a day on.

@@ -75,21 +75,22 @@ extension PermissionRow {
 
     /// A row for each of these pupils whose parents' note takes him out of today's lessons after he has come.
     static func notes(at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
-        let notes: [(UUID, Int, JSON<PupilsDay.Absence>)] = try tx.rows(
+        let places: SQL = Directory.dayPlaces(of: "n.person_id", on: "\(visit.today)", unlessIn: "n.class_id")
+        let notes: [(UUID, Int, JSON<ExcusedHours.Note>, JSON<DayPlaces>?)] = try tx.rows(
             """
-            select person_id, first_lesson, \(PupilsDay.Absence.json) from noted_absence n
+            select person_id, first_lesson, \(PupilsDay.noteJSON), \(places) from noted_absence n
             where school_id = \(school) and until_on >= \(visit.today) and from_on <= \(visit.today) and first_lesson is not null and not ended
             order by first_lesson, id
-            """, as: UUID.self, Int.self, JSON<PupilsDay.Absence>.self)
-        return notes.compactMap { person, first, note -> PermissionRow? in
+            """, as: UUID.self, Int.self, JSON<ExcusedHours.Note>.self, JSON<DayPlaces>?.self)
+        return notes.compactMap { person, first, note, places -> PermissionRow? in
             guard let pupil = pupils.first(where: { $0.id == person }) else { return nil }
             // Russian has another preposition before «второго».
             var when: String = first == 2 ? visit.tr("today from lesson 2 on") : visit.tr("today from lesson %@ on", first)
-            let absence: PupilsDay.Absence = note.value
+            let absence = ExcusedHours(note.value, on: places?.value.limited(to: school))
             // Where two classes are concerned, a lesson's number does not say whose it is.
-            if absence.hours != nil, let move = absence.move, let from = move.from {
+            if let hours = absence.hours, let from = hours.from {
                 when = visit.tr("today from %@", from.text)
-                if let until = move.until { when = visit.tr("today from %@ to %@", from.text, until.text) }
+                if let until = hours.until { when = visit.tr("today from %@ to %@", from.text, until.text) }
             } else if let last = absence.last {
                 when = last == first ? visit.tr("today for lesson %@", first) : visit.tr("today for lessons %@ to %@", first, last)
             }

@@ -9,7 +9,7 @@ enum WhenHoursChange {
     static let hearing = Hearing(
         queue: "access.hours",
         [
-            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours").needing(revision: 3),
+            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours").needing(revision: 4),
             .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
             .each(TripPlaceChanged.self) { place, tx, _ in try TripPlace.store(place, in: tx) }.kept(in: "trip_place"),
             // Only today's gates and roll call read these, so their history is never fetched.
@@ -23,7 +23,7 @@ enum WhenHoursChange {
                 PupilsDay.Lesson(
                     number: slot.number, starts: slot.startsAt, ends: slot.endsAt, groupID: slot.groupID,
                     teachers: slot.teacher?.split(separator: ",").map { PupilsDay.Lesson.key(ofTeacher: String($0), at: day.schoolID) },
-                    id: slot.lessonID, subject: byGroups ? nil : slot.subject)
+                    teacherIDs: slot.teacherIDs, id: slot.lessonID, subject: byGroups ? nil : slot.subject)
             }
         }
         let lessons: [[PupilsDay.Lesson]] = days.map { held(on: $0, byGroups: false) }

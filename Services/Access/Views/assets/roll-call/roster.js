@@ -28,13 +28,15 @@ const freshness = 30 * 60000;
  */
 export function rosterOf(list, call, labels) {
   const out = new Set(call.ticks.map((tick) => tick.person));
+  /** @param {{ from: number, until: number }} hours */
+  const holds = ({ from, until }) => from <= call.beganAt && call.beganAt < until;
   /** @param {Listed} one */
   const wasInside = (one) => one.isInside || (one.leftAt ?? -Infinity) >= call.beganAt - list.lead;
   /** @param {Listed} one */
-  const hasLessons = (one) => Boolean(one.hours?.some(({ from, until }) => from <= call.beganAt && call.beganAt < until));
+  const isDue = (one) => wasInside(one) || Boolean(one.hours?.some(holds));
   /** @param {Listed} one */
-  const isDue = (one) => wasInside(one) || hasLessons(one);
-  // One who comes in after a start with nobody inside says nothing of the others.
+  const isAwaited = (one) => isDue(one) || Boolean(one.seen && holds(one.seen));
+  // A sighting says nothing of the others, nor does one who comes in after a start with nobody inside.
   const isSure = !list.call?.expectsEverybody && call.beganAt - list.now < freshness &&
     list.groups.some((group) => group.id !== "visitors" && group.people.some(isDue));
 
@@ -42,7 +44,7 @@ export function rosterOf(list, call, labels) {
   function noteOn(one) {
     if (one.isWithheld) return "";
     if (!one.isInside && one.leftAt && wasInside(one)) return labels.left(one.leftAt);
-    if (isDue(one)) return one.reason ?? "";
+    if (isAwaited(one)) return one.reason ?? "";
     if (!isSure) return "";
     return list.isByLessons ? labels.notDue : labels.notIn;
   }
@@ -54,7 +56,7 @@ export function rosterOf(list, call, labels) {
       ...one,
       group: group.name,
       isOut: out.has(one.id),
-      isExpected: isDue(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
+      isExpected: isAwaited(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
       note: noteOn(one),
     })),
   }));

@@ -30,5 +30,6 @@ export const labels = { typed: words.typed, notIn: words.notIn, notDue: words.no
 /** @param {Person[]} people */
 export function summary(people) {
   const missing = missingOf(people).length;
-  return missing ? filled(words.missing, missing) : words.allOut;
+  if (missing) return filled(words.missing, missing);
+  return people.some((one) => one.isOut) ? words.allOut : words.nobody;
 }

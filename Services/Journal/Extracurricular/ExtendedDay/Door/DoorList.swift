@@ -25,8 +25,7 @@ struct DoorList: Sendable {
         let isCalled: Bool? = try tx.first("select called_at is not null from lesson where id = \(lesson)", as: Bool.self)
         self.presses = presses
         isWritten = isCalled != nil
-        let members: [UUID] = try tx.rows(
-            "select person_id from study_group_member m where group_id = \(meeting.group.id) and \(Self.attends(on: day))", as: UUID.self)
+        let members: [UUID] = try GroupPeople.attendees(of: [meeting.group.id], in: tx).filter { $0.isThere(on: day) }.map(\.personID)
         let ids: [UUID] = Set(members + presses.filter { !$0.isUndone }.map(\.child)).sorted()
         let cells: [UUID: LessonCells] = try LessonCells.of(lesson, in: tx)
         let lists: [UUID: PickupList] = try PickupList.of(ids, at: school, on: day, in: tx)
@@ -37,14 +36,6 @@ struct DoorList: Sendable {
                 presses: presses.filter { $0.child == record.id && !$0.isUndone }, list: lists[record.id] ?? PickupList())
         }
         if !children.isEmpty { try addHints(about: ids, at: now, in: tx) }
-    }
-
-    /// The condition that membership `m` holds on a day. An order of that very day ends it a day earlier, but the child is still here.
-    static func attends(on day: Day) -> SQL {
-        """
-        (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day) or m.until_on = \(day - 1)
-            and exists (select from \(Directory.begunDays) b where b.person_id = m.person_id and b.day = \(day) offset 0))
-        """
     }
 
     private mutating func addHints(about ids: [UUID], at now: Date, in tx: borrowing Transaction) throws {

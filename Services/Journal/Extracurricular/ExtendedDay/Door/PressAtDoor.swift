@@ -59,7 +59,9 @@ struct PressAtDoor {
         for press in changes { try press.save(in: tx, outbox) }
         let after: DoorList = try DoorList(list.meeting, at: visit.now, in: tx)
         try settleRoll(after, by: changes.map(\.id), in: tx)
-        if key.day == visit.today { try ExitAlarms.follow(after, in: tx, outbox) }
+        guard key.day == visit.today else { return }
+        try ExitAlarms.follow(after, in: tx, outbox)
+        try ReportPresence.soon(at: list.meeting.group.schoolID, in: tx)
     }
 
     private func concerned(by pressed: DoorInputs.Key) throws -> [(DoorChild, DoorPress.Kind)] {

@@ -55,7 +55,7 @@ struct MonthSheet: Sendable {
             "select lesson_id, person_id from door_press where lesson_id = any(\(lessons.map(\.0))) and not undone",
             as: UUID.self, UUID.self
         ).reduce(into: [:]) { $0[$1.0, default: []].insert($1.1) }
-        let members: [GroupPeople.Learner] = try GroupPeople.learners(of: [group.id], in: tx)
+        let members: [GroupPeople.Learner] = try GroupPeople.attendees(of: [group.id], in: tx)
         let days: [Day] = month.filter { day in
             lessons.contains { $0.1 == day } || !clubs.meetings(on: day) { $0.id == group.id && !$0.isOver(on: day) }.isEmpty
         }

@@ -113,53 +113,37 @@ extension AbsenceNote: Record {
     package init(row: DatabaseRow) throws {
         let term = try AbsenceTerm(
             from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
-        let namesOtherClass: Bool = try row["names_other_class"]
-        let isOfOtherSchool: Bool = try row["is_of_other_school"]
-        let comingSchoolID: UUID? = try row["coming_school_id"]
-        let own: UUID = try row["class_id"]
-        let ofMove: UUID? = try row["numbered_in"]
-        let numberedIn: UUID? = namesOtherClass || isOfOtherSchool ? own : ofMove
         try self.init(
             id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
-            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: numberedIn,
-            namesOtherClass: namesOtherClass, isOfOtherSchool: isOfOtherSchool, comingSchoolID: comingSchoolID)
+            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"])
+        if let places = try row["places", as: JSON<DayPlaces>?.self]?.value { follow(places) }
+    }
+
+    /// Sets what depends on the pupil's places on the note's first day.
+    private mutating func follow(_ places: DayPlaces) {
+        let own: UUID = classID
+        let school: UUID = schoolID
+        if confirmedBy == nil, places.isOrderComing { comingSchoolID = places.ordered?.schoolID }
+        if let (former, next) = places.classChange { numberedIn = former.classID == own ? own : next.classID }
+        guard !term.isWholeDays, places.goesByHours(noteOf: own) else { return }
+        numberedIn = own
+        guard let ordered = places.ordered else { return }
+        let isFinished: Bool = places.finishing.contains { $0.place.classID == own && $0.move != .correction }
+        namesOtherClass = ordered.classID != own && !isFinished
+        isOfOtherSchool = ordered.schoolID != school || places.finishing.contains { $0.place.schoolID != school }
     }
 
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
             confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on, meals_free_on, lapses_after,
-            recorded_until, (
-                select case when m.former_id = absence_note.class_id then m.former_id else m.next_id end from \(Directory.daysOfMoves) m
-                where m.person_id = absence_note.person_id and m.day = absence_note.from_on
-                order by m.former_id = absence_note.class_id desc limit 1) as numbered_in,
-            case when first_lesson is null and last_lesson is null then false else coalesce((
-                select s.class_id <> absence_note.class_id and absence_note.class_id <> all(array(
-                    select m.former_id from \(Directory.daysOfMoves) m
-                    where m.person_id = absence_note.person_id and m.day = absence_note.from_on))
-                    and (s.school_id = absence_note.school_id or absence_note.class_id <> all(array(
-                        select b.class_id from \(Directory.begunDays) b
-                        where b.person_id = absence_note.person_id and b.day = absence_note.from_on)))
-                from \(stayOfDay)), false) end as names_other_class,
-            case when first_lesson is null and last_lesson is null then false else coalesce((
-                select s.school_id <> absence_note.school_id or absence_note.school_id <> any(array(
-                    select b.school_id from \(Directory.begunDays) b
-                    where b.person_id = absence_note.person_id and b.day = absence_note.from_on))
-                from \(stayOfDay)), false) end as is_of_other_school,
-            case when confirmed_by is null then (
-                select case when s.is_coming then s.school_id end from \(stayOfDay)) end as coming_school_id
+            recorded_until,
+            \(Directory.dayPlaces(of: "absence_note.person_id", on: "absence_note.from_on", unlessIn: "absence_note.class_id"))
+                as places
         from absence_note
-        """
-
-    /// The pupil's stay `s` on a note's first day.
-    private static let stayOfDay: SQL = """
-        \(Directory.allStays) s
-        where s.person_id = absence_note.person_id
-            and (s.from_on <= absence_note.from_on) is not false and (absence_note.from_on <= s.until_on) is not false
-        order by s.school_id = absence_note.school_id desc limit 1
         """
 
     /// Reads notes, and the hours of those that are of another school, because no caller has that school's bells.
@@ -245,11 +229,7 @@ extension AbsenceNote {
 
     /// Returns the class of the note's school in which the pupil began its first day, if an order moved him on that day.
     func begunClass(in transaction: borrowing Transaction) throws -> UUID? {
-        try transaction.rows(
-            """
-            select class_id from \(Directory.begunDays) b where person_id = \(personID) and day = \(term.from) and school_id = \(schoolID)
-            """, as: UUID.self
-        ).first
+        try Directory.move(of: personID, on: term.from, in: transaction)?.finishing(at: schoolID)?.place.classID
     }
 
     /// Gives a note for a part of a day the school and the class that the pupil has then.
@@ -269,9 +249,7 @@ extension AbsenceNote {
         }
         schoolID = stay.schoolID
         if stay.classID != classID, keepsFormer {
-            let begun: [UUID] = try transaction.rows(
-                "select former_id from \(Directory.daysOfMoves) m where person_id = \(personID) and day = \(day)", as: UUID.self)
-            if begun.contains(classID) { return }
+            if try Directory.move(of: personID, on: day, in: transaction)?.classChange?.former.classID == classID { return }
         }
         classID = stay.classID
     }

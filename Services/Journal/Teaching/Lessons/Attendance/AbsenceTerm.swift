@@ -24,13 +24,14 @@ package struct AbsenceTerm: Sendable, Hashable {
     func takesIn(_ day: Day) -> Bool { from <= day && day <= until }
 
     func takesIn(_ number: Int, on day: Day) -> Bool {
-        takesIn(day) && firstLesson.map { $0 <= number } ?? true && lastLesson.map { number <= $0 } ?? true
+        takesIn(day) && ExcusedHours(first: firstLesson, last: lastLesson).covers(number)
     }
 
     /// Whether a lesson is missed: by its bell where `hours` are given, and otherwise by its number. A meeting always goes by its number.
     func takesIn(_ number: Int, on day: Day, at bell: SchoolTimetable.Bell?, during hours: MissedHours?) -> Bool {
-        guard let hours, let bell, number < ClubLessons.number else { return takesIn(number, on: day) }
-        return takesIn(day) && hours.overlap(starts: bell.starts, ends: bell.ends)
+        guard let bell else { return takesIn(number, on: day) }
+        let excused = ExcusedHours(first: firstLesson, last: lastLesson, hours: hours)
+        return takesIn(day) && excused.covers(number, starts: bell.starts, ends: bell.ends)
     }
 
     /// Returns the hours of a part of a day by the bells of a class.

@@ -23,6 +23,11 @@ package struct ClassToday: Sendable {
     /// Returns the period that keeps the whole class at home on a day.
     package func period(on day: Day) -> HomePeriod? { timetable.schoolDays.learningDay(day, of: classID).namedPeriod }
 
+    /// Whether nobody has a lesson. A class whose last pupils finish the day in it is free only by its timetable.
+    package func isFree(on day: Day) -> Bool {
+        pupils.allSatisfy(\.day.lessons.isEmpty) && (!members.isEmpty || pupils.isEmpty || timetable.slots(of: classID, on: day).isEmpty)
+    }
+
     /// Returns since when the data of the building's gates are missing; nil if they are not, or nobody's day depends on them.
     package func gateDataMissingSince(at time: TimeOfDay) -> Date? { pupils.compactMap { $0.day.gateDataMissingSince(at: time) }.min() }
 
@@ -65,6 +70,8 @@ package struct ClassToday: Sendable {
 
     /// What register, gate and parents say about the pupils of some classes on a day.
     private struct Facts {
+        static let night: TimeOfDay = .midnight.adding(minutes: 24 * 60)
+
         let day: Day
         /// The pupils, by class ID.
         let children: [UUID: [ChildRecord]]
@@ -82,8 +89,10 @@ package struct ClassToday: Sendable {
         let groups: OwnGroups
         let releases: Releases
         let trips: [UUID: [TripPlace]]
-        /// Where pupils began the day, if an order has moved them since; by pupil ID.
-        var began: [UUID: [PupilPlaces.Place]] = [:]
+        /// The places of the pupils whom an order has moved during the day, by pupil ID.
+        var moves: [UUID: DayPlaces] = [:]
+        /// The meetings of the groups, by school ID.
+        let meetings: [UUID: [ClubTimetable.Meeting]]
         /// The bells of the day's lessons in the classes that those pupils have left, by class ID.
         var formerBells: [UUID: [SchoolTimetable.Bell]] = [:]
         /// The former classes in which pupils still have lessons, by pupil ID.
@@ -98,67 +107,69 @@ package struct ClassToday: Sendable {
             notes = try AbsenceNote.standing(of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
             deferred = ClassToday.forNextSchool(among: notes, of: Array(children.values.joined()), today: day)
             let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
-            groups = OwnGroups(try GroupPeople.learners(of: parts.sorted(), in: transaction))
+            var held: [UUID: [ClubTimetable.Meeting]] = [:]
+            for timetable in timetables.values where held[timetable.school] == nil {
+                held[timetable.school] = GroupRecords.meetings(timetable, on: day)
+            }
+            meetings = held
+            groups = OwnGroups(try GroupPeople.learners(of: parts.union(held.values.joined().map(\.group.id)).sorted(), in: transaction))
             let away = try ReleasesAndTrips(of: ids, from: day, to: day, in: transaction)
             releases = away.releases
             trips = Dictionary(grouping: away.trips, by: \.personID)
             let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
             gates = try WatchingGates(of: schools, over: ids, on: day, in: transaction)
-            var passed: [UUID: [UUID: [PupilDay.Passage]]] = [:]
-            var moved: [UUID: [PupilPlaces.Place]] = [:]
-            let classes: [UUID] = timetables.keys.sorted()
-            // One statement for three questions, because every class teacher's page asks them.
-            _ = try transaction.records(
-                """
-                select person_id, is_entering, passed_at, id, school_id, null::uuid as class_id, building_id, is_by_hand from gate_passage
-                where person_id = any(\(ids)) and day = \(day) and not ended
-                union all
-                select person_id, null, null, null, school_id, class_id, null, null from \(Directory.begunDays) b
-                where person_id = any(\(ids)) and day = \(day)
-                union all
-                select person_id, null, null, null, school_id, class_id, null, null from \(Directory.begunDays) b
-                where school_id = any(\(schools)) and day = \(day) and class_id = any(\(classes)) and person_id <> all(\(ids))
-                order by passed_at, id
-                """
-            ) { row in
-                let person: UUID = try row["person_id"]
-                if let at = try row["passed_at", as: Date?.self] {
-                    let school: UUID = try row["school_id"]
-                    let passage = try PupilDay.Passage(
-                        time: zone.timeOfDay(of: at), isEntering: row["is_entering"], building: row["building_id"],
-                        isByHand: row["is_by_hand"])
-                    passed[person, default: [:]][school, default: []].append(passage)
-                } else {
-                    try moved[person, default: []].append(.init(schoolID: row["school_id"], classID: row["class_id"]))
-                }
-            }
-            let arrived: [UUID: [PupilPlaces.Place]] = moved.filter { ids.contains($0.key) }
+            let (passed, moved) = try Self.passagesAndMoves(of: ids, in: timetables.keys.sorted(), at: schools, on: day, zone, transaction)
+            let arrived: [DayPlaces] = moved.values.filter { ids.contains($0.pupilID) }
             let finishing: [UUID: FinishedClass] = try FinishedClass.all(arrived, on: day, timetables, written: written, in: transaction)
             let formerIDs: [UUID] = finishing.values.flatMap { $0.lessonIDs(on: day) }
-            let ownIDs: [UUID] = written.values.flatMap(\.keys)
-            finished = finishing
-            register = try DayRegister(of: ownIDs + formerIDs, at: schools, on: day, zone, in: transaction)
+            let lessons: [UUID] = written.values.flatMap(\.keys) + formerIDs + held.values.joined().map(\.id)
             let others: [UUID] = Set(moved.keys).subtracting(ids).sorted()
-            if !others.isEmpty {
-                gone = try Directory.children(others, in: transaction)
-                for (person, school, isEntering, at) in try transaction.rows(
-                    """
-                    select person_id, school_id, is_entering, passed_at from gate_passage
-                    where person_id = any(\(others)) and day = \(day) and not ended order by passed_at, id
-                    """, as: UUID.self, UUID.self, Bool.self, Date.self)
-                {
-                    passed[person, default: [:]][school, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: isEntering))
-                }
-            }
+            finished = finishing
+            register = try DayRegister(of: lessons, at: schools, buyers: ids + others, on: day, zone, in: transaction)
+            gone = try Directory.children(others, in: transaction)
             passages = passed
-            began = moved
-            let former: [PupilPlaces.Place] = ids.flatMap { moved[$0] ?? [] }.filter { schools.contains($0.schoolID) }
+            moves = moved
+            let former: [DayPlaces.Place] = arrived.flatMap(\.finishing).map(\.place).filter { schools.contains($0.schoolID) }
             for (school, places) in Dictionary(grouping: former, by: \.schoolID) {
                 let whole: SchoolTimetable = try SchoolTimetable.of(school: school, in: transaction)
                 for left in places.map(\.classID) {
                     formerBells[left] = whole.slots(of: left, on: day).compactMap { whole.bell($0.number, of: left, on: day) }
                 }
             }
+        }
+
+        /// Reads the passages and the moves of some pupils, and of those who began the day in their classes.
+        ///
+        /// One statement answers both questions, because every class teacher's page asks them.
+        private static func passagesAndMoves(
+            of pupils: [UUID], in classes: [UUID], at schools: [UUID], on day: Day, _ zone: SchoolZone, _ tx: borrowing Transaction
+        ) throws -> (passages: [UUID: [UUID: [PupilDay.Passage]]], moves: [UUID: DayPlaces]) {
+            var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
+            var moves: [UUID: DayPlaces] = [:]
+            _ = try tx.records(
+                """
+                with moved as materialized (
+                    select person_id from \(Directory.places(of: "any(\(pupils))", on: "\(day)")) p where is_finishing
+                    union
+                    select person_id from \(Directory.places(at: "any(\(schools))", on: "\(day)")) p
+                    where is_finishing and class_id = any(\(classes)))
+                select person_id, is_entering, passed_at, id, school_id, building_id, is_by_hand, null::jsonb as places from gate_passage
+                where person_id = any(\(pupils)::uuid[] || array(select person_id from moved)) and day = \(day) and not ended
+                union all
+                select person_id, null, null, null, null, null, null, \(Directory.dayPlaces(of: "moved.person_id", on: "\(day)")) from moved
+                order by passed_at, id
+                """
+            ) { row in
+                let person: UUID = try row["person_id"]
+                if let at = try row["passed_at", as: Date?.self] {
+                    let passage = try PupilDay.Passage(
+                        at: at, zone, isEntering: row["is_entering"], building: row["building_id"], isByHand: row["is_by_hand"])
+                    try passages[person, default: [:]][row["school_id", as: UUID.self], default: []].append(passage)
+                } else {
+                    moves[person] = try row["places", as: JSON<DayPlaces>.self].value
+                }
+            }
+            return (passages, moves)
         }
 
         func today(of schoolClass: UUID, _ timetable: SchoolTimetable) -> ClassToday {
@@ -174,15 +185,13 @@ package struct ClassToday: Sendable {
                     (slot: slot, bell: $0, id: slot.key(in: schoolClass, on: day).lessonID)
                 }
             }
+            let ofGroups = GroupRecords(
+                school: timetable.school, day: day, meetings: meetings[timetable.school] ?? [], groups: groups, register: register)
             let pupils = children.compactMap { child -> (child: ChildRecord, day: PupilDay)? in
                 let passed: [PupilDay.Passage] = passages[child.id]?[timetable.school] ?? []
-                // Who began the day at another school is not expected here until the gate or a teacher has seen him.
-                if let places = began[child.id], places.allSatisfy({ $0.schoolID != timetable.school }), passed.isEmpty {
-                    let states: [AttendanceState] = timed.compactMap { register.cells[$0.id]?[child.id]?.state }
-                    guard states.contains(where: { $0 != .absent && $0 != .excused }) else { return nil }
-                }
+                let began: [DayPlaces.Place] = moves[child.id]?.finishing.map(\.place) ?? []
                 // Who began the day in another class may end it there, so an empty cell here does not say that he is present.
-                let former: [PupilPlaces.Place] = (began[child.id] ?? []).filter { $0.classID != schoolClass }
+                let former: [DayPlaces.Place] = began.filter { $0.classID != schoolClass }
                 let left: FinishedClass? = finished[child.id]
                 let isHere: Bool = left?.isInBoth ?? true
                 let home: UUID = isHere ? schoolClass : left?.id ?? schoolClass
@@ -195,13 +204,9 @@ package struct ClassToday: Sendable {
                     guard groups.learns(child.id, in: slot.part, slot.subject, of: schoolClass, on: day, by: timetable) else { return nil }
                     // Nobody waits there for who is released.
                     guard releases.release(of: child.id, from: slot.subject, on: day) == nil else { return nil }
-                    let cell = register.cells[id]?[child.id]
-                    guard cell != nil || former.allSatisfy({ $0.schoolID == timetable.school }) else { return nil }
-                    let isPresent: Bool = former.isEmpty && register.impliesPresence(in: id, bell, telling, isWatched: isWatched)
-                    return PupilDay.Lesson(
-                        number: slot.number, starts: bell.starts, ends: bell.ends,
-                        state: cell?.state ?? (isPresent ? .present : nil),
-                        reason: cell?.reason, key: slot.key(in: schoolClass, on: day))
+                    guard register.cells[id]?[child.id] != nil || former.allSatisfy({ $0.schoolID == timetable.school }) else { return nil }
+                    let key: LessonKey = slot.key(in: schoolClass, on: day)
+                    return register.lesson(key, bell, of: child.id, id: id, former.isEmpty ? telling : nil, isWatched: isWatched)
                 }
                 let going: [TripPlace] = (trips[child.id] ?? []).filter { $0.schoolID == timetable.school }
                 var excuses: [AbsenceNote] = going.flatMap { trip in
@@ -230,17 +235,42 @@ package struct ClassToday: Sendable {
                     learning: (isHere ? timetable : left?.timetable ?? timetable).schoolDays.learningDay(day, of: home, pupil: child.id),
                     coverage: coverage, hasCard: gates.hasCard(child.id), seenAt: register.sightings[timetable.school]?[child.id],
                     otherBells: otherBells)
-                return (child, own)
+                let whole: PupilDay = ofGroups.add(to: own, of: child.id, moves[child.id])
+                // Who began the day at another school is not expected here until he has been seen.
+                let isElsewhere: Bool = !began.isEmpty && began.allSatisfy { $0.schoolID != timetable.school }
+                return isElsewhere && passed.isEmpty && !whole.hasCome(by: Self.night) ? nil : (child, whole)
             }
-            // Who came in before an order took him from the school still counts today, but no lesson waits for him.
             let finishing = gone.compactMap { child -> (child: ChildRecord, day: PupilDay)? in
-                guard child.hasLeft || child.schoolID != timetable.school, let passed = passages[child.id]?[timetable.school],
-                    (began[child.id] ?? []).contains(where: { $0.classID == schoolClass })
+                guard child.hasLeft || child.schoolID != timetable.school, let move = moves[child.id],
+                    move.finishing(at: timetable.school)?.place.classID == schoolClass
                 else { return nil }
-                return (child, PupilDay(passages: passed, lessons: [], notes: [], day: day, isGateInUse: true))
+                let own: PupilDay = ofGroups.add(to: lastDay(of: move, in: schoolClass, timetable), of: child.id, move)
+                return own.hasCome(by: Self.night) ? (child, own) : nil
             }
             return ClassToday(
                 classID: schoolClass, pupils: pupils + finishing, members: children, waiting: waiting, timetable: timetable)
+        }
+
+        /// Returns the day of a pupil whom an order has taken from the school. What has seen him counts, but no lesson waits for him.
+        private func lastDay(of move: DayPlaces, in schoolClass: UUID, _ timetable: SchoolTimetable) -> PupilDay {
+            let pupil: UUID = move.pupilID
+            let school: UUID = timetable.school
+            let passed: [PupilDay.Passage] = passages[pupil]?[school] ?? []
+            // The register did not list a pupil who had left earlier, so his empty cell says nothing.
+            let isListed: Bool = move.finishing(at: school)?.move == .departure
+            let own = groups.day(move.limited(to: school), seenAt: [school], [schoolClass: timetable], written: written, cells: [:])
+            let lessons: [PupilDay.Lesson] = (own.former?.lessons ?? []).compactMap { lesson in
+                timetable.bell(lesson.slot.number, of: schoolClass, on: day).map {
+                    register.lesson(lesson.key, $0, of: pupil, id: lesson.key.lessonID, isListed ? passed : nil, isWatched: true)
+                }
+            }
+            let seen: PersonPresence = PupilDay(
+                passages: passed, lessons: lessons, notes: [], day: day, isGateInUse: true, learning: own.former?.learning,
+                seenAt: register.sightings[school]?[pupil]
+            ).presence(of: pupil)
+            return PupilDay(
+                passages: passed, lessons: [], notes: [], day: day, isGateInUse: true, otherRecords: seen.records,
+                groupsEndAt: seen.dayEndsAt)
         }
 
         /// Returns a pupil's lessons in the class that he leaves on this day.
@@ -255,13 +285,11 @@ package struct ClassToday: Sendable {
                 guard let bell = left.timetable.bell(slot.number, of: left.id, on: day), !next.contains(where: { $0.key?.lessonID == id }),
                     releases.release(of: pupil, from: slot.subject, on: day) == nil
                 else { return nil }
-                let cell: DayRegister.Cell? = register.cells[id]?[pupil]
                 // Once the new class's lessons have begun, he may be in either room.
                 let isAlone: Bool = next.allSatisfy { bell.ends <= $0.starts }
-                let isPresent: Bool = isAlone && register.impliesPresence(in: id, bell, passages, isWatched: isWatched)
-                return PupilDay.Lesson(
-                    number: slot.number, starts: bell.starts, ends: bell.ends, state: cell?.state ?? (isPresent ? .present : nil),
-                    reason: cell?.reason, key: key, formerClass: left.id)
+                var lesson: PupilDay.Lesson = register.lesson(key, bell, of: pupil, id: id, isAlone ? passages : nil, isWatched: isWatched)
+                lesson.formerClass = left.id
+                return lesson
             }
         }
     }

@@ -36,7 +36,7 @@ extension PupilDay {
     /// | inside during a lesson | absent from it, no confirmed note for that part of the day | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
-    /// | nobody came in with his card | no teacher has seen him, no note, the first lesson runs | `absentWithoutReason` |
+    /// | nobody came in with his card | nothing else has seen him, no note, the first lesson runs | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? { finding(at: time)?.found }
 
     /// Returns the lessons that his discrepancy at a time concerns, in time order. On the day of a move its numbers do not identify them.
@@ -55,14 +55,16 @@ extension PupilDay {
             let out: TimeOfDay = max(last.time, trip?.returns ?? last.time)
             if let end = otherBells.map(\.ends).max(), end <= out.adding(minutes: Self.onTheWay) { return nil }
             let left = lessons.filter { out.adding(minutes: Self.onTheWay) < $0.ends }
-            // A later lesson at which he was seen: he came back with somebody else.
-            guard !left.contains(where: { $0.isMissed == false && out <= $0.starts }) else { return nil }
+            // He was seen later: he came back with somebody else.
+            guard !left.contains(where: { $0.isMissed == false && out <= $0.starts }),
+                !isSeenOutsideLessons(from: out.adding(minutes: 1), to: time)
+            else { return nil }
             let open = left.filter { $0.isMissed != false && !isExplained($0) }
             return open.isEmpty ? nil : Finding(.leftEarly, open, passedAt: last.time)
         }
         let open = begun.filter { $0.isMissed == true && !isExplained($0) }
         if !open.isEmpty { return Finding(.absentWithoutReason, open) }
-        guard passages.isEmpty, seenAt == nil, let first = begun.first,
+        guard passages.isEmpty, seenAt == nil, !isSeenOutsideLessons(from: .midnight, to: time), let first = begun.first,
             gatesWouldTell(dueAt: first.starts.adding(minutes: Self.onTheWay), at: time),
             begun.allSatisfy({ $0.state == nil && !isExplained($0) })
         else { return nil }

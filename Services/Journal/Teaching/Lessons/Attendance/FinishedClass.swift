@@ -15,59 +15,41 @@ struct FinishedClass {
     /// Whether the new class's lessons are his too.
     let isInBoth: Bool
 
-    /// Returns those classes by pupil ID. It sends no statement unless one of the pupils began the day in another class.
+    /// Returns those classes by pupil ID. It sends no statement unless one of the pupils changes class on the day.
     ///
     /// - Parameters:
-    ///   - began: where pupils began the day, by pupil ID.
+    ///   - moves: the places of the pupils whom an order has moved during the day.
     ///   - timetables: the timetables of their present classes, by class ID.
     ///   - written: the day's recorded lessons of those classes, by class ID and lesson ID.
     ///   - formerWritten: the same of the former classes, from a caller that has read them.
     ///   - isForGates: whether to leave out the one of two classes that is not at school.
     static func all(
-        _ began: [UUID: [PupilPlaces.Place]], on day: Day, _ timetables: [UUID: SchoolTimetable], written: [UUID: [UUID: WrittenLesson]],
+        _ moves: [DayPlaces], on day: Day, _ timetables: [UUID: SchoolTimetable], written: [UUID: [UUID: WrittenLesson]],
         formerWritten: [UUID: [UUID: WrittenLesson]]? = nil, isForGates: Bool = true, in tx: borrowing Transaction
     ) throws -> [UUID: FinishedClass] {
-        let stays: [ClassStay] = try Directory.stays(ofPupils: began.keys.sorted(), in: tx)
-        let eve: Day = day - 1
-        var moves: [(former: ClassStay, next: UUID)] = []
-        for former in stays where former.until == eve {
-            guard let next = stays.first(where: { $0.personID == former.personID && $0.includes(day) }),
-                next.schoolID == former.schoolID, next.classID != former.classID, timetables[next.classID] != nil,
-                began[former.personID]?.contains(where: { $0.classID == former.classID }) == true
-            else { continue }
-            moves.append((former: former, next: next.classID))
-        }
-        guard !moves.isEmpty else { return [:] }
-        let snapshots: [UUID: TimetableSnapshot] = try TimetableSnapshot.of(schools: Set(moves.map(\.former.schoolID)), in: tx)
+        let changes: [DayPlaces] = moves.filter { $0.classChange.flatMap { timetables[$0.next.classID] } != nil }
+        let formers: [DayPlaces.Place] = changes.compactMap { $0.classChange?.former }
+        guard !formers.isEmpty else { return [:] }
+        let snapshots: [UUID: TimetableSnapshot] = try TimetableSnapshot.of(schools: Set(formers.map(\.schoolID)), in: tx)
         var left: [UUID: SchoolTimetable] = [:]
-        for (former, _) in moves { left[former.classID] = snapshots[former.schoolID]?.timetable(only: former.classID) }
-        var recorded: [UUID: [UUID: WrittenLesson]] = formerWritten ?? [:]
-        if formerWritten == nil { recorded = try WrittenLesson.of(left, from: day, to: day, in: tx) }
-        let groups: OwnGroups = try OwnGroups.of(moves.map(\.former.personID), in: tx)
-        let lessons: [UUID] = recorded.values.flatMap(\.keys) + moves.flatMap { Array((written[$0.next] ?? [:]).keys) }
+        for former in formers { left[former.classID] = snapshots[former.schoolID]?.timetable(only: former.classID) }
+        let recorded: [UUID: [UUID: WrittenLesson]] = try (formerWritten ?? WrittenLesson.of(left, from: day, to: day, in: tx))
+            .merging(written) { $1 }
+        let groups: OwnGroups = try OwnGroups.of(changes.map(\.pupilID), in: tx)
+        let lessons: [UUID] = Set(changes.flatMap(\.classIDs)).flatMap { Array((recorded[$0] ?? [:]).keys) }
         let cells: [UUID: [UUID: LessonCells]] = try LessonCells.of(Set(lessons).sorted(), in: tx)
         var found: [UUID: FinishedClass] = [:]
-        for (former, next) in moves {
-            guard let timetable = left[former.classID], let calendar = snapshots[former.schoolID]?.timetable().schoolDays else { continue }
-            let pupil: UUID = former.personID
-            func hasEntry(_ lesson: UUID) -> Bool {
-                cells[lesson]?[pupil].map { !$0.marks.isEmpty || $0.attendance?.state ?? .present != .present } ?? false
-            }
-            let held: [SchoolTimetable.Slot] = timetable.slots(
-                of: former.classID, on: day, written: Array((recorded[former.classID] ?? [:]).values))
-            let slots: [SchoolTimetable.Slot] = groups.own(held, of: pupil, in: former.classID, on: eve, by: timetable)
-            let isNoted: Bool = slots.contains { hasEntry($0.key(in: former.classID, on: day).lessonID) }
-            var spent: DayOfMove = calendar.dayOfMove(
-                day, from: former.classID, to: next, hasFormerLessons: !slots.isEmpty, isNotedInFormer: isNoted,
-                isNotedInNew: (written[next] ?? [:]).keys.contains { hasEntry($0) })
+        for places in changes {
+            let own: DayOfPupil<KeyedSlot> = groups.day(
+                places, timetables.merging(left) { $1 }, written: recorded, cells: cells.compactMapValues { $0[places.pupilID] })
+            guard let former = own.former, former.isOwn, let timetable = left[former.place.classID] else { continue }
             // Of two classes, the gates say nothing about the one that is not at school.
-            let isAtSchool: Bool = calendar.learningDay(day, of: former.classID, pupil: pupil).isExpectedAtSchool
-            if isForGates, spent == .inBoth, isAtSchool != calendar.learningDay(day, of: next, pupil: pupil).isExpectedAtSchool {
-                spent = isAtSchool ? .inFormerClass : .inNewClass
-            }
-            guard spent != .inNewClass else { continue }
-            found[pupil] = FinishedClass(
-                id: former.classID, timetable: timetable, slots: slots, isNoted: isNoted, isInBoth: spent == .inBoth)
+            let isAtSchool: Bool = former.learning.isExpectedAtSchool
+            let hasOneAtSchool: Bool = isForGates && own.isInBoth && isAtSchool != own.ordered?.learning.isExpectedAtSchool
+            guard isAtSchool || !hasOneAtSchool else { continue }
+            found[places.pupilID] = FinishedClass(
+                id: former.place.classID, timetable: timetable, slots: former.lessons.map(\.slot), isNoted: former.isNoted,
+                isInBoth: own.isInBoth && !hasOneAtSchool)
         }
         return found
     }

@@ -78,14 +78,10 @@ package struct GiveReason {
     /// Returns the school and class whose bells give the term its hours; nil on a day on which the lessons' numbers are enough.
     private func placeOfBells(on day: Day, in transaction: borrowing Transaction) throws -> (UUID, UUID)? {
         if let otherPlace { return otherPlace }
-        let moves: [(UUID, UUID)] = try transaction.rows(
-            "select school_id, next_id from \(Directory.daysOfMoves) m where person_id = \(person) and day = \(day)",
-            as: UUID.self, UUID.self)
-        if let move = moves.first { return move }
+        guard let move = try Directory.move(of: person, on: day, in: transaction) else { return nil }
+        if let next = move.classChange?.next { return (next.schoolID, next.classID) }
         guard let numberedIn, let record = try Directory.schoolClass(numberedIn, in: transaction) else { return nil }
-        let begun: [UUID] = try transaction.rows(
-            "select school_id from \(Directory.begunDays) b where person_id = \(person) and day = \(day)", as: UUID.self)
-        return begun.isEmpty ? nil : (record.schoolID, numberedIn)
+        return (record.schoolID, numberedIn)
     }
 
     /// Removes the reason of a corrected or withdrawn note from the lessons for which no note or trip gives it now.

@@ -12,6 +12,8 @@ package struct PupilDay: Sendable {
         var building: UUID?
         /// Whether a guard has written it down.
         var isByHand: Bool = false
+        /// The seconds beyond the minute, which order it among other sightings.
+        var seconds: Int = 0
     }
 
     package struct Lesson: Sendable, Equatable {
@@ -25,6 +27,9 @@ package struct PupilDay: Sendable {
         var key: LessonKey?
         /// The class that he leaves on this day, if the lesson is that class's.
         var formerClass: UUID?
+        var hasMark: Bool = false
+        /// Whether he counts as present only because the lesson was held while the gate had him inside.
+        var isByGateAlone: Bool = false
 
         /// Whether the pupil was absent; nil until the lesson is recorded.
         package var isMissed: Bool? { state.map { $0 == .absent || $0 == .excused } }
@@ -36,6 +41,8 @@ package struct PupilDay: Sendable {
         case here(since: TimeOfDay?)
         /// Went out and has not come back.
         case left(TimeOfDay)
+        /// Was seen, and his own lessons and groups are over. Nothing has recorded his leaving.
+        case finished
         /// Not there, and it is known why.
         case excused
         /// Not there, and nobody has said why.
@@ -65,6 +72,10 @@ package struct PupilDay: Sendable {
     package var seenAt: TimeOfDay?
     /// On the day of a move, the bells of a class to whose hours he may keep instead: the former one, or the new one until he has an entry.
     var otherBells: [SchoolTimetable.Bell] = []
+    /// What groups, door lists and tills have recorded of him.
+    var otherRecords: [PresenceRecord] = []
+    /// When the last of his groups' meetings ends.
+    var groupsEndAt: TimeOfDay?
 
     var isExpected: Bool { learning?.isExpectedAtSchool ?? true }
 
@@ -109,39 +120,33 @@ package struct PupilDay: Sendable {
         let told: Place = toldPlace(at: time)
         guard staysHome else { return told == .missing && !isExpected ? .unknown : told }
         if told == .excused, trip(at: time) != nil { return .excused }
-        // The register of a lesson that is not held at the school does not say who is there.
-        guard learning?.lessons == .atSchool else {
-            return passages.last { $0.time <= time }.map { $0.isEntering ? .here(since: $0.time) : .left($0.time) } ?? .atHome
-        }
+        guard areLessonsAtSchool else { return sightedPlace(sightings.state(at: Self.second(at: time))) ?? .atHome }
         return [.missing, .excused, .unknown].contains(told) ? .atHome : told
     }
 
-    /// Whether a gate or a teacher has seen him at school by a time, wherever he is then.
+    /// Whether anything has seen him at school by a time, wherever he is then.
     package func hasCome(by time: TimeOfDay) -> Bool {
-        seenAt != nil || passages.contains { $0.time <= time } || lessons.contains { $0.starts <= time && $0.isMissed == false }
+        sightings.records.contains { ($0.kind.isSighting || [.exit, .pickup].contains($0.kind)) && $0.time <= time }
     }
 
-    /// Returns the whereabouts by the latest gate passage or recorded lesson, or else by a note.
+    /// Returns the whereabouts by the latest sighting or recorded lesson, or else by a note.
     /// A pupil whom the gate has inside is at school even if he is marked absent.
     private func toldPlace(at time: TimeOfDay) -> Place {
-        let passage = passages.last { $0.time <= time }
-        let written = lessons.last { $0.starts <= time && $0.state != nil }
+        let sightings: Sightings = sightings
         if let trip = trips.first(where: { $0.takeIn(time) }) {
-            // He is with the trip, unless gate or register have seen him at school since it began.
-            let hasEntered: Bool = passage.map { $0.isEntering && trip.takeIn($0.time) } ?? false
-            let isInLesson: Bool = written.map { $0.isMissed == false && trip.takeIn($0.starts) } ?? false
-            if !hasEntered, !isInLesson { return .excused }
+            // He is with the trip, unless he has been seen at school since it began.
+            let last: PresenceRecord? = sightings.records.last { $0.time <= time && ($0.kind.isSighting || $0.kind == .exit) }
+            guard let last, last.kind != .exit, trip.takeIn(last.time) else { return .excused }
         }
-        if let written, passage.map({ $0.time <= written.starts }) ?? true {
-            guard written.isMissed == true else { return .here(since: passage?.isEntering == true ? passage?.time : nil) }
+        let state: Sightings.State = sightings.state(at: Self.second(at: time))
+        let written: Lesson? = lessons.last { $0.starts <= time && $0.state != nil }
+        if let written, written.isMissed == true, state.record.map({ $0.time <= written.starts }) ?? true {
             // Missing a lesson is not leaving the school, unless his exit may be among the data that have not arrived.
-            if let passage, passage.isEntering, gateDataMissingSince(at: time) == nil || arePassagesComplete(until: written.starts) {
-                return .here(since: passage.time)
-            }
-            return isExplained(written) ? .excused : .missing
+            let isSure: Bool =
+                state.record?.kind != .entry || gateDataMissingSince(at: time) == nil || arePassagesComplete(until: written.starts)
+            if !state.isInside || !isSure { return isExplained(written) ? .excused : .missing }
         }
-        if let passage { return passage.isEntering ? .here(since: passage.time) : .left(passage.time) }
-        if seenAt != nil { return .here(since: nil) }
+        if let place = sightedPlace(state) { return place }
         // Nothing has been heard of him: the lesson that is on, or comes next, decides.
         guard let lesson = lessons.first(where: { time < $0.ends }) ?? lessons.last else { return .unknown }
         if note(for: lesson) != nil { return .excused }

@@ -24,6 +24,7 @@ package enum RecordSighting {
                 where person_id = \(pupil) and day = \(day) and school_id = \(record.schoolID) and cancelled_at is null
                 """)
         }
+        try ReportPresence.soon(record.id, at: record.schoolID, in: tx)
         try WatchDiscrepancies(classes: [record], zone: zone).run(at: now, in: tx, outbox: outbox)
     }
 }

@@ -95,7 +95,9 @@ package struct DiscrepancyRound: ScheduledJob {
             let day = school.zone.day(of: now)
             try await database.transaction { tx in
                 try tx.execute("delete from sighting where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
-                _ = try tx.execute("delete from gate_passage where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
+                try tx.execute("delete from gate_passage where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
+                try tx.execute("delete from till_purchase where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
+                try ReportPresence.review(school.id, on: day, in: tx)
             }
             // Nobody waits for a child that has no lessons, or at night.
             let classes = try await database.read { tx -> [ClassRecord] in
@@ -108,10 +110,7 @@ package struct DiscrepancyRound: ScheduledJob {
                 let taught: [ClassRecord] = all.filter { !timetable.slots(of: $0.id, on: day).isEmpty }
                 guard !taught.isEmpty, taught.count < all.count else { return taught }
                 // A pupil who has moved to a class without lessons is watched there, in those of his former class.
-                let moved: [UUID] = try tx.rows(
-                    "select person_id from \(Directory.begunDays) b where school_id = \(school.id) and day = \(day)", as: UUID.self)
-                guard !moved.isEmpty else { return taught }
-                let joined: [UUID] = try Directory.children(moved, in: tx).compactMap(\.classID)
+                let joined: [UUID] = try Directory.moves(at: school.id, on: day, in: tx).compactMap(\.ordered?.classID)
                 let watched: Set<UUID> = Set(taught.map(\.id) + joined)
                 return all.filter { watched.contains($0.id) }
             }

@@ -60,7 +60,8 @@ package struct TripPlace: Sendable, Equatable {
             """, as: UUID.self, Day.self, Int.self)
         guard !missed.isEmpty else { return [] }
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: schoolID, in: tx)
-        let moves: [Day] = try tx.rows("select day from \(Directory.daysOfMoves) m where person_id = \(personID)", as: Day.self)
+        let moves: [Day] = try Directory.moves(of: [personID], during: DayRange(from: from, until: until), in: tx)
+            .filter { $0.classChange != nil }.map(\.day)
         return missed.compactMap { schoolClass, day, number -> AbsenceNote? in
             var excuse: AbsenceNote? = note(forLesson: number, of: schoolClass, on: day, timetable)
             if moves.contains(day) { excuse?.numberedIn = schoolClass }

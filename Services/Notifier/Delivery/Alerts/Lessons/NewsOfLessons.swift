@@ -106,7 +106,7 @@ struct NewsOfLessons {
                     notices.append(last.ended(isOld: !changes.isNews))
                 }
                 let joined: [UUID: String] = moved[child] ?? groups[child] ?? [:]
-                guard changes.isNews, LessonMaterial.attends(change.subject, in: change.groupID, asMemberOf: joined) else { continue }
+                guard changes.isNews, joined.hasLesson(in: change.subject, of: change.groupID) else { continue }
                 if let member = members.first(where: { $0.id == child }) {
                     let home: UUID? = member.schoolID == changes.event.schoolID ? member.classID : nil
                     let isKeptAway: Bool = home.map { calendar.learningDay(change.home.day, of: $0, pupil: child).keepsFromClubs } ?? false

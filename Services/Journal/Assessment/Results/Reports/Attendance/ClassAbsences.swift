@@ -119,46 +119,46 @@ struct ClassAbsences: Sendable {
         let former: UUID
         let next: UUID
         /// Whether the new class's lessons were his too: it learns in a later shift, or both registers name him.
-        var isInBoth: Bool = false
+        let isInBoth: Bool
 
         /// Returns the moves from or into some classes on their counted days, where the former class's lessons were the pupil's.
         static func all(
             at school: UUID, _ days: [UUID: ClosedRange<Day>], _ stays: SchoolStays, in tx: borrowing Transaction
         ) throws -> [MoveDay] {
-            let moves: [MoveDay] = stays.byPupil.values.joined().compactMap { (stay: ClassStay) -> MoveDay? in
-                guard let eve = stay.until, let next = stays.stay(of: stay.personID, on: eve + 1), next.classID != stay.classID,
-                    stay.schoolID == next.schoolID, [stay, next].contains(where: { days[$0.classID]?.contains(eve + 1) == true })
-                else { return nil }
-                // Nobody begins a school year in last year's class.
-                return eve.month == 8 ? nil : MoveDay(pupil: stay.personID, day: eve + 1, former: stay.classID, next: next.classID)
+            let moved: [ClassStay] = stays.byPupil.values.joined().filter { stay in
+                guard let eve = stay.until, let next = stays.stay(of: stay.personID, on: eve + 1) else { return false }
+                return [stay, next].contains { days[$0.classID]?.contains(eve + 1) == true }
+            }
+            let eves: [Day] = moved.compactMap(\.until)
+            let moves: [DayPlaces] = try Directory.moves(
+                of: moved.map(\.personID), during: DayRange(from: eves.min(), until: eves.max().map { $0 + 1 }), in: tx
+            ).filter { places in
+                places.classChange?.former.schoolID == school && places.classIDs.contains { days[$0]?.contains(places.day) == true }
             }
             guard !moves.isEmpty else { return [] }
-            let begun: [(UUID, Day, [UUID])] = try tx.rows(
+            let entries: [(UUID, Day, UUID, UUID)] = try tx.rows(
                 """
-                select b.person_id, b.day, array(
-                    select lesson.class_id from attendance join lesson on lesson.id = attendance.lesson_id
-                    where attendance.person_id = b.person_id and attendance.lesson_day = b.day and attendance.state <> 'present'
+                select b.person_id, b.day, lesson.id, lesson.class_id
+                from unnest(\(moves.map(\.pupilID))::uuid[], \(moves.map(\.day))::date[]) as b (person_id, day)
+                join lesson on lesson.id = any(array(
+                    select lesson_id from attendance a where a.person_id = b.person_id and a.lesson_day = b.day and a.state <> 'present'
                     union all
-                    select lesson.class_id from mark join lesson on lesson.id = mark.lesson_id
-                    where mark.person_id = b.person_id and mark.lesson_day = b.day and not mark.ended)
-                from \(Directory.begunDays) b where b.person_id = any(\(moves.map(\.pupil))) and b.school_id = \(school)
-                """, as: UUID.self, Day.self, [UUID].self)
-            guard !begun.isEmpty else { return [] }
+                    select lesson_id from mark m where m.person_id = b.person_id and m.lesson_day = b.day and not m.ended))
+                """, as: UUID.self, Day.self, UUID.self, UUID.self)
             let timetable: SchoolTimetable = try TimetableSnapshot.of(school: school, in: tx).timetable()
-            let calendar: SchoolDays = timetable.schoolDays
-            return moves.compactMap { (move: MoveDay) -> MoveDay? in
-                guard let (_, _, registers) = begun.first(where: { pupil, day, _ in pupil == move.pupil && day == move.day })
-                else { return nil }
-                let hasLessons: Bool = timetable.slots(of: move.former, on: move.day).contains(where: \.isHeld)
-                let shared: [UUID] = timetable.partIDs(of: move.next).compactMap { timetable.part($0)?.classIDs.first }
-                let isNotedInNext: Bool = registers.contains { $0 != move.former && ($0 == move.next || shared.contains($0)) }
-                let spent: DayOfMove = calendar.dayOfMove(
-                    move.day, from: move.former, to: move.next, hasFormerLessons: hasLessons,
-                    isNotedInFormer: registers.contains(move.former), isNotedInNew: isNotedInNext)
-                guard spent != .inNewClass else { return nil }
-                var found: MoveDay = move
-                found.isInBoth = spent == .inBoth
-                return found
+            return moves.compactMap { (places: DayPlaces) -> MoveDay? in
+                let day: Day = places.day
+                let own: [(UUID, Day, UUID, UUID)] = entries.filter { $0.0 == places.pupilID && $0.1 == day }
+                let spent = DayOfPupil<LessonOutline>(places, noted: Set(own.map(\.2))) { place, _ in
+                    // A lesson with an entry counts even if the timetable has changed since.
+                    let planned: [UUID] = timetable.slots(of: place.classID, on: day).map { $0.key(in: place.classID, on: day).lessonID }
+                    let ids: [UUID] = planned + own.filter { $0.3 == place.classID }.map(\.2)
+                    return .init(
+                        lessons: ids.map { LessonOutline(id: $0, subject: nil, groupID: nil) }, groups: [UUID: String](),
+                        calendar: timetable.schoolDays)
+                }
+                guard spent.former?.isOwn == true, let (former, next) = places.classChange else { return nil }
+                return MoveDay(pupil: places.pupilID, day: day, former: former.classID, next: next.classID, isInBoth: spent.isInBoth)
             }
         }
     }
