@@ -34,7 +34,7 @@ struct HolderClaims {
         let account: String
         let kind: String
         let amount: Money
-        /// The day at the school that the money leaves, so that both schools find the same holders.
+        /// The day at the school that the money leaves, so that both schools find the same holders. Without books there, the account's.
         let day: Day
 
         init(row: DatabaseRow) throws {
@@ -57,7 +57,9 @@ struct HolderClaims {
             """
             select c.from_school_id, c.to_school_id, c.kind, c.amount,
                 (select m.number from meals_account m where m.id = c.account_id) as number,
-                (c.made_at at time zone (select time_zone from school_books where school_id = c.from_school_id))::date as day
+                (c.made_at at time zone coalesce(
+                    (select time_zone from school_books where school_id = c.from_school_id),
+                    (select time_zone from meals_account where id = c.account_id)))::date as day
             from school_crossing c where c.from_school_id = \(school) or c.to_school_id = \(school) order by c.number
             """, as: Crossing.self)
         var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx)
