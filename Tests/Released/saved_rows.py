@@ -32,6 +32,8 @@ class SavedRows:
         """The marks and absences of a school's pupils."""
         pupils, lessons = self.pupils(school), {row["id"]: row for row in self.table("journal.lesson")}
         classes = {row["id"] for row in self.table("journal.directory_class")}
+        # The diary lists a pupil's individual lessons among those of his class, and clubs after them.
+        classes |= {row["id"] for row in self.table("journal.study_group") if row.get("purpose") == "individual"}
         signs = [(row, row["value"]) for row in self.table("journal.mark") if row["ended"] == "f"]
         signs += [(row, sign_of(row)) for row in self.table("journal.attendance") if row["state"] != "present"]
         return Counter(
