@@ -41,6 +41,15 @@ public struct NeededState: Sendable {
         """
     }
 
+    /// The condition that states are arriving now, so that some copies may be whole and others not.
+    ///
+    /// It is false while the service only waits for an owner that is old or silent.
+    public static let isFetching: SQL = """
+        exists (
+            select from needed_state where done_at is null and own_epoch = (select epoch from owner_epoch)
+                and (asked_at > now() - interval '1 minute' or asked_at is null and run_id is not null))
+        """
+
     /// Returns those of the needs that are not done, in the same order.
     static func lacking(_ needs: [NeededState], in transaction: borrowing Transaction) throws -> [(need: NeededState, progress: Progress)] {
         let rows = try transaction.rows(

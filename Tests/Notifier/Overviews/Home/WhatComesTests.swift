@@ -255,6 +255,19 @@ import Web
         try await expectEqual(told(at: at(friday + 3, 8)), [])
     }
 
+    @Test("nothing is told while copies arrive, but an owner that stays silent holds nothing back") func catchingUp() async throws {
+        try await school.open()
+        try await calendar(1, dayOff: friday + 3)
+        try await school.database.execute(
+            """
+            insert into needed_state (queue, state, revision, own_epoch, asked_at)
+            select 'notifier.feed', 'journal.hours', 1, epoch, now() from owner_epoch
+            """)
+        try await expectEqual(told(at: at(friday + 2, 11)), [])
+        try await school.database.execute("update needed_state set asked_at = now() - interval '2 minutes'")
+        try await expectEqual(told(at: at(friday + 2, 12)), ["23 ноября уроков нет: Мороз"])
+    }
+
     @Test("BY-13: on Friday Monday is tomorrow, and Tuesday is not") func monday() async throws {
         try await school.open()
         for ahead in 3...4 { try await publish(friday + ahead) }

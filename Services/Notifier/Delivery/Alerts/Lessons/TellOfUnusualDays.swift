@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Service
 
@@ -28,6 +29,8 @@ struct TellOfUnusualDays: ScheduledJob {
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let schools: [School] = try await database.read { tx in
+            // Half of a school's calendar would read like holidays that were called off, or newly set.
+            if try tx.first("select \(NeededState.isFetching)", as: Bool.self) ?? false { return [] }
             let zones: [UUID: SchoolZone] = Dictionary(try Directory.schools(in: tx).map { ($0.id, $0.zone) }) { $1 }
             let day: Day = SchoolZone.moscow.day(of: now)
             return try tx.rows(
