@@ -52,7 +52,10 @@ if (navigator.serviceWorker && window.caches) {
     const known = await workers.getRegistration("/");
     return known?.active ? ask(known.active, "look") : {};
   };
-  look().catch(() => {});
+  // The list of notes was made before the one that has just gone.
+  look().then(({ place: sentTo }) => {
+    if (sentTo && !copied && document.querySelector("form[data-later]") && !wouldLose()) location.replace(sentTo);
+  }).catch(() => {});
 
   // A copy makes way for the page itself as soon as there is a connection, unless somebody is filling in a form.
   const makeWay = async () => {
