@@ -15,6 +15,12 @@ enum ComparablePage {
             if let comma = bytes[day...].prefix(24).firstIndex(of: 0x2C) { bytes.removeSubrange(day..<comma) }
             from = day
         }
+        // The footer's link names the reader's own school, which is compared even if the address names it too.
+        from = 0
+        while let link = bytes.range(of: Data("/identity/privacy?school=".utf8), in: from..<bytes.count)?.upperBound {
+            bytes.insert(0x7E, at: min(link + 1, bytes.count))
+            from = link
+        }
         for identifier in path.split(separator: "/") where UUID(uuidString: String(identifier.prefix(36))) != nil {
             while let found = bytes.range(of: Data(identifier.prefix(36).utf8)) { bytes.replaceSubrange(found, with: "-".utf8) }
         }
