@@ -116,8 +116,13 @@ create table directory_rights (
     epoch bigint not null,
     version bigint not null,
     told_at timestamptz not null,
-    former_children jsonb not null default '[]'
+    former_children jsonb not null default '[]',
+    -- The children whom the person may not take from school, with the days.
+    pickup_restrictions jsonb not null default '[]'
 );
+create index directory_rights_former on directory_rights using gin (former_children jsonb_path_ops) where former_children <> '[]';
+-- Few people have such entries, so the questions about a child or a school read all of them.
+create index directory_rights_restricted on directory_rights (id) where pickup_restrictions <> '[]';
 create trigger roles_changed after update on directory_rights
     for each row when (old.id is distinct from new.id or old.roles is distinct from new.roles or old.ended is distinct from new.ended)
     execute function keep_roles();
@@ -333,7 +338,9 @@ create table attached_file (
     -- As it was typed, for people to read; never a path.
     name text not null,
     size integer not null,
-    added_at timestamptz not null
+    added_at timestamptz not null,
+    -- Whether its metadata could not be removed, so that it may name the place where it was taken.
+    may_hold_place boolean not null default false
 );
 create index attached_file_by_person on attached_file (added_by);
 create index attached_file_of_thing on attached_file (thing_id);

@@ -18,6 +18,7 @@ struct AccessRoutes {
     var book: RouteBook {
         let (database, outbox, pages, users) = (parts.database, parts.outbox, parts.pages, users)
         var book = RouteBook(service: "/access", logFile: { [outbox] in try outbox.publish($0, in: $1) })
+        book.installedStart(at: "/access/installed", leadingTo: "/access/roll-call")
         book.page("/access/attendance", .seeAttendance, about: .oneself, inputs: AttendancePage.query) {
             try await AttendancePage(for: $0, children: nil, database)
         }

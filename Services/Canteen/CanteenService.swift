@@ -29,7 +29,7 @@ import Web
         return [
             WhenMealDaysChange.hearing(
                 placed: { try WhenRightsOrPlacesChange.follow(pupils: $0, at: Date(), in: $1, outbox) },
-                rightsChanged: { try WhenRightsOrPlacesChange.follow(rightsOf: $0, at: Date(), in: $1, outbox) },
+                rightsChanged: { try WhenRightsOrPlacesChange.follow(rightsOf: $0, at: Date(), in: $1, $2) },
                 homeChanged: { try NotedMeals.retell(at: $0, on: $1, now: Date(), in: $2, outbox) }),
             WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
             WhenMonthIsBooked.hearing, MissedDays.hearing,

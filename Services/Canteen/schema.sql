@@ -561,7 +561,9 @@ create index booked_charge_of_school on booked_charge (school_id, day);
 create table health_consent (
     person_id uuid primary key,
     holds boolean not null,
-    version bigint not null
+    version bigint not null,
+    -- Whether a guardian's consent stands; diets are shown without one too. Null from an older Identity.
+    is_given boolean
 );
 
 -- ---- Migrations/180-comparisons.sql -----------------------------------------------------------------------------------------------------

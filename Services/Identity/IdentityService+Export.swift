@@ -28,8 +28,8 @@ extension IdentityService {
             study_certificate_request year_change year_change_class year_change_teacher year_change_decision
             year_change_newcomer year_change_step year_change_role year_change_part list_completion
             """,
-            .records: "audit look merging rights_ending",
-            .settings: "school school_wording bank_details terminal post_role",
+            .records: "audit look merging rights_ending pickup_restriction",
+            .settings: "school school_wording data_policy bank_details terminal post_role",
             .working: "forgotten_number consent_lapse begun_day mail_setting machine_check",
         ])
 }

@@ -75,6 +75,8 @@ import Web
         GuessRoutes(cabinet: cabinet).add(to: &book)
         AuditRoutes(database: parts.database).add(to: &book)
         ConsentRoutes(cabinet: cabinet).add(to: &book)
+        PolicyRoutes.add(to: &book, cabinet.database)
+        PaperConsentForms(database: cabinet.database, outbox: cabinet.outbox).add(to: &book)
         ClassListRoutes(cabinet: cabinet).add(to: &book)
         ExportRoutes(cabinet: cabinet).add(to: &book)
         CertificateRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
@@ -93,12 +95,12 @@ import Web
         .of(ClassChanged.self) { try PeopleFacts.classes(.page($0), in: $1) },
         .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page($0), in: $1) },
         .of(PupilChanged.self, revision: 3) { try PeopleFacts.pupils(.page($0), in: $1) },
-        .of(RightsChanged.self, revision: 4) { try PeopleFacts.rights(.page($0), in: $1) },
+        .of(RightsChanged.self, revision: 5) { try PeopleFacts.rights(.page($0), in: $1) },
         .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page($0), in: $1) },
         .of(TransferChanged.self, TransferFacts.page),
         .of(PupilOrderChanged.self, Orders.page),
         .of(PersonalFileChanged.self, PublishPersonalFiles.page),
-        .of(ConsentChanged.self, ConsentFacts.page),
+        .of(ConsentChanged.self, revision: 2, ConsentFacts.page),
         .of(YearChangeChanged.self, YearChangeFacts.page),
         .of(PersonErased.self, ErasePerson.facts),
         .of(ParticularsChanged.self, ParticularsFacts.page),

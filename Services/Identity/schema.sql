@@ -295,7 +295,11 @@ create table renewal (
     token_hash bytea primary key,
     session_id uuid not null references session (id) on delete cascade,
     issued_at timestamptz not null,
-    used_at timestamptz
+    used_at timestamptz,
+    -- The token for which this one was issued; null for a session's first token, and from an older version.
+    parent_hash bytea,
+    -- When its parent was presented again while this token was unused. Using it afterwards ends the session.
+    replaced_at timestamptz
 );
 create index renewal_by_session on renewal (session_id);
 create index renewal_by_use on renewal (used_at) where used_at is not null;
@@ -498,6 +502,8 @@ create table consent_text (
     body text not null,
     published_at timestamptz not null,
     published_by uuid,
+    -- Whether the text was filled in from the school's data policy, and not written by hand.
+    is_from_policy boolean not null default false,
     constraint consent_text_version_once unique nulls not distinct (purpose, school_id, version),
     constraint consent_text_not_empty check (title <> '' and body <> ''),
     constraint consent_text_purpose_known check (purpose in ('personal-data', 'photos', 'results', 'health'))
@@ -514,10 +520,16 @@ create table consent (
     given boolean not null,
     at timestamptz not null,
     -- The person himself, or who answers for the child.
-    by_person_id uuid not null references person (id)
+    by_person_id uuid not null references person (id),
+    -- The date of a paper consent, which the office has recorded; null for a decision made in the portal.
+    signed_on date,
+    recorded_by uuid,
+    -- When the office took back its record of a paper consent as a mistake.
+    cancelled_at timestamptz
 );
 create index consent_by_person on consent (person_id, at);
-create trigger consent_never_changes before delete or update or truncate on consent
+create trigger consent_never_changes before delete or update of id, text_id, person_id, given, at, by_person_id, signed_on, recorded_by or
+    truncate on consent
     for each statement execute function consent_is_only_written();
 
 create function consent_is_only_written() returns trigger language plpgsql as $$
@@ -1373,6 +1385,50 @@ create table mail_setting (
     reported_at timestamptz not null,
     check (is_only)
 );
+
+-- ---- Migrations/1600-pickup-restrictions.sql --------------------------------------------------------------------------------------------
+
+-- One row is the office's entry that a parent, who keeps his other rights, may not take a child from school.
+create table pickup_restriction (
+    id uuid primary key,
+    guardian_id uuid not null references person (id),
+    child_id uuid not null references person (id),
+    from_on date not null,
+    until_on date,
+    paper_kind text not null,
+    paper_number text not null,
+    paper_on date not null,
+    entered_at timestamptz not null,
+    entered_by uuid not null references person (id),
+    lifted_by uuid references person (id),
+    -- Set if it was lifted on the day of its entry or before it began, so that it never held.
+    cancelled_at timestamptz,
+    constraint pickup_restriction_once exclude using gist (numrange(hashtextextended(guardian_id::text || child_id::text,
+        0::bigint)::numeric, hashtextextended(guardian_id::text || child_id::text, 0::bigint)::numeric, '[]') with &&, daterange(from_on,
+        until_on, '[]') with &&)
+        where (cancelled_at is null),
+    constraint pickup_restriction_days_in_order check (until_on >= from_on)
+);
+create index pickup_restriction_of_child on pickup_restriction (child_id);
+create index pickup_restriction_of_guardian on pickup_restriction (guardian_id);
+
+-- ---- Migrations/1620-data-policies.sql --------------------------------------------------------------------------------------------------
+
+-- One row is one edition of a school's policy on personal data; the newest holds.
+create table data_policy (
+    id uuid primary key,
+    school_id uuid not null references school (id),
+    operator_name text not null,
+    address text not null,
+    -- The person who answers for personal data, with a way to reach him, as the school publishes it.
+    responsible text not null,
+    body text not null,
+    link text,
+    published_at timestamptz not null,
+    published_by uuid not null,
+    constraint data_policy_not_empty check (body <> '' or link is not null)
+);
+create index data_policy_of_school on data_policy (school_id, published_at);
 
 -- ---- Paperwork/AlphabeticalBook/enter_in_book.sql ---------------------------------------------------------------------------------------
 

@@ -26,6 +26,7 @@ struct JournalRoutes {
         let gradebook = GradebookForm(database: database, outbox: outbox)
         let remarks = RemarkForm(database: database, outbox: outbox)
         var book = RouteBook(service: "/journal", logFile: { [outbox] in try outbox.publish($0, in: $1) })
+        book.installedStart(at: "/journal/installed", leadingTo: "/journal/gradebook")
         book.get("/journal/diary", .seeDiary, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeDiary, database) { Routes.address("/journal/children/{child}/diary", $0, query: $1) }
         }

@@ -32,7 +32,7 @@ import Web
         DirectoryParts.hearing(
             queue: "journal.directory", placed: { try placed($0, at: Date(), in: $1, $2) },
             daysChanged: { try WhenSchoolDaysChange.react(at: $0, Date(), in: $1, $2) },
-            rightsChanged: { [outbox = parts.outbox] people, tx in try WhenWritersRightsChange.react(to: people, in: tx, outbox) }),
+            rightsChanged: { people, tx, outbox in try WhenWritersRightsChange.react(to: people, in: tx, outbox) }),
         arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing { try ExitAlarms.react(toPassagesOf: $0, at: Date(), in: $1, $2) },
         MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,

@@ -808,6 +808,8 @@ create table absence_note (
     recorded_until date,
     -- The days among `meals_cooked_on` on which every meal that was cooked for the child is free.
     meals_free_on date[],
+    -- Set if the writer may not take the child from school: the note excuses nothing after lapses_after, but cancels meals until this day.
+    meals_until date,
     constraint absence_note_ends_after_it_begins check (until_on >= from_on),
     constraint absence_note_lessons_in_order check (last_lesson >= first_lesson),
     constraint absence_note_part_of_one_day check (from_on = until_on or first_lesson is null and last_lesson is null),

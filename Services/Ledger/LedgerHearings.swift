@@ -22,7 +22,10 @@ enum LedgerHearings {
         DirectoryParts.hearing(
             queue: "ledger.directory", names: false,
             daysChanged: { schools, tx, _ in try ReviewSubsidies.request(for: schools, in: tx) },
-            rightsChanged: { people, tx in try ReviewAutoTopUps.request(forPayers: people, in: tx) }
+            rightsChanged: { people, tx, outbox in
+                try LapseCashOuts.follow(rightsOf: people, at: Date(), in: tx, outbox)
+                try ReviewAutoTopUps.request(forPayers: people, in: tx)
+            }
         ).subscriptions)
 
     /// Accounts open and close with the pupils of the schools.

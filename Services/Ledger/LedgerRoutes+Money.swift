@@ -95,7 +95,7 @@ extension LedgerRoutes {
         book.page("/ledger/cash-outs", .topUpAtDesk, about: .anySchool) { try await CashOutsPage(for: $0, database) }
         book.form(
             "/ledger/schools/{school}/cash-outs/{request}/payment", .topUpAtDesk, about: .school(parameter: "school"),
-            inputs: CashOutInputs.paper,
+            inputs: CashOutInputs.paper.and(CashOutInputs.wasSent),
             again: { try await CashOutsPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.pay($0) }
         book.form(

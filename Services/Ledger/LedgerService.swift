@@ -89,7 +89,7 @@ import Web
             PublishNewYearServices(context: context), PublishCertificates(context: context), PayContracts(context: context),
             PublishBookedDays(context: context), PublishMealMonths(context: context), ListBookedCharges(context: context),
             TendRegisters(context: context), watchShops(parts), VerifyNightly(context: context, zone: parts.zone),
-            WatchStandbys(context: context), DeleteOldLists(context: context),
+            WatchStandbys(context: context), DeleteOldLists(context: context), LapseCashOuts(context: context),
         ]
         return work + cardWork(parts)
     }

@@ -536,6 +536,8 @@ create table cash_out (
     -- number of the order by which it was paid
     paper text,
     answer text,
+    -- Whether the request was withdrawn because the rights of the person who asked had ended.
+    has_lapsed boolean not null default false,
     constraint cash_out_amount_positive check (amount > 0),
     constraint cash_out_bank_knows_where check (way <> 'bank' or details <> ''),
     constraint cash_out_end_complete check ((state = 'asked') = (ended_by is null) and (ended_by is null) = (ended_at is null)),
@@ -2517,6 +2519,7 @@ create function keep_desk_day_closed() returns trigger;
 -- ---- Purchases/Refunds/keep_request_ended.sql -------------------------------------------------------------------------------------------
 
 -- A request for a refund (AC-12) or for money to be paid out (BY-04) ends once, and what was asked stays as it was asked.
+-- Only a request that has lapsed can still be recorded as paid, because the bank may have had its order.
 create function keep_request_ended() returns trigger;
 
 -- ---- PaidServices/keep_service_due_ended.sql --------------------------------------------------------------------------------------------

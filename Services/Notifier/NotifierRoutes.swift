@@ -17,6 +17,7 @@ struct NotifierRoutes {
         let (letters, unsubscribing) = (LetterForm(database: database), Unsubscribing(database: database))
         let outbox: Outbox = parts.outbox
         var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
+        book.installedStart(at: "/notifier/installed", leadingTo: "/")
         book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) { try await HomePage(for: $0, database, pages.catalogue) }
         // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
         book.page("/notifier/children", .seeHome, about: .oneself, inputs: HomePage.askedDay) {

@@ -28,6 +28,7 @@ import Web
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
             + [NewsOfPickups(copies: homeDays.copies).hearing, WhenAdultChanges.hearing]
             + [NewsOfSubmissions(copies: homeDays.copies).hearing]
+            + [WhenSessionEnds(lost: LostDevices(pages: parts.pages, publicAddress: parts.publicAddress)).hearing]
             + [WhenTeachersAreBusy(messages: EveningMessages(copies: homeDays.copies)).hearing]
             + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing(also: WhenParentRightsEnd.tell)]
     }

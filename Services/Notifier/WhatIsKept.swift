@@ -45,7 +45,7 @@ enum WhatIsKept {
         KeptTable(
             "push_device", about: ["person_id"], hides: ["address", "public_key", "secret", "session_id"],
             owner: "person_id", .deleted),
-        KeptTable("ping", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("ping", about: ["person_id"], hides: ["grounds"], owner: "person_id", .deleted),
         // With everything that was said about it.
         KeptTable("appeal", about: ["written_by"], owner: "written_by", .deleted),
         KeptTable(
@@ -71,7 +71,8 @@ enum WhatIsKept {
         KeptTable("digest", about: ["person_id"], shown: KeptRows.digests, .deleted),
         // What waits to be sent may hold a way in.
         KeptTable(
-            "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in"],
+            "letter", about: ["person_id"],
+            hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in", "grounds"],
             owner: "person_id", .deleted),
         // Copies of what the family's notices say.
         KeptTable("home_days_told", about: ["child_id"], owner: "child_id", .deleted),

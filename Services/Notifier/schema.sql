@@ -318,6 +318,8 @@ create table letter (
     -- When its bounce was read, and the reason found there.
     returned_at timestamptz,
     diagnosis text,
+    -- The rights that the recipient must still have when it is sent; null if an older version queued it.
+    grounds text[],
     constraint letter_state_known check (state in ('waiting', 'sending', 'sent', 'refused', 'late', 'withdrawn', 'returned'))
 );
 create index letter_admitted on letter (admitted_at) where admitted_at is not null;
@@ -414,6 +416,8 @@ create table message_copy (
     deleted_at timestamptz,
     -- The e-mail that said who wrote. While this copy is unread, the sender's further messages bring no other.
     note_id uuid,
+    -- Whether its owner worked at one of the message's schools when it was written.
+    is_staff boolean not null default false,
     primary key (message_id, person_id)
 );
 create index message_copy_in_box on message_copy (person_id, is_sent, sent_at desc) where deleted_at is null;
@@ -571,6 +575,8 @@ create table ping (
     -- Pings are claimed for each service apart: 'gateway', or the last two labels of a push service's host.
     service text not null default '',
     is_urgent boolean not null default false,
+    -- The rights that the recipient must still have when it is sent; null if an older version queued it.
+    grounds text[],
     constraint ping_channel check (channel in ('push', 'gateway')),
     constraint ping_device check ((channel = 'push') = (device_id is not null)),
     constraint ping_state_known check (state in ('waiting', 'sending', 'sent', 'refused', 'late'))

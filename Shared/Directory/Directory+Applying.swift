@@ -132,14 +132,15 @@ extension Directory {
         let events = states.map(\.event)
         let changed = try tx.rows(
             """
-            insert into directory_rights as t (id, roles, children, ended, epoch, version, told_at, former_children)
+            insert into directory_rights as t (id, roles, children, ended, epoch, version, told_at, former_children, pickup_restrictions)
             select * from unnest(
                 \(events.map(\.personID)), \(events.map { JSON($0.roles) }), \(events.map { JSON($0.children) }),
                 \(events.map(\.ended)), \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
-                \(events.map { JSON($0.formerChildren ?? []) }))
+                \(events.map { JSON($0.formerChildren ?? []) }), \(events.map { JSON($0.pickupRestrictions ?? []) }))
             on conflict (id) do update set
                 roles = excluded.roles, children = excluded.children, ended = excluded.ended, epoch = excluded.epoch,
-                version = excluded.version, told_at = excluded.told_at, former_children = excluded.former_children
+                version = excluded.version, told_at = excluded.told_at, former_children = excluded.former_children,
+                pickup_restrictions = excluded.pickup_restrictions
             where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             returning id
             """, as: UUID.self)

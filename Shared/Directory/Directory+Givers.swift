@@ -6,6 +6,10 @@ public import Postgres
 public struct GiverRights: Sendable {
     /// By guardian and child.
     fileprivate var lastDays: [UUID: [UUID: Day]] = [:]
+    fileprivate var restrictions: [UUID: [UUID: [DayRange]]] = [:]
+
+    /// Returns the days on which a parent may not take a child from school.
+    public func restrictedDays(of giver: UUID, about child: UUID) -> DayRangeSet { DayRangeSet(restrictions[giver]?[child] ?? []) }
 
     /// Returns the last day on which what a person gave about a child holds; nil if his rights have no end, or he was no guardian.
     public func lastDay(of giver: UUID?, about child: UUID) -> Day? { giver.flatMap { lastDays[$0]?[child] } }
@@ -37,11 +41,28 @@ extension Directory {
     /// Reads until when these people's acts about children hold.
     public static func rights(ofGivers givers: [UUID], in tx: borrowing Transaction) throws -> GiverRights {
         guard !givers.isEmpty else { return GiverRights() }
-        let rows: [(UUID, UUID, Day)] = try tx.rows(
-            "select guardian_id, child_id, until_on from \(endsOfGuardianships) e where guardian_id \(givers.withoutRepeats.matched)",
-            as: UUID.self, UUID.self, Day.self)
+        let asked: SQL = "guardian_id \(givers.withoutRepeats.matched)"
+        let rows: [(UUID, UUID, Day?, Day?)] = try tx.rows(
+            """
+            select guardian_id, child_id, null::date, until_on from \(endsOfGuardianships) e where \(asked)
+            union all select guardian_id, child_id, from_on, until_on from \(pickupRestrictions) ban where \(asked)
+            """, as: UUID.self, UUID.self, Day?.self, Day?.self)
         var rights: GiverRights = GiverRights()
-        for (guardian, child, until) in rows { rights.lastDays[guardian, default: [:]][child] = until }
+        for (guardian, child, from, until) in rows {
+            if from == nil {
+                rights.lastDays[guardian, default: [:]][child] = until
+            } else {
+                rights.restrictions[guardian, default: [:]][child, default: []].append(DayRange(from: from, until: until))
+            }
+        }
         return rights
+    }
+
+    /// Whether some adult has lost his rights to a child.
+    public static func hasFormerGuardian(_ child: UUID, in tx: borrowing Transaction) throws -> Bool {
+        let entry: JSON<[[String: UUID]]> = JSON([["childID": child]])
+        return try tx.first(
+            "select exists (select from directory_rights where former_children <> '[]' and former_children @> \(entry)::jsonb)",
+            as: Bool.self) ?? false
     }
 }

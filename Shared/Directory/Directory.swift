@@ -26,6 +26,8 @@ public enum Directory {
         public let closed: Topic?
         /// When the time zone of any school last changed, for a caller that remembers zones; nil if that is not known.
         public let zonesChangedAt: Date?
+        /// The version of the viewer's rights that this service has; it may be newer than his token's.
+        public let rightsVersion: Int64
     }
 
     /// The same decision with what the access log needs (BY-10), from the same statement.
@@ -62,7 +64,8 @@ public enum Directory {
         let decision = entitlement.decide(permission, about: subject, place: known.place, family: family)
         return Judgement(
             decision: decision, looks: decision == .allowed ? entitlement.looks(permission, about: subject) : [],
-            closed: decision == .allowed ? entitlement.closedTopic(permission, about: subject) : nil, zonesChangedAt: known.zonesChangedAt)
+            closed: decision == .allowed ? entitlement.closedTopic(permission, about: subject) : nil, zonesChangedAt: known.zonesChangedAt,
+            rightsVersion: known.rights?.version ?? 0)
     }
 
     /// The children about whom the viewer, as their guardian, holds the permission at a moment: each grant ends by the clock of

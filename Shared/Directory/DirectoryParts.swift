@@ -28,7 +28,7 @@ public enum DirectoryParts {
         queue: String, names: Bool = true, groups: Bool = false,
         placed: @escaping @Sendable (Placed, borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         daysChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
-        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void = { _, _ in },
+        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         afterBatch: (@Sendable (Database) async -> Void)? = nil
     ) -> Hearing {
         var subscriptions: [Subscription] = [
@@ -45,7 +45,7 @@ public enum DirectoryParts {
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: [], pupils: told.map(\.event.personID)), tx, outbox)
             }.needing(revision: 3),
-            rights(then: rightsChanged).needing(revision: 4),
+            rights(then: rightsChanged).needing(revision: 5),
             state(SigningKeyChanged.self, table: "directory_signing_key") { told, tx, _ in try Directory.apply(told, in: tx) },
             .batch(SessionEnded.self, neverSkip: true) { received, tx, _ in
                 try Directory.apply(ended: received.map(\.event), in: tx)
@@ -64,13 +64,13 @@ public enum DirectoryParts {
     }
 
     /// Until such a message is applied its person is answered «access is being updated», so it is never given up.
-    private static func rights(then changed: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void) -> Subscription {
+    private static func rights(then changed: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void) -> Subscription {
         .batch(
             RightsChanged.self, neverSkip: true,
             endUnnamed: { run, tx in try endUnnamedRights(run, tx) },
-            { received, tx, _ in
+            { received, tx, outbox in
                 try Directory.apply(received.map { Told($0.event, epoch: $0.epoch, at: $0.time, isRepublished: $0.isRepublished) }, in: tx)
-                try changed(received.map(\.event.personID), tx)
+                try changed(received.map(\.event.personID), tx, outbox)
             })
     }
 

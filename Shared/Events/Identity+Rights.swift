@@ -32,7 +32,7 @@ public struct RightsChanged: VersionedEvent {
     private enum CodingKeys: String, CodingKey {
         case personID, version
         case commonRoles = "roles"
-        case furtherRoles, children, formerChildren, ended
+        case furtherRoles, children, formerChildren, pickupRestrictions, ended
     }
 
     public let personID: UUID
@@ -46,12 +46,14 @@ public struct RightsChanged: VersionedEvent {
     ///
     /// An account that was merged into another one has lost nothing, so what it has ordered still holds.
     public let formerChildren: [FormerGuardianship]?
+    /// The days on which the person may not take a child from school; nil if there are none, and from an older Identity.
+    public let pickupRestrictions: [PickupRestriction]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         personID: UUID, version: Int64, roles: [RoleHeld], children: [Guardianship], formerChildren: [FormerGuardianship]? = nil,
-        ended: Bool = false
+        pickupRestrictions: [PickupRestriction]? = nil, ended: Bool = false
     ) {
         self.personID = personID
         self.version = version
@@ -62,6 +64,7 @@ public struct RightsChanged: VersionedEvent {
         furtherRoles = further.isEmpty ? nil : further.map { FurtherRoleHeld(schoolID: $0.schoolID, role: $0.role.rawValue) }
         self.children = children
         self.formerChildren = formerChildren
+        self.pickupRestrictions = pickupRestrictions
         self.ended = ended
     }
 
@@ -90,6 +93,7 @@ public struct RightsChanged: VersionedEvent {
                     childID: Example.child, topics: [.diary, .meals, .money, .remarks], isPrimary: true,
                     until: Example.lastDay, isLegal: true)
             ],
-            formerChildren: [FormerGuardianship(childID: Example.otherChild, until: Example.day)], ended: false)
+            formerChildren: [FormerGuardianship(childID: Example.otherChild, until: Example.day)],
+            pickupRestrictions: [PickupRestriction(childID: Example.child, from: Example.lastDay, until: Example.lastDay)], ended: false)
     }
 }

@@ -384,10 +384,13 @@ public struct SessionEnded: Event {
     public let sessionID: UUID
     public let personID: UUID
     public let at: Date
+    /// Whether the person, who keeps his account, did not sign out himself; nil from an older Identity.
+    public let isUnwanted: Bool?
 
     public init(
-        sessionID: UUID, personID: UUID, at: Date
+        sessionID: UUID, personID: UUID, at: Date, isUnwanted: Bool? = nil
     ) {
+        self.isUnwanted = isUnwanted
         self.sessionID = sessionID
         self.personID = personID
         self.at = at
@@ -397,6 +400,6 @@ public struct SessionEnded: Event {
 
     public static var example: SessionEnded {
         SessionEnded(
-            sessionID: Example.session, personID: Example.guardian, at: Example.moment)
+            sessionID: Example.session, personID: Example.guardian, at: Example.moment, isUnwanted: true)
     }
 }

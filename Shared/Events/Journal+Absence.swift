@@ -47,13 +47,16 @@ public struct AbsenceNoteChanged: VersionedEvent {
     public let state: AbsenceNoteState
     /// When a parent last sent or changed the note; a confirmation does not change this moment.
     public let at: Date
+    /// Set where the writer may not take the child from school: the note cancels meals until this day, even if it has ``ended``.
+    /// The other fields say which days it excuses.
+    public let mealsUntil: Day?
     /// True when it was taken back; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         noteID: UUID, version: Int64, personID: UUID, schoolID: UUID, classID: UUID, from: Day, until: Day, firstLesson: Int? = nil,
         lastLesson: Int? = nil, awayFrom: TimeOfDay? = nil, awayUntil: TimeOfDay? = nil, reason: AbsenceNoteReason, state: AbsenceNoteState,
-        at: Date, ended: Bool = false
+        at: Date, mealsUntil: Day? = nil, ended: Bool = false
     ) {
         self.noteID = noteID
         self.version = version
@@ -69,6 +72,7 @@ public struct AbsenceNoteChanged: VersionedEvent {
         self.reason = reason
         self.state = state
         self.at = at
+        self.mealsUntil = mealsUntil
         self.ended = ended
     }
 
@@ -81,7 +85,7 @@ public struct AbsenceNoteChanged: VersionedEvent {
         AbsenceNoteChanged(
             noteID: Example.absenceNote, version: 2, personID: Example.child, schoolID: Example.school, classID: Example.schoolClass,
             from: Example.day, until: Example.day, firstLesson: 3, lastLesson: 3, awayFrom: Example.lessonStart,
-            awayUntil: Example.lessonEnd, reason: .doctor, state: .confirmed, at: Example.moment, ended: false)
+            awayUntil: Example.lessonEnd, reason: .doctor, state: .confirmed, at: Example.moment, mealsUntil: Example.day, ended: false)
     }
 }
 

@@ -28,10 +28,15 @@ public struct ConsentChanged: VersionedEvent {
     public let kind: ConsentKind
     /// Whether it may be acted by from now on.
     public let holds: Bool
+    /// Whether somebody's consent stands. Health data are used without one too, until it is withdrawn. Nil from an older Identity.
+    public let isGiven: Bool?
     public let at: Date
     public let ended: Bool
 
-    public init(consentID: UUID, version: Int64, personID: UUID, kind: ConsentKind, holds: Bool, at: Date, ended: Bool = false) {
+    public init(
+        consentID: UUID, version: Int64, personID: UUID, kind: ConsentKind, holds: Bool, isGiven: Bool? = nil, at: Date, ended: Bool = false
+    ) {
+        self.isGiven = isGiven
         self.consentID = consentID
         self.version = version
         self.personID = personID
@@ -45,7 +50,8 @@ public struct ConsentChanged: VersionedEvent {
 
     public static var example: ConsentChanged {
         ConsentChanged(
-            consentID: Example.consent, version: 2, personID: Example.child, kind: .personalData, holds: false, at: Example.moment)
+            consentID: Example.consent, version: 2, personID: Example.child, kind: .health, holds: false, isGiven: false,
+            at: Example.moment)
     }
 }
 

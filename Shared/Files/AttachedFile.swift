@@ -15,6 +15,8 @@ public struct AttachedFile: Sendable, Equatable, Identifiable {
     public let name: String
     /// In bytes.
     public let size: Int
+    /// Who attached it, if its metadata could not be removed. Only he is warned that it may name a place.
+    var warnedPerson: UUID?
 
     /// The maximum size of one file, in bytes.
     public static let mostOfOne = 10 << 20
@@ -29,7 +31,15 @@ public struct AttachedFile: Sendable, Equatable, Identifiable {
 // MARK: - Attached
 
 extension AttachedFile {
-    /// Keeps files that came with a form, in the order in which they were chosen.
+    /// Returns the bytes of a file as they are stored: without a photo's place, or unchanged if that cannot be removed.
+    public static func stored(_ file: FormFile) -> (content: Data, mayHoldPlace: Bool) {
+        // A JPEG that is cut short lacks its last marker, and is as readable with it.
+        let isJPEG: Bool = file.content.starts(with: [0xFF, 0xD8])
+        let clean: CleanFile? = try? CleanFile(isJPEG ? file.content + [0xFF, 0xD9] : file.content)
+        return clean.map { ($0.content, false) } ?? (file.content, !file.content.isEmpty)
+    }
+
+    /// Cleans and keeps files that came with a form, in the order in which they were chosen.
     ///
     /// - Parameters:
     ///   - field: the form field that shows their errors.
@@ -60,15 +70,17 @@ extension AttachedFile {
             ])
         }
         return try files.enumerated().map { index, file in
+            let (content, mayHoldPlace) = stored(file)
             // The identifiers keep the order: they grow with time.
             let kept = AttachedFile(
-                id: .v7(at: visit.now.addingTimeInterval(Double(index) / 500)), thingID: thing, name: file.name, size: file.content.count)
+                id: .v7(at: visit.now.addingTimeInterval(Double(index) / 500)), thingID: thing, name: file.name, size: content.count,
+                warnedPerson: mayHoldPlace ? owner : nil)
             try tx.execute(
                 """
-                insert into attached_file (id, thing_id, added_by, name, size, added_at)
-                values (\(kept.id), \(thing), \(owner), \(kept.name), \(kept.size), \(visit.now))
+                insert into attached_file (id, thing_id, added_by, name, size, added_at, may_hold_place)
+                values (\(kept.id), \(thing), \(owner), \(kept.name), \(kept.size), \(visit.now), \(mayHoldPlace))
                 """)
-            try tx.execute("insert into attached_content (file_id, content) values (\(kept.id), \(file.content))")
+            try tx.execute("insert into attached_content (file_id, content) values (\(kept.id), \(content))")
             return kept
         }
     }
@@ -92,10 +104,15 @@ extension AttachedFile {
     /// The files of these things, in the order in which they were attached.
     public static func on(_ things: [UUID], in tx: borrowing Transaction) throws -> [UUID: [AttachedFile]] {
         guard !things.isEmpty else { return [:] }
-        let files = try tx.rows(
-            "select id, thing_id, name, size from attached_file where thing_id = any(\(things)) order by added_at, id",
-            as: UUID.self, UUID.self, String.self, Int.self
-        ).map { id, thing, name, size in AttachedFile(id: id, thingID: thing, name: name, size: size) }
+        let files: [AttachedFile] = try tx.records(
+            """
+            select id, thing_id, name, size, case when may_hold_place then added_by end as warned_person
+            from attached_file where thing_id = any(\(things)) order by added_at, id
+            """
+        ) { row in
+            try AttachedFile(
+                id: row["id"], thingID: row["thing_id"], name: row["name"], size: row["size"], warnedPerson: row["warned_person"])
+        }
         return Dictionary(grouping: files, by: \.thingID)
     }
 

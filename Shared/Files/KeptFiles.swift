@@ -26,6 +26,16 @@ extension AttachedFile {
     ///
     /// - Parameter address: the URL of the thing that the file is attached to; the file's URL is below it.
     public func link(below address: String, for visit: Visit) -> AttachedLink {
-        AttachedLink(name, "\(address)/files/\(id.text)", size: visit.format.size(size))
+        link(at: "\(address)/files/\(id.text)", for: visit)
+    }
+
+    /// Returns the link to this file at the address of its download route.
+    public func link(at address: String, for visit: Visit) -> AttachedLink {
+        AttachedLink(name, address, size: visit.format.size(size), warning: warning(for: visit))
+    }
+
+    /// Returns the warning for whoever attached a file that could not be cleaned; nil for everybody else.
+    public func warning(for visit: Visit) -> String? {
+        warnedPerson == visit.viewer.personID ? visit.tr("This file may show where it was taken. A screenshot of it does not.") : nil
     }
 }

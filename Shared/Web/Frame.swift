@@ -17,6 +17,8 @@ struct Frame: Sendable {
         let name: String
         let contacts: [Contact]
         let hasContacts: Bool
+        /// The address of its policy on personal data.
+        let policy: String
     }
 
     /// A terminal's cabinet: the pupil by his code (ID-33), and its large keys.
@@ -70,7 +72,8 @@ struct Frame: Sendable {
             let contacts = school.contacts.map {
                 School.Contact(question: $0.question, name: $0.name, phone: $0.phone, telephone: Self.telephone($0.phone))
             }
-            return School(name: school.name, contacts: contacts, hasContacts: !contacts.isEmpty)
+            let policy: String = Routes.address("/identity/privacy", query: ["school": school.id])
+            return School(name: school.name, contacts: contacts, hasContacts: !contacts.isEmpty, policy: policy)
         }
         hasSchools = !schools.isEmpty
         kiosk = visit.guest.map { guest in

@@ -2,13 +2,15 @@ import Foundation
 import Hummingbird
 import ServiceLifecycle
 
-/// Server-sent events on their way to one reader, until his token ends, the events end or the service is asked to stop.
+/// Server-sent events on their way to one reader, until his token or rights end, the events end or the service is asked to stop.
 struct LiveStream: Sendable {
     let events: AsyncStream<ServerEvent>
     /// How long the reader's token still counts.
     let life: Duration
     /// How often the stream says that it is still there, so that nobody on the way hangs up.
     let heartbeat: Duration
+    /// Asked before each event: whether the reader is still signed in and entitled. It throws if that cannot be found out.
+    var isAllowed: @Sendable () async throws -> Bool = { true }
 
     /// What a slow reader may fall behind by; what a page shows is whole in each event, so the oldest may go.
     private static let mostWaiting = 256
@@ -19,7 +21,12 @@ struct LiveStream: Sendable {
         return AsyncStream(bufferingPolicy: .bufferingNewest(Self.mostWaiting)) { continuation in
             continuation.yield("retry: 2000\n\n")
             let forward = Task {
-                for await event in events { continuation.yield(event.frame) }
+                for await event in events {
+                    guard let mayRead = try? await isAllowed() else { break }
+                    // An event without data makes the page load again, and that request is refused with the reason.
+                    continuation.yield(mayRead ? event.frame : ServerEvent(event.name, "").frame)
+                    if !mayRead { break }
+                }
                 continuation.finish()
             }
             let beat = Task {

@@ -41,6 +41,8 @@ public struct Visit: Sendable {
     var partlyClosed: [String]? = nil
     /// As the token names it.
     var provedUntil: Date? = nil
+    /// The version of the rights by which the request was allowed; nil where no permission is checked.
+    var rightsVersion: Int64? = nil
     /// Why the page's form does not work yet.
     var holdNotice: String? = nil
     /// The request was larger than what is read of one: `body` is its beginning.

@@ -36,6 +36,10 @@ extension WebHost {
         }
         // By it a copy on a telephone is known as his (BY-17).
         if visit.isSignedIn { headers[.zvonokReader] = visit.viewer.personID.text }
+        // The copy is dropped when his rights change, or a child's grant runs out.
+        if let version = visit.rightsVersion, answer.status.kind == .successful {
+            headers[.zvonokRights] = (["\(version)"] + visit.viewer.children.map(\.id.text)).joined(separator: " ")
+        }
         Self.guardHeaders(&headers)
         return Response(status: answer.status, headers: headers, body: body)
     }
@@ -169,6 +173,13 @@ extension WebHost {
         return Response(status: problem.status, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: body)))
     }
 
+    /// Decides again about the reader of an open stream, whose session or rights may have ended since he opened it.
+    func isStillAllowed(_ visit: Visit, at door: RouteBook.Door) async throws -> Bool {
+        guard case .permitted(let permission, _) = door else { return true }
+        let today: Day = visit.zone.day(of: clock())
+        return try await Directory.judge(visit.viewer, permission, about: visit.subject, on: today, in: database).decision == .allowed
+    }
+
     func stream(_ live: LiveStream) -> Response {
         var headers: HTTPFields = [.contentType: "text/event-stream", .cacheControl: "no-store"]
         headers[.xAccelBuffering] = "no"
@@ -221,4 +232,5 @@ extension HTTPField.Name {
     static let zvonokProxy = HTTPField.Name("Zvonok-Proxy")!
     /// Whose page it is: the identifier of who is signed in.
     static let zvonokReader = HTTPField.Name("Zvonok-Reader")!
+    static let zvonokRights = HTTPField.Name("Zvonok-Rights")!
 }

@@ -221,6 +221,7 @@ public struct WebHost: Sendable {
                     request, parameters, now, token: token, body: body, subject: found.subject, zone: found.zone,
                     schools: found.schools)
                 visit.backgroundTurns = backgroundTurns
+                visit.rightsVersion = found.rightsVersion
                 visit.noted = noting(permission, visit)
                 looked = { [visit] in for look in found.looks { note(look, permission, visit) } }
                 // Whoever asks about one child has looked, whatever he is answered.
@@ -262,7 +263,9 @@ public struct WebHost: Sendable {
                 looked?()
                 let end = try? await token(of: request).exp.value
                 let seconds = max(1, min(SessionToken.seconds, end?.timeIntervalSince(now) ?? SessionToken.seconds))
-                return stream(LiveStream(events: try await events(visit), life: .seconds(seconds), heartbeat: heartbeat))
+                var live: LiveStream = LiveStream(events: try await events(visit), life: .seconds(seconds), heartbeat: heartbeat)
+                live.isAllowed = { [visit] in try await isStillAllowed(visit, at: route.door) }
+                return stream(live)
             }
         } catch let errors as FieldErrors {
             return await again(errors, visit, route)
@@ -376,6 +379,7 @@ public struct WebHost: Sendable {
         /// The topic that is closed to a guardian about every child, where he asked about his children.
         var closed: Topic?
         var zonesChangedAt: Date?
+        var rightsVersion: Int64?
     }
 
     /// The one decision. It is made again if it shows that the time zone on which it rests may be outdated.
@@ -393,7 +397,7 @@ public struct WebHost: Sendable {
                 visit.viewer, permission, about: subject, on: zone.day(of: visit.now), in: database)
             return Found(
                 decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed,
-                zonesChangedAt: judged.zonesChangedAt)
+                zonesChangedAt: judged.zonesChangedAt, rightsVersion: judged.rightsVersion)
         }
         let schools = schools
         return try await database.read { transaction in
@@ -414,7 +418,7 @@ public struct WebHost: Sendable {
                 visit.viewer, permission, about: subject, on: zone.day(of: visit.now), in: transaction)
             return Found(
                 decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed,
-                zonesChangedAt: judged.zonesChangedAt)
+                zonesChangedAt: judged.zonesChangedAt, rightsVersion: judged.rightsVersion)
         }
     }
 

@@ -211,7 +211,7 @@ def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor: Callab
     hands = Hands(curator)
     hands.register(curator, re.findall(r"/identity/registration\?code=\S+", printed)[0], email=True)
     # The demo's own shop takes the payments of every school.
-    expect(curator.locator(".needs-open > li")).to_have_count(11)
+    expect(curator.locator(".needs-open > li")).to_have_count(12)
     for later in ("/identity/mergings", "/identity/year-change", "/access/visitors"):
         expect(curator.locator(f"a[href='{later}']")).to_have_count(0)
 
@@ -238,7 +238,7 @@ def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor: Callab
     # The curator's page was open all the time.
     curator.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
     expect(curator.locator(".needs-open > li > :first-child")).to_have_text(
-        ["Ученики, родители и сотрудники", "Приглашения", "Защита входа"])
+        ["Ученики, родители и сотрудники", "Приглашения", "Защита входа", "Персональные данные"])
     expect(line(curator, "people")).to_contain_text("Нет классного руководителя")
     curator.set_viewport_size(PHONE)
     fits(curator)

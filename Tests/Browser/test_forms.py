@@ -42,7 +42,7 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     with page.expect_event("dialog") as asked:
         page.keyboard.press("Enter")
     expect(cells.nth(2)).to_have_value(mark)
-    assert page.url == place and asked.value.message == "Набранное не сохранено. Уйти со страницы?"
+    assert page.url == place and asked.value.message == "Введённое не сохранено. Уйти со страницы?"
     page.keyboard.press("ArrowLeft")
     assert focused(page) == names[3]
     page.keyboard.press("ControlOrMeta+a")

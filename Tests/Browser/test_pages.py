@@ -68,6 +68,7 @@ PAGES = {
         "/identity/people/{child}/parents", "/identity/people/{parent}/merging", "/identity/mergings", "/identity/children/{child}/contract",
         "/identity/children/{child}/contract/print", "/identity/invitations", "/identity/classes/{class}/invitations", "/identity/transfers",
         "/identity/staff", "/identity/people/{parent}/roles", "/identity/audit", "/identity/guesses", "/identity/consents", "/identity/consent-texts",
+        "/identity/schools/{school}/privacy", "/identity/people/{child}/health-consent", "/identity/people/{child}/parents/{parent}/rights",
         "/identity/schools/{school}/orders", "/identity/schools/{school}/alphabetical-book",
         "/identity/schools/{school}/study-certificates?q=иван", "/identity/schools/{school}/letterhead",
         "/identity/schools/{school}/buildings",
@@ -99,7 +100,8 @@ PAGES = {
                        "/identity/schools/{register}/certificates/{child}", "/identity/schools/{register}/certificate-lists"],
     "authorisedBody": ["/", "/ledger/certificate-terms", "/ledger/schools/{register}/certificate-registers/{palace}",
                        "/identity/municipal-staff", "/identity/municipalities/{register}/staff/new"],
-    None: ["/identity/sign-in", "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
+    None: ["/identity/sign-in", "/identity/privacy", "/identity/privacy?school={school}",
+           "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
            "/notifier/schools", "/notifier/schools/{school}", "/notifier/help",
            *(f"/notifier/help/guides/{guide}"
              for guide in ("handing-in", "year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call"))],

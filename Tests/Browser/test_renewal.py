@@ -84,13 +84,12 @@ def test_two_tabs_and_an_aborted_load_keep_the_session_and_a_late_reuse_ends_it(
     with page.expect_event("requestfailed", lambda request: request.is_navigation_request()):
         page.evaluate("location.assign('/ledger/money')")
     assert cookies(copy.page)[RENEWAL] != cookies(page)[RENEWAL]
-    shift_uses("1 hour")
+    shift_uses("-1 hour")
     expect(phone.go("/ledger/money").locator("main")).to_contain_text(parent.children[0].given)
 
-    shift_uses("-2 hours")
+    # The lost answer's cookie has been replaced, so whoever has it is a thief.
     lose_token(page)
-    copy.context.clear_cookies()
-    copy.context.add_cookies(spent)
+    copy.context.clear_cookies(name=SESSION)
     for one in (copy, phone):
         assert "why=ended" in one.go("/ledger/money").url and RENEWAL not in cookies(one.page)
     forgive(phone)

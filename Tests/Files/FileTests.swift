@@ -111,6 +111,22 @@ private struct Shelf: Page {
         return try await database.read { try AttachedFile.on([thing], in: $0)[thing] ?? [] }
     }
 
+    @Test("HW-6: a photo loses its place; one that cannot be cleaned is kept as it is, and its sender is warned")
+    func cleaned() async throws {
+        let pixels = Data([0xFF, 0xDA, 0, 2, 1, 2, 3, 0xFF, 0xD9])
+        let photo = Data([0xFF, 0xD8, 0xFF, 0xFE, 0, 7]) + Data("53N50".utf8) + pixels
+        let heic = Data("\0\0\0\u{18}ftypheic 53N50".utf8)
+        let files = [("a.jpg", photo), ("b.heic", heic), ("cut.jpg", Data(photo.dropLast(2)))]
+        try await story { visitor in
+            try await expectEqual(visitor.send(files).status, .seeOther)
+            let kept = try await kept()
+            for (file, content) in zip(kept, [Data([0xFF, 0xD8]) + pixels, heic, Data([0xFF, 0xD8]) + pixels]) {
+                try await expectEqual(Data(visitor.get(file.id).body.readableBytesView), content)
+            }
+            expectEqual(kept.map(\.warnedPerson), [nil, person, nil])
+        }
+    }
+
     @Test("what was attached comes back byte for byte under the name that was typed, as a download that no browser runs")
     func names() async throws {
         let typed = [

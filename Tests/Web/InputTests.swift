@@ -131,7 +131,8 @@ private struct OutingInputs: Inputs {
         let near = Input.day("day").within(days: -1...42)
         #expect(read(near, "2027-01-01") != nil)
         expectEqual(
-            errors { _ = try reader(["day": "2027-01-02"]).read(near) }, ["day": "Укажите день с 19\u{a0}ноября по 1\u{a0}января 2027."])
+            errors { _ = try reader(["day": "2027-01-02"]).read(near) },
+            ["day": "Укажите день с 19\u{a0}ноября 2026 по 1\u{a0}января 2027."])
         let kind = Input.line("kind", maximumLength: 4).ifEmpty(.verbatim("Empty"))
             .converted(.verbatim("Unknown"), read: Kind.init(rawValue:), written: \.rawValue)
         expectEqual(read(kind, "play"), .play)

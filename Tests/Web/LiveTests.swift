@@ -25,6 +25,17 @@ import Testing
         #expect(ContinuousClock.now - began >= .milliseconds(100))
     }
 
+    @Test("a reader who has lost his session or rights gets no more data, and his page is told to load again") func refused() async {
+        let (events, source) = AsyncStream<ServerEvent>.makeStream()
+        defer { source.finish() }
+        source.yield(ServerEvent("change", "secret"))
+        var lines: [String] = []
+        for await line in LiveStream(events: events, life: .seconds(60), heartbeat: .seconds(60), isAllowed: { false }).lines {
+            lines.append(line)
+        }
+        expectEqual(lines, ["retry: 2000\n\n", "event: change\ndata: \n\n"])
+    }
+
     @Test("a reader who leaves is forgotten: the events' source hears of it", .timeLimit(.minutes(1))) func leaves() async throws {
         let (events, source) = AsyncStream<ServerEvent>.makeStream()
         let (ended, end) = AsyncStream<Bool>.makeStream()

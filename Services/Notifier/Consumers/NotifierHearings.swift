@@ -23,7 +23,7 @@ enum NotifierHearings {
                 try homeDays.calendarsChanged(at: schools, now: Date(), in: tx)
                 try CourseMarks.follow(at: schools, now: Date(), in: tx)
             },
-            rightsChanged: { people, tx in
+            rightsChanged: { people, tx, _ in
                 try DueLetters.lookAgain(at: people, in: tx)
                 LiveFeed.touch(people.map(LiveFeed.rights), in: tx)
             },

@@ -25,6 +25,43 @@ const renewalAddress = document.body.dataset.renewal;
 const remembered = (key, value) => {
   try { return value === undefined ? localStorage.getItem(key) : localStorage.setItem(key, value); } catch { return null; }
 };
+// Safari copies its cookies, and nothing else, into an application on the Home Screen. A new one discards them and signs in by itself.
+const firstPage = document.querySelector("[data-first-page]")?.getAttribute("href");
+const isNewApplication = navigator.standalone === true && (() => { try { return !localStorage.length; } catch { return false; } })();
+if (isNewApplication && (firstPage || renewalAddress)) {
+  const service = document.querySelector("link[rel=manifest]").getAttribute("href").split("/")[1];
+  const discard = () => fetch(firstPage ? location.pathname : `/${service}/installed`, { method: "POST" }).then(({ ok }) => {
+    if (!ok) return;
+    remembered("installed", 1);
+    location.replace(`/identity/sign-in?why=installed&to=${encodeURIComponent(firstPage ?? location.pathname + location.search)}`);
+  }, () => {});
+  discard();
+  document.querySelector("[data-first-page]")?.addEventListener("click", (event) => { event.preventDefault(); discard(); });
+} else {
+  if (isNewApplication) remembered("installed", 1);
+  if (firstPage) location.replace(firstPage);
+}
+// Asks the browser not to clear its storage, in which something unsent waits. Once a tab, because Firefox asks the user.
+function keepStorage() {
+  try {
+    if (sessionStorage.getItem("persisted")) return;
+    sessionStorage.setItem("persisted", "1");
+    navigator.storage?.persist?.().catch(() => {});
+  } catch {}
+}
+// unsent.js removes the drafts that are older than a sign-out, in every tab. A form that has led to the sign-in has not arrived.
+addEventListener("submit", ({ target }) => {
+  if (!target.matches("[action='/identity/sign-out']")) return;
+  remembered("signed-out", Date.now());
+  dispatchEvent(new Event("sign-out"));
+});
+if (location.pathname === "/identity/sign-in") {
+  try {
+    const drafts = JSON.parse(sessionStorage.getItem("unsent") ?? "null");
+    for (const draft of Object.values(drafts ?? {})) draft.isSent = false;
+    if (drafts) sessionStorage.setItem("unsent", JSON.stringify(drafts));
+  } catch {}
+}
 const alone = (work) => (navigator.locks ? navigator.locks.request("renewal", work) : work());
 // Whether the last renewal was refused, as opposed to not answered.
 let isSignedOut = false;
@@ -320,14 +357,28 @@ if (wrong) {
   wrong.scrollIntoView({ block: "center", inline: "nearest" });
 }
 
-// <form data-typed>, and every form for several lines of text: whoever leaves with something typed and not sent is asked first.
-const typedForms = [...document.forms].filter((form) => form.hasAttribute("data-typed") || form.querySelector("textarea"));
+// The server cannot remove the place from these photos, so their sender is warned while he can still choose others.
+addEventListener("change", ({ target }) => {
+  if (!target.dataset?.placeWarning) return;
+  target.parentElement.querySelector("[data-of-place]")?.remove();
+  if (![...target.files].some(({ name }) => /\.(hei[cf]|avif|tiff?|dng|cr[23]|nef|arw|jxl|jp2|psd)$/i.test(name))) return;
+  const warning = Object.assign(document.createElement("span"), { className: "wrong", role: "alert" });
+  warning.textContent = target.dataset.placeWarning;
+  warning.dataset.ofPlace = "";
+  target.after(warning);
+});
+
+// <form data-typed>, and every form for several lines of text or for files: whoever leaves with something not sent is asked first.
+const typedForms = [...document.forms].filter((form) => form.hasAttribute("data-typed") || form.querySelector("textarea, [type=file]"));
+const hasFiles = (form) => form.hasAttribute("data-has-files") || [...form.elements].some((field) => field.files?.length);
 const isText = (field) => field.matches("textarea, input:not([type=hidden]):not([type=checkbox]):not([type=radio]):not([type=file])");
 // What a refused form brings back was typed and is not saved.
 const isRefused = (form) => form.dataset.typed === "before" || form.querySelector("[aria-invalid=true]");
 const hasTyped = (form) => [...form.elements].some((field) => isText(field) && (isRefused(form) ? field.value : field.value !== field.defaultValue));
+const isWritten = (form) => form.hasAttribute("data-typed") || form.querySelector("textarea");
 let sentForm, mayLeave = false;
-const wouldLose = () => !mayLeave && typedForms.some((form) => form !== sentForm && hasTyped(form));
+const isUnsent = (form) => form !== sentForm && (hasFiles(form) || (isWritten(form) && hasTyped(form)));
+const wouldLose = () => !mayLeave && typedForms.some(isUnsent);
 if (typedForms.length && document.body.dataset.leave) {
   addEventListener("submit", (event) => { if (!event.defaultPrevented) sentForm = event.target; });
   addEventListener("beforeunload", (event) => { if (wouldLose()) event.preventDefault(); });

@@ -167,6 +167,7 @@
     const text = JSON.stringify({ kind, id, ...place, heardAt: list.now, at: now(), clock: Date.now(), ...fields });
     try {
       localStorage.setItem(key, text);
+      keepStorage();
       unstored.delete(key);
     } catch {
       unstored.set(key, text);

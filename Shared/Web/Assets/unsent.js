@@ -6,6 +6,8 @@
  * @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} DraftField
  * @typedef {object} FormDraft
  * @property {boolean} isSent Whether the form has left and no response has been seen.
+ * @property {number} [at] When it was stored.
+ * @property {boolean} [outlastsSignOut] Whether it is a lesson's topic or homework, which stays like an unsent mark.
  * @property {Record<string, [served: string, typed: string]>} fields
  */
 
@@ -32,7 +34,17 @@
     } catch {
       drafts = {};
     }
+    // Signing out leaves nothing for the next person at this browser. An expired sign-in removes nothing.
+    const signedOutAt = Number(remembered("signed-out") ?? -1);
+    const kept = Object.entries(drafts).filter(([, draft]) => draft.outlastsSignOut || (draft.at ?? 0) > signedOutAt);
+    if (kept.length === Object.keys(drafts).length) return;
+    drafts = Object.fromEntries(kept);
+    store();
   };
+  addEventListener("sign-out", load);
+  addEventListener("storage", ({ key }) => {
+    if (key === "signed-out") load();
+  });
 
   /**
    * @param {unknown} form
@@ -79,7 +91,8 @@
   /** @param {HTMLFormElement} form */
   const keep = (form, isSent = false) => {
     if (!writer) return;
-    drafts[keyOf(form)] = { isSent, fields: Object.fromEntries(changesOf(form)) };
+    const outlastsSignOut = form.matches("[action$='/homework']") || !!form.querySelector("[name=topic], [name=homework], [data-cell]");
+    drafts[keyOf(form)] = { isSent, at: Date.now(), outlastsSignOut, fields: Object.fromEntries(changesOf(form)) };
     store();
   };
 
@@ -161,8 +174,7 @@
     if (document.body.matches("[data-away]") || !Object.keys(drafts).length) return;
     const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
     const isResponse = !persisted && arrival?.type !== "back_forward" && document.referrer.startsWith(`${location.origin}/`);
-    // Signing out leaves nothing for the next person at this browser.
-    drafts = Object.fromEntries(Object.entries(drafts).filter(([, { isSent }]) => writer && !(isSent && isResponse)));
+    drafts = Object.fromEntries(Object.entries(drafts).filter(([, { isSent }]) => !(writer && isSent && isResponse)));
     longForms().forEach(restore);
     store();
   });

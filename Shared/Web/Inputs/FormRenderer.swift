@@ -20,6 +20,9 @@ public struct FormRenderer: Sendable {
         self.init(for: visit, typed: isRefused ? try await visit.form() : nil, errors: errors)
     }
 
+    /// Returns this renderer if its form is the one of a page's several that was sent, or else one without typed values and errors.
+    public func ifSent(_ wasSent: Bool) -> FormRenderer { wasSent ? self : FormRenderer(for: visit, typed: nil) }
+
     /// Reads the form that is shown again, for ticks and hidden fields; nil on a fresh page.
     public var reader: FormReader? { typed.map { FormReader($0, for: visit) } }
 

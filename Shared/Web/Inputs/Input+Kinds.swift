@@ -162,7 +162,7 @@ extension Input<Day> {
         let error = Phrase { visit in
             let first = visit.today + days.lowerBound
             let last = visit.today + days.upperBound
-            let year = visit.today.year
+            let year = first.year == last.year ? visit.today.year : 0
             return visit.tr("A day from %@ to %@.", visit.format.date(first, thisYear: year), visit.format.date(last, thisYear: year))
         }
         return checked(error) { day, visit in days.contains(visit.today.days(until: day)) }

@@ -157,8 +157,10 @@ public struct AttachedLink: Encodable, Sendable, Equatable {
     public let name: String
     public let address: String
     let size: String
+    let warning: String?
 
-    public init(_ name: String, _ address: String, size: String) {
+    public init(_ name: String, _ address: String, size: String, warning: String? = nil) {
+        self.warning = warning
         self.name = name
         self.address = address
         self.size = size

@@ -11,7 +11,7 @@ public struct SchoolNeeds: Page {
 
     /// The things that a school sets up, in the order of the list.
     public enum Kind: String, CaseIterable, Sendable {
-        case people, year, bells, timetable, groups, invitations, cards, gate, menu, till, payments, secondStep
+        case people, year, bells, timetable, groups, invitations, cards, gate, menu, till, payments, secondStep, dataPolicy
         /// The list of what is still unready for a new school year.
         case yearChange, newTerms, newTeachers, newTimetable, newGroups, clashes, clubs
 
@@ -29,6 +29,7 @@ public struct SchoolNeeds: Page {
             case .till: visit.tr("Till")
             case .payments: visit.tr("Taking payments")
             case .secondStep: visit.tr("Safe sign-in")
+            case .dataPolicy: visit.tr("Personal data")
             case .yearChange: visit.tr("Pupils' new classes")
             case .newTeachers: visit.tr("Teachers of subjects")
             case .clashes: visit.tr("Clashes in the timetable")

@@ -25,6 +25,9 @@ import Testing
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let form = ["once": "of-a-telephone", "reason": "illness", "from": "2026-11-25", "until": ""]
             for _ in 1...2 { try await expectEqual(mother.post(page, form).status, .seeOther) }
+            for changed in [["reason": "doctor"], ["reason": "doctor", "once": "of-another-page"]] {
+                try await expectEqual(mother.post(page, form.merging(changed) { $1 }).location?.hasSuffix("done=different"), true)
+            }
             try await expectEqual(notes(), ["2026-11-25"])
             let id = try #require(try await school.database.rows("select id from absence_note", as: UUID.self).first)
             try await expectEqual(mother.post("\(page)/\(id.text)/withdrawal").status, .seeOther)
@@ -82,7 +85,16 @@ import Testing
             try await expectEqual(teacher.post(address, form.merging(["subject": "Танцы"]) { $1 }).status, .notFound)
             let biologist = try await school.reader(school.biologist, client)
             try await expectEqual(biologist.post(address, form.merging(["subject": "История"]) { $1 }).status, .notFound)
+            try await expectEqual(teacher.post(address, form.merging(["from": "2026-11-17"]) { $1 }).status, .seeOther)
             for _ in 1...2 { try await expectEqual(teacher.post(address, form).status, .seeOther) }
+            let firstDays = try await TestDatabase.current.database.rows("select from_on::text from lesson_release", as: String.self)
+            expectEqual(firstDays, ["2026-11-16"], "the same last day corrects the first one")
+            for last in ["2026-12-25", "2026-12-10", "2026-12-20"] {
+                try await expectEqual(teacher.post(address, form.merging(["until": last]) { $1 }).status, .seeOther)
+                let stored = try await TestDatabase.current.database.rows("select until_on::text from lesson_release", as: String.self)
+                expectEqual(stored, [last], "the same first day corrects the last one")
+            }
+            try await expectEqual(teacher.post(address, form.merging(["from": "2026-11-18"]) { $1 }).status, .unprocessableContent)
             let shown = try await teacher.get(address).body
             expect(shown.contains("Белова Маша") && shown.components(separatedBy: "/end\"").count == 2)
             for wrong in ["[[", "{{", " style="] { #expect(!shown.contains(wrong)) }

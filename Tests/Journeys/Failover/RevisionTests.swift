@@ -18,11 +18,12 @@ import Testing
     /// For each revised state, a field that a copy stored by an older version may lack.
     private static let newFields: [String: String] = [
         SchoolChanged.name: "buildings", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
-        RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held",
+        RightsChanged.name: "pickupRestrictions", ContactChanged.name: "phone", AccountChanged.name: "held",
         BankDetailsChanged.name: "kbk", CompensationChanged.name: "owed",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "files", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacherIDs", CardChanged.name: "changedAt",
+        ConsentChanged.name: "isGiven",
     ]
 
     /// Their revision adds no field. It keeps them from asking an older owner, whose catalogue does not let them hear the state.

@@ -23,6 +23,11 @@ select put('year_change', 'id', derived('change of year 2025'),
 select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster');
 select put('rights_ending', 'guardian_id', own(2)::text);
 
+-- round DueRightsEndings fails in deletion_request
+-- served: refused is not null from deletion_request where id = own()
+select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster', 'ended', 'true');
+select put('deletion_request', 'requested_by', own(2)::text);
+
 -- round DueRightsEndings fails in consent_lapse
 -- served: turns = 1 from consent_lapse where person_id = own()
 select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster', 'ended', 'true');

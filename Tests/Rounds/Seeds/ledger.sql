@@ -26,6 +26,12 @@ select put('account', 'id', own(2)::text, 'kind', 'provider'), put('provider', '
 select put('paid_service', 'provider_id', own(2)::text, 'rhythm', 'month'), put('service_price', 'amount', '300'), put('subscription');
 select put('service_due', 'period', '2026-11', 'first_on', '2026-11-01', 'last_on', '2026-11-30', 'amount', '300');
 
+-- round LapseCashOuts fails in cash_out
+-- served: held = 0 from meals_account where person_id = own()
+select put('directory_guardianship', 'guardian_id', own(2)::text, 'until_on', '2020-01-15');
+select put('cash_out', 'amount', '300', 'way', 'cashDesk', 'asked_by', own(2)::text);
+update meals_account set held = 300 where person_id = own();
+
 -- round AskAboutPayments fails in card_payment
 -- served: asks > 0 from card_payment where id = own()
 select put('card_payment', 'state', 'open', 'acquirer_id', own()::text, 'ask_at', '2020-01-15');

@@ -15,6 +15,7 @@ function lesson(statuses, { onLine = true, isFull = false } = {}) {
   const globals = {
     navigator: { onLine },
     isSignedOut: false,
+    keepStorage() {},
     renew: () => Promise.resolve(true),
     setTimeout: () => 0,
     localStorage: {

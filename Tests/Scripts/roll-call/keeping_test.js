@@ -15,6 +15,7 @@ async function phone() {
     crypto,
     document: { getElementById: () => ({}) },
     addEventListener() {},
+    keepStorage() {},
     window: { caches: { match: () => Promise.resolve(Response.json(list)) } },
   });
   runInContext(source, page);

@@ -15,6 +15,8 @@ declare function renew(notWithin?: number): Promise<boolean>;
 declare function remembered(key: string): string | null;
 /** Writes to localStorage, and returns null if that failed. */
 declare function remembered(key: string, value: string | number): null | undefined;
+/** Asks the browser not to clear its storage, in which something unsent waits. */
+declare function keepStorage(): void;
 /** Says a sentence to those who hear the page. */
 declare function say(text: string | null | undefined): void;
 /** Formats a moment in the school's zone, with its day unless that is today. */

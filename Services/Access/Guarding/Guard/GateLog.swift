@@ -130,6 +130,7 @@ struct GateLog: Sendable {
         let held: [Entry] = entries.filter { $0.reason == RefusalReason.earlyLeave.rawValue }
         let lapsed: [LeavePermission] = try LeavePermission.lapsed(at: school, on: held.map { visit.zone.day(of: $0.occurredAt) }, in: tx)
         let givers: [UUID: PersonRecord] = try Directory.people(lapsed.map(\.givenBy), in: tx)
+        let rights: GiverRights = try Directory.rights(ofGivers: lapsed.map(\.givenBy), in: tx)
         return entries.map { entry in
             let person = entry.person.flatMap { people[$0] }
             let day = visit.zone.day(of: entry.occurredAt)
@@ -144,7 +145,10 @@ struct GateLog: Sendable {
                 let void = lapsed.first(where: { $0.personID == entry.person && $0.day == day })
             {
                 let giver: String = givers[void.givenBy]?.name.initials ?? visit.tr("Name not known")
-                refusal = visit.tr("%@. A permission was given by a person whose rights have ended: %@", said, giver)
+                refusal =
+                    void.isRestricted(by: rights)
+                    ? visit.tr("%@. A permission was given by a parent who may not take the child: %@", said, giver)
+                    : visit.tr("%@. A permission was given by a person whose rights have ended: %@", said, giver)
             }
             return Line(
                 id: entry.id.text, time: visit.format.time(entry.occurredAt),

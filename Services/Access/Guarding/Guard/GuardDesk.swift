@@ -15,6 +15,8 @@ struct GuardDesk: Encodable, Sendable {
         let state: String
         /// The URL of the person's passages; nil for a visitor.
         let address: String?
+        /// The parents who may not take him from school.
+        var restriction: String?
     }
 
     let list: InsideList
@@ -82,13 +84,15 @@ extension GuardDesk {
         func state(_ since: Date?) -> String {
             since.map { visit.tr("at school since %@", visit.format.time($0)) } ?? visit.tr("not in the building")
         }
+        let restricted: [UUID: [PersonRecord]] = try Directory.restrictedParents(of: search.people.map(\.id), on: visit.today, in: tx)
         let people = search.people.map { person in
             Found(
                 id: person.id.text, name: person.listedName ?? visit.tr("Name not known"),
                 group: visit.group(of: person),
                 isInside: inside[person.id] != nil,
                 state: present.sightings[person.id]?.words(for: visit) ?? state(inside[person.id]),
-                address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]))
+                address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]),
+                restriction: restricted[person.id].map { RestrictedPickups.warning(against: $0, visit) })
         }
         let visitors = try Visitor.all(at: school, on: visit.today, in: tx).filter { search.fits($0.facts.name) }.map { visitor in
             Found(

@@ -183,13 +183,18 @@ struct InsidePage: Page {
     let address: String
     let who: Field
     let desk: GuardDesk
+    /// A line for each pupil whom a parent may not take from school.
+    let restrictions: [String]
 }
 
 extension InsidePage {
     init(for visit: Visit, _ database: Database) async throws {
         title = visit.tr("Who is inside now")
         let school = try visit.uuid("school")
-        let (desk, record) = try await database.read { try (GuardDesk(for: visit, in: $0), Directory.school(school, in: $0)) }
+        let (desk, record, restricted) = try await database.read { tx in
+            try (GuardDesk(for: visit, in: tx), Directory.school(school, in: tx), RestrictedPickups.lines(at: school, for: visit, in: tx))
+        }
+        restrictions = restricted
         self.desk = desk
         list = desk.list
         who = Search(GuardDesk.who, for: visit).field(isFocused: false)

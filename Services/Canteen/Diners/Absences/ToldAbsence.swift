@@ -23,9 +23,9 @@ struct ToldAbsence: Sendable {
 extension ToldAbsence {
     init(_ note: AbsenceNoteChanged) {
         self.init(
-            noteID: note.noteID, personID: note.personID, schoolID: note.schoolID, from: note.from, until: note.until,
+            noteID: note.noteID, personID: note.personID, schoolID: note.schoolID, from: note.from, until: note.mealsUntil ?? note.until,
             awayFrom: note.awayFrom, awayUntil: note.awayUntil, isWholeDays: note.isWholeDays,
-            reason: note.reason.rawValue, at: note.at, ended: note.ended)
+            reason: note.reason.rawValue, at: note.at, ended: note.ended && note.mealsUntil == nil)
     }
 
     /// A trip that leaves the meals alone counts as ended.

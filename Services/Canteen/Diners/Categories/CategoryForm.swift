@@ -29,7 +29,11 @@ struct CategoryForm {
         try await database.transaction { tx in
             try MealCategory.lock(school, in: tx)
             // Sent again, it leaves alone what has become of the category since.
-            guard try tx.first("select true from meal_category where id = \(category.id)", as: Bool.self) == nil else { return }
+            let isEdited: SQL = "select true from meal_category where id = \(category.id) and version > 1"
+            guard try tx.first(isEdited, as: Bool.self) == nil else { return }
+            var known: MealCategory? = try MealCategory.one(category.id, of: school, in: tx)
+            known?.version = category.version
+            if try visit.isRepeat(of: known, by: category, beside: inputs.title.name) { return }
             try save(category, visit, in: tx)
             try FormTokens.note(reader.form, made: category.id, as: "category", visit, in: tx)
         }

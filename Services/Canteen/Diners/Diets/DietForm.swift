@@ -29,9 +29,16 @@ struct DietForm {
         let child = try visit.uuid("child")
         let reader = try await visit.formReader()
         let (kind, what, until) = try reader.read(Self.inputs.kind, Self.inputs.what, Self.inputs.until)
-        let id = reader.form.newID("diet", of: child, token: Self.inputs.token.name, at: visit.now)
+        let first: UUID = reader.form.newID("diet", of: child, token: Self.inputs.token.name, at: visit.now)
         let tooMany = FieldErrors(Self.inputs.what, visit.tr("There are too many entries. Combine similar ones."))
         try await database.transaction { tx in
+            // What is typed into the same form after Back is a further entry: an allergy is never dropped as a repeat.
+            let isOther: Bool? = try tx.first(
+                """
+                select (kind, what, until_on) is distinct from (\(kind.rawValue)::text, \(what)::text, \(until)::date)
+                from diet where id = \(first)
+                """, as: Bool.self)
+            let id: UUID = isOther == true ? .derived(from: first, "\(kind.rawValue) \(what) \(until?.iso ?? "")") : first
             do {
                 try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)
                 try FormTokens.note(reader.form, made: id, as: "diet", visit, in: tx)

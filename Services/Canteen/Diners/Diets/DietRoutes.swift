@@ -20,6 +20,9 @@ struct DietRoutes {
             try await DietsWaitingPage(for: $0, database)
         }
         let school: RouteSubject = .school(parameter: "school")
+        book.page("/canteen/schools/{school}/diets/without-consent", .seeConsents, about: school) {
+            try await DietsWithoutConsentPage(for: $0, database)
+        }
         book.file("/canteen/schools/{school}/diets.zip", .confirmDiets, about: school, holding: .schoolData) {
             try await ExportDiets(database: database).answer($0)
         }

@@ -17,7 +17,7 @@ enum WhenMealDaysChange {
     ///   - homeChanged: what follows in the same transaction when a school's meals go off or come back on these days.
     static func hearing(
         placed: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void,
-        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void,
+        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void,
         homeChanged: @escaping @Sendable (UUID, [Day], borrowing Transaction) throws -> Void
     ) -> Hearing {
         let directory = DirectoryParts.hearing(

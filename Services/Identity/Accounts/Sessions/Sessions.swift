@@ -55,9 +55,9 @@ enum SessionLife {
 
 /// A browser shows its renewal token: it gets the next one, and the shown one is good no more.
 ///
-/// A token that comes a second time is in two hands, and nobody can say which of them is the thief's: the session
-/// ends. Only for half a minute a repeat is taken for what it mostly is, two tabs that woke together or an answer
-/// that got lost on the way, and gets a token of its own.
+/// For half a minute a repeat gets a successor of its own, as two tabs that woke together need. A later repeat means that
+/// the answer was lost, as long as no successor has been presented: the unused ones are then replaced. If one has been
+/// presented, or a replaced one comes, the token is in two hands and the session ends.
 struct RenewSession: Sendable {
     static let grace: TimeInterval = 30
 
@@ -74,6 +74,7 @@ struct RenewSession: Sendable {
 
     private struct Found {
         let usedAt: Date?
+        let isReplaced: Bool
         let sessionID: UUID
         let personID: UUID
         let startedAt: Date
@@ -84,8 +85,8 @@ struct RenewSession: Sendable {
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
         let found = try transaction.record(
             """
-            select r.used_at, s.id, s.person_id, s.expires_at, s.ended_at is not null or p.ended as is_over,
-                s.started_at, coalesce(s.proved_at, s.started_at) as proved_at
+            select r.used_at, r.replaced_at is not null as is_replaced, s.id, s.person_id, s.expires_at,
+                s.ended_at is not null or p.ended as is_over, s.started_at, coalesce(s.proved_at, s.started_at) as proved_at
             from renewal r join session s on s.id = r.session_id join person p on p.id = s.person_id
             where r.token_hash = \(RandomToken.hash(token))
             for update of s, r
@@ -93,12 +94,13 @@ struct RenewSession: Sendable {
         ) { row in
             let isOver = try row["is_over", as: Bool.self] || row["expires_at", as: Date.self] <= now
             return try Found(
-                usedAt: row["used_at"], sessionID: row["id"], personID: row["person_id"], startedAt: row["started_at"],
-                provedAt: row["proved_at"], isOver: isOver)
+                usedAt: row["used_at"], isReplaced: row["is_replaced"], sessionID: row["id"], personID: row["person_id"],
+                startedAt: row["started_at"], provedAt: row["proved_at"], isOver: isOver)
         }
         guard let found, !found.isOver else { return .over }
         let (sessionID, personID) = (found.sessionID, found.personID)
-        if let usedAt = found.usedAt, now.timeIntervalSince(usedAt) > Self.grace {
+        let isLate: Bool = found.usedAt.map { now.timeIntervalSince($0) > Self.grace } ?? false
+        if try found.isReplaced || isLate && !replaceSuccessors(in: sessionID, transaction) {
             try EndSessions.one(sessionID, of: personID, because: "reuse", now: now, in: transaction, outbox)
             return .reused
         }
@@ -114,14 +116,28 @@ struct RenewSession: Sendable {
             try EndSessions.one(sessionID, of: personID, because: "working-day", now: now, in: transaction, outbox)
             return .over
         }
+        // After a lost answer the grace begins anew, or the second of two tabs would replace the first one's token.
+        let usedAt: Date = isLate ? now : found.usedAt ?? now
+        try transaction.execute("update renewal set used_at = \(usedAt) where token_hash = \(RandomToken.hash(token))")
         try transaction.execute(
-            "update renewal set used_at = coalesce(used_at, \(now)) where token_hash = \(RandomToken.hash(token))")
-        try transaction.execute(
-            "insert into renewal (token_hash, session_id, issued_at) values (\(next.hash), \(sessionID), \(now))")
+            """
+            insert into renewal (token_hash, session_id, issued_at, parent_hash)
+            values (\(next.hash), \(sessionID), \(now), \(RandomToken.hash(token)))
+            """)
         try transaction.execute(
             "update session set last_seen_at = \(now), expires_at = \(newExpiry) where id = \(sessionID)")
         let provedUntil = demands.isAskedAgain ? found.provedAt + StaffDemands.proofLife : nil
         return .renewed(OpenedSession(id: sessionID, personID: personID, renewal: next, expiresAt: newExpiry, provedUntil: provedUntil))
+    }
+
+    /// Voids the token's successors and returns true, unless one of them has been presented or an older version issued them.
+    private func replaceSuccessors(in session: UUID, _ transaction: borrowing Transaction) throws -> Bool {
+        let isSuccessor: SQL = "session_id = \(session) and parent_hash = \(RandomToken.hash(token))"
+        return try transaction.execute(
+            """
+            update renewal set replaced_at = coalesce(replaced_at, \(now))
+            where \(isSuccessor) and not exists (select from renewal where \(isSuccessor) and used_at is not null)
+            """) > 0
     }
 }
 
@@ -138,7 +154,7 @@ enum EndSessions {
                 update session set ended_at = \(now), end_reason = \(reason)
                 where id = \(id) and person_id = \(personID) and ended_at is null returning id, person_id
                 """,
-                as: UUID.self, UUID.self), now, in: transaction, outbox)
+                as: UUID.self, UUID.self), reason, now, in: transaction, outbox)
     }
 
     /// - Parameter keeping: the session that stays, of the person who does it.
@@ -155,7 +171,7 @@ enum EndSessions {
             returning id, person_id
             """,
             as: UUID.self, UUID.self)
-        try end(ended, now, in: transaction, outbox)
+        try end(ended, reason, now, in: transaction, outbox)
         // Also of who has no session open: what an earlier one was given outlives it.
         let sessions = Dictionary(grouping: ended) { $0.1 }.mapValues { own in own.map { $0.0 } }
         try outbox.publish(people.map { SignInsEnded(personID: $0, sessionIDs: sessions[$0] ?? [], at: now) }, in: transaction)
@@ -174,11 +190,12 @@ enum EndSessions {
     }
 
     private static func end(
-        _ ended: [(UUID, UUID)], _ now: Date, in transaction: borrowing Transaction, _ outbox: Outbox
+        _ ended: [(UUID, UUID)], _ reason: String, _ now: Date, in transaction: borrowing Transaction, _ outbox: Outbox
     ) throws {
         guard !ended.isEmpty else { return }
         try transaction.execute("delete from renewal where session_id = any(\(ended.map(\.0)))")
-        let facts = ended.map { SessionEnded(sessionID: $0.0, personID: $0.1, at: now) }
+        let isUnwanted: Bool = !["out", "left", "erased"].contains(reason)
+        let facts = ended.map { SessionEnded(sessionID: $0.0, personID: $0.1, at: now, isUnwanted: isUnwanted) }
         try outbox.publish(facts, in: transaction)
         try Directory.apply(ended: facts, in: transaction)
     }

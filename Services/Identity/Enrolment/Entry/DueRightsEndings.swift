@@ -3,7 +3,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Carries out the office's entries whose day has come, and publishes the consents that lapse with any guardianship.
+/// Carries out the office's entries whose day has come, and ends the consents and requests that lapse with any guardianship.
 ///
 /// Access does not wait for this job, because every service knows the last day from the moment of the entry.
 struct DueRightsEndings: ScheduledJob {
@@ -32,6 +32,10 @@ struct DueRightsEndings: ScheduledJob {
                     }
                     return parents.isEmpty ? 0 : 1
                 }
+            }
+            let requested: [UUID] = try await database.read { try LapsedDeletions.children(at: now, in: $0) }
+            try await round.each("erasure of", of: requested) { child in
+                try await database.transaction { try LapsedDeletions.close(about: child, at: now, in: $0) }
             }
             let untold: [UUID] = try await database.read { try LapsedConsents.untold(in: $0) }
             try await round.each("consents of", of: untold) { child in

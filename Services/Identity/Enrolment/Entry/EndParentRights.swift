@@ -72,6 +72,7 @@ struct EndParentRights: Sendable {
                 and (guardian_id = \(parent) or granted_by = \(parent) and source = 'family')
             """,
         ])
+        try LapsedDeletions.close(about: child, at: now, in: tx)
         let next: [UUID] = try EndMissing.nameFirst(of: [child], in: tx)
         try RightsOf.changed(ending.concerned(in: tx).union(next), in: tx, outbox)
         try LapsedConsents.tell(about: child, to: outbox, in: tx)

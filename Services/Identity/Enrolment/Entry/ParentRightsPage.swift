@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The form that ends a parent's rights to a pupil, or the entry that has ended them.
+/// The forms that restrict or end a parent's rights to a pupil, or the entries that have done so.
 struct ParentRightsPage: Page {
     static let template: String = "entry/rights"
 
@@ -25,6 +25,12 @@ struct ParentRightsPage: Page {
     let entry: Entry?
     /// The form's fields, of which there are none while an entry stands.
     let fields: [Field]
+    /// Whether that form was refused, and so is unfolded.
+    let isOpen: Bool
+    /// Why a second entry was refused.
+    let refusal: String?
+    /// Nil once the rights have ended.
+    let restriction: RestrictionForm?
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let childID: UUID = try visit.uuid("person")
@@ -43,13 +49,21 @@ struct ParentRightsPage: Page {
         action = Routes.address("/identity/people/{person}/parents/{parent}/rights", childID, parentID)
         entry = ending.map { Self.entry($0, of: adult, visit) }
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        fields = ending == nil ? Self.fields(form) : []
+        let isRestricting: Bool = visit.path.hasSuffix("/restriction")
+        fields = ending == nil ? Self.fields(form.ifSent(!isRestricting)) : []
+        isOpen = form.typed != nil && !isRestricting
+        refusal = ending == nil || isRestricting ? nil : errors[ParentRightsRoutes.inputs.from]
+        let standing: RestrictionEntry? = try await database.read {
+            try RestrictionEntry.standing(of: parentID, about: childID, since: visit.today, in: $0)
+        }
+        let hasRights: Bool = ending.map { visit.today < $0.from } ?? true
+        restriction = hasRights ? RestrictionForm(standing, of: parentID, called: adult, about: childID, form.ifSent(isRestricting)) : nil
     }
 
     private static func entry(_ ending: RightsEnding, of adult: PersonName, _ visit: Visit) -> Entry {
         let cancellation: Confirmation = Confirmation(
             id: "restore", button: visit.tr("Cancel the entry"), heading: adult.full,
-            sentence: visit.tr("What this entry has ended holds again."),
+            sentence: visit.tr("What this entry has ended holds again, except requests for a payout or an erasure."),
             action: Routes.address(
                 "/identity/people/{person}/parents/{parent}/rights/restoration", ending.childID, ending.guardianID),
             decision: visit.tr("Give the rights back"))

@@ -19,7 +19,7 @@ struct ParentRightsInputs: Inputs {
         .checked(.tr("A document is not dated in the future.")) { day, visit in day <= visit.today }
 }
 
-/// Lets the office end a parent's rights to a pupil, and cancel such an entry.
+/// Lets the office end or restrict a parent's rights to a pupil, and take such an entry back.
 struct ParentRightsRoutes: Sendable {
     static let inputs: ParentRightsInputs = ParentRightsInputs()
 
@@ -54,6 +54,34 @@ struct ParentRightsRoutes: Sendable {
         book.post("/identity/people/{person}/parents/{parent}/rights/restoration", .managePeople, about: pupil) {
             try await restore($0)
         }
+        book.form(
+            "/identity/people/{person}/parents/{parent}/restriction", .managePeople, about: pupil, inputs: RestrictionForm.inputs,
+            again: { try await ParentRightsPage(for: $0, cabinet.database, errors: $1) }
+        ) { try await restrict($0) }
+        book.post("/identity/people/{person}/parents/{parent}/restriction/lifting", .managePeople, about: pupil) { try await lift($0) }
+    }
+
+    private func restrict(_ visit: Visit) async throws -> Answer {
+        let entry: RestrictionEntry = try await RestrictionForm.entry(sentBy: visit)
+        try await cabinet.enter(for: visit) { tx, outbox in
+            guard try EndParentRights.name(ofParent: entry.parentID, of: entry.childID, in: tx) != nil else { throw Problem.notFound }
+            guard try entry.save(by: visit.viewer.personID, at: visit.now, today: visit.today, in: tx, outbox) else {
+                throw FieldErrors(
+                    RestrictionForm.inputs.from, visit.tr("Not saved: another restriction is recorded for these or coming days."))
+            }
+        }
+        return .seeOther(Routes.address("/identity/people/{person}/parents/{parent}/rights", entry.childID, entry.parentID))
+    }
+
+    private func lift(_ visit: Visit) async throws -> Answer {
+        let child: UUID = try visit.uuid("person")
+        let parent: UUID = try visit.uuid("parent")
+        guard visit.viewer.personID != parent else { throw Problem.notFound }
+        try await cabinet.enter(for: visit) { tx, outbox in
+            guard try EndParentRights.name(ofParent: parent, of: child, in: tx) != nil else { throw Problem.notFound }
+            try RestrictionEntry.lift(from: parent, about: child, by: visit.viewer.personID, at: visit.now, in: visit.zone, tx, outbox)
+        }
+        return .seeOther(Routes.address("/identity/people/{person}/parents/{parent}/rights", child, parent))
     }
 
     private func end(_ visit: Visit) async throws -> Answer {
@@ -63,7 +91,12 @@ struct ParentRightsRoutes: Sendable {
         let command: EndParentRights = EndParentRights(
             childID: try visit.uuid("person"), parentID: try visit.uuid("parent"), from: from, paperKind: kind,
             paper: SignedPaper(number: number, day: day), by: visit.viewer.personID, now: visit.now)
-        guard try await cabinet.enter(for: visit, { try command.run(in: $0, $1) }) else { throw Problem.notFound }
+        try await cabinet.enter(for: visit) { tx, outbox in
+            guard try command.run(in: tx, outbox) else { throw Problem.notFound }
+            let known: [String]? = try RightsEnding.standing(of: command.parentID, about: command.childID, in: tx)
+                .map { [$0.from.iso, $0.paperKind.rawValue, $0.paperNumber, $0.paperDay.iso] }
+            _ = try visit.isRepeat(of: known, by: [from.iso, kind.rawValue, number, day.iso], beside: inputs.from.name)
+        }
         return .seeOther(
             Routes.address("/identity/people/{person}/parents/{parent}/rights", command.childID, command.parentID))
     }

@@ -52,6 +52,7 @@ struct ParentsPage: Page {
         let hasEnded: Bool
         /// The first day without rights, by the office's entry.
         let endsFrom: Day?
+        let isRestricted: Bool
 
         init(row: DatabaseRow) throws {
             id = try row["id"]
@@ -61,6 +62,7 @@ struct ParentsPage: Page {
             isRegistered = try row["is_registered"]
             hasEnded = try row["ended"]
             endsFrom = try row["from_on"]
+            isRestricted = try row["is_restricted"]
         }
     }
 
@@ -74,7 +76,9 @@ struct ParentsPage: Page {
             let listed = try tx.records(
                 """
                 select p.id, p.surname, p.given_name, p.patronymic, g.relation, g.by_hand, g.ended, e.from_on,
-                    exists (select from login l where l.person_id = p.id) as is_registered
+                    exists (select from login l where l.person_id = p.id) as is_registered,
+                    exists (select from pickup_restriction r where r.child_id = g.child_id and \(RestrictedParents.includes("p"))
+                        and coalesce(r.until_on, 'infinity') >= \(visit.today)) as is_restricted
                 from guardianship g join person p on p.id = g.guardian_id
                     left join rights_ending e on e.child_id = g.child_id and e.guardian_id = p.id and e.cancelled_at is null
                 where g.child_id = \(id) and not p.ended and g.source <> 'family'
@@ -113,6 +117,7 @@ struct ParentsPage: Page {
             decision: visit.tr("Remove from the parents"))
         let facts = [
             parent.relation, parent.isRegistered || parent.hasEnded ? nil : visit.tr("not registered"),
+            parent.isRestricted && !parent.hasEnded ? visit.tr("restricted from taking the child") : nil,
             parent.endsFrom.map { visit.tr("no rights from %@", visit.fullDate($0)) }
                 ?? (parent.hasEnded ? visit.tr("no longer in the lists") : nil),
         ]

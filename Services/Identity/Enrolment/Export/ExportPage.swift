@@ -115,10 +115,10 @@ struct DeletionPage: Page {
             visit.tr("Gate records, cards, remarks, comments, notifications and e-mails are all deleted."),
             visit.tr("If other people mention you in their own texts, your name stays there."),
         ]
-            + PersonalRecord.all.compactMap { record in
+            + PersonalRecord.all.compactMap { record -> String? in
                 guard case .kept(let why) = record.end, !record.about.isEmpty else { return nil }
                 return visit.tr(why)
-            }
+            }.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
         action = child.map { Routes.address("/identity/children/{child}/deletion", $0.id) } ?? "/identity/profile/deletion"
         cancel = child.map { Routes.address("/identity/children/{child}/deletion/end", $0.id) } ?? "/identity/profile/deletion/end"
         password = .password("password", visit.tr("Your current password"), wrong: wrong)

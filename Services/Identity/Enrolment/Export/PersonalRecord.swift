@@ -116,6 +116,14 @@ struct PersonalRecord: Sendable {
                 .init("t.paper_kind", "Document"), .init("t.paper_number", "Number of the document"),
                 .init("t.paper_on", "Date of the document"), .init("t.cancelled_at", "Revoked"),
             ], order: "t.entered_at", end: .deleted),
+        // Only the office sees the document.
+        PersonalRecord(
+            table: "pickup_restriction", about: ["guardian_id", "child_id"], merely: ["entered_by", "lifted_by"],
+            title: "Restrictions on taking a child from school",
+            columns: [
+                .init(guardianName, "Adult"), .init(childName, "Child"), .init("t.from_on", "First day of the restriction"),
+                .init("t.until_on", "Last day"), .init("t.cancelled_at", "Revoked"),
+            ], order: "t.entered_at", end: .deleted),
         PersonalRecord(
             table: "invitation", about: ["person_id", "child_id", "used_by"], merely: ["issued_by"], title: "Invitations",
             columns: [
@@ -149,9 +157,10 @@ struct PersonalRecord: Sendable {
             table: "factor_ticket", about: ["person_id"], title: "Steps of signing in", columns: [.init("t.expires_at", "Good until")],
             end: .deleted),
         PersonalRecord(
-            table: "consent", about: ["person_id"], merely: ["by_person_id"], title: "Consents",
+            table: "consent", about: ["person_id"], merely: ["by_person_id", "recorded_by"], title: "Consents",
             columns: [
                 .init("x.title", "Text"), .init("x.version", "Version"), .init("t.given", "Given"), .init("t.at", "When"),
+                .init("t.signed_on", "Date of the signature"), .init("t.cancelled_at", "Cancelled"),
             ], joined: "join consent_text x on x.id = t.text_id", order: "t.at",
             end: .kept("Consents stay without a name: the school has to be able to show that it had them.")),
         PersonalRecord(
@@ -161,6 +170,9 @@ struct PersonalRecord: Sendable {
         PersonalRecord(
             table: "consent_text", about: [], merely: ["published_by"], title: "Texts of consents", columns: [],
             end: .kept("The words of consents name nobody.")),
+        PersonalRecord(
+            table: "data_policy", about: [], merely: ["published_by"], title: "Policy on personal data", columns: [],
+            end: .kept("A school's policy stays as it was published.")),
         PersonalRecord(
             table: "audit", about: ["about_person_id"], merely: ["by_person_id"], title: "Log of changes",
             columns: [

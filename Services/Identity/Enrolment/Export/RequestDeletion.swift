@@ -109,7 +109,7 @@ struct CarryOutDeletions: Sendable {
     private func carryOut(_ request: UUID, in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
         let due: UUID? = try transaction.first(
             "select person_id from deletion_request where id = \(request) and \(isDue) for update skip locked", as: UUID.self)
-        guard let personID = due else { return false }
+        guard let personID = due, try LapsedDeletions.close(about: personID, at: now, in: transaction) == 0 else { return false }
         // In thirty days somebody may have come back to school or begun to work there.
         if let refused = try DeletionState.rule(for: personID, in: transaction).refusal {
             try transaction.execute("update deletion_request set refused = \(refused.rawValue) where id = \(request)")

@@ -41,17 +41,28 @@ enum ConsentFacts {
     private static func fact(_ person: UUID, _ purpose: ConsentPurpose, in transaction: borrowing Transaction) throws -> ConsentChanged? {
         let decided = try transaction.first(
             """
-            select count(*) + coalesce((select turns from consent_lapse where person_id = \(person)), 0), max(c.at)
+            select count(*) + count(c.cancelled_at) + coalesce((select turns from consent_lapse where person_id = \(person)), 0), max(c.at)
             from consent c join consent_text t on t.id = c.text_id
             where c.person_id = \(person) and t.purpose = \(purpose.rawValue)
             """, as: Int64.self, Date?.self)
         guard let (version, last) = decided, let last else { return nil }
-        // Canteen hides allergies when it hears that this consent does not hold, and a lapse must never cause that.
-        let holds = try ConsentsOf.read(person, in: transaction).contains {
-            $0.purpose == purpose && ($0.state.holds || purpose == .health && $0.hasLapsed)
+        let lines: [ConsentLine] = try ConsentsOf.read(person, in: transaction).filter { $0.purpose == purpose }
+        let isGiven: Bool = lines.contains(where: \.state.holds)
+        // Canteen hides allergies when it hears that this consent does not hold. Only a withdrawal may cause that: never a lapse,
+        // a cancelled paper, or another school's text.
+        var holds: Bool = isGiven
+        if purpose == .health, !isGiven {
+            let isLastGiven: Bool? = try transaction.first(
+                """
+                select c.given from consent c join consent_text t on t.id = c.text_id
+                where c.person_id = \(person) and t.purpose = \(purpose.rawValue) and c.cancelled_at is null
+                order by c.at desc, c.id desc limit 1
+                """, as: Bool.self)
+            holds = isLastGiven != false && !lines.contains { $0.state == .withdrawn }
         }
         return ConsentChanged(
-            consentID: id(person, purpose), version: version, personID: person, kind: purpose.kind, holds: holds, at: last)
+            consentID: id(person, purpose), version: version, personID: person, kind: purpose.kind, holds: holds, isGiven: isGiven,
+            at: last)
     }
 
     private static func id(_ person: UUID, _ purpose: ConsentPurpose) -> UUID { .derived(from: person, "consent \(purpose.rawValue)") }

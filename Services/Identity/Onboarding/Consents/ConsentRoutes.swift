@@ -43,7 +43,13 @@ struct ConsentRoutes: Sendable {
         }
         book.page("/identity/consents", .seeConsents, about: .anySchool) { visit in
             let viewer = visit.viewer.personID
-            return ConsentOverviewPage(visit, try await cabinet.database.read { try ConsentsOf.classes(for: viewer, in: $0) })
+            return try await cabinet.database.read { tx in
+                let whole: [UUID] = try Directory.places(of: visit.viewer, .seeConsents, in: tx)
+                    .filter { $0.classID == nil }.map(\.schoolID)
+                let administered: Set<UUID> = try Directory.workplaces(of: visit.viewer, .administer, in: tx)
+                return ConsentOverviewPage(
+                    visit, try ConsentsOf.classes(for: viewer, in: tx), whole: Set(whole), administered: administered)
+            }
         }
         book.page("/identity/classes/{class}/consents", .seeConsents, about: .schoolClass(parameter: "class")) { visit in
             let id = try visit.uuid("class")
@@ -54,7 +60,10 @@ struct ConsentRoutes: Sendable {
                 return (ClassName(grade: grade, letter: letter), try ConsentsOf.ofClass(id, school: school, in: transaction))
             }
             guard let (name, pupils) = found else { throw Problem.notFound }
-            return ClassConsentsPage(visit, name, pupils)
+            let office: Decision = try await cabinet.database.read {
+                try Directory.decide(visit.viewer, .managePeople, about: .schoolClass(id), on: visit.today, in: $0)
+            }
+            return ClassConsentsPage(visit, name, pupils, isOffice: office == .allowed)
         }
         book.page("/identity/consent-texts/{text}", .seeOneself, about: .oneself) { visit in
             let id = try visit.uuid("text")
@@ -160,6 +169,7 @@ struct ConsentRoutes: Sendable {
             title: visit.tr("Texts of consents"),
             done: visit.query(Self.done) == nil ? nil : visit.tr("The text is published."),
             texts: texts,
+            policies: schools.map { PolicyPage.School(name: $0.1, address: Routes.address("/identity/schools/{school}/privacy", $0.0)) },
             school: .choice("school", visit.tr("For whom"), places, wrong: field("school")),
             purpose: .choice(
                 "purpose", visit.tr("What for"),

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// A text that somebody is asked to agree to, with what he has decided.
 struct ConsentLine: Sendable, Equatable {
@@ -18,8 +19,12 @@ struct ConsentLine: Sendable, Equatable {
     let lastBy: PersonName?
     /// Whether the last decision was a consent that has lapsed with its giver's rights, and so is not `last`.
     var hasLapsed = false
+    /// The text that the last decision was about.
+    var decidedTextID: UUID?
 
     var state: ConsentState { ConsentState(last, present: version) }
+    /// The address of the earlier wording for which a consent stands.
+    var earlierText: String? { state == .outdated ? decidedTextID.map { Routes.address("/identity/consent-texts/{text}", $0) } : nil }
     var isShown: Bool { purpose.isAsked || last != nil }
     var isAwaited: Bool { purpose.isAsked && (state == .open || state == .outdated) }
 }
@@ -112,6 +117,8 @@ enum ConsentsOf {
         let schoolName: String?
         let version: Int
         let title: String
+        /// Whether the school's texts began with one from its data policy, which earlier decisions outlast.
+        let keepsDecisions: Bool
     }
 
     private struct Stream: Hashable {
@@ -124,7 +131,8 @@ enum ConsentsOf {
     ) throws -> [UUID: [ConsentLine]] {
         let texts = try transaction.records(
             """
-            select distinct on (t.purpose, t.school_id) t.id, t.purpose, t.school_id, s.name as school_name, t.version, t.title
+            select distinct on (t.purpose, t.school_id) t.id, t.purpose, t.school_id, s.name as school_name, t.version, t.title,
+                first_value(t.is_from_policy) over (partition by t.purpose, t.school_id order by t.version) as keeps_decisions
             from consent_text t left join school s on s.id = t.school_id
             where t.school_id is null or t.school_id = any(\(Array(Set(people.flatMap(\.schools)))))
             order by t.purpose, t.school_id, t.version desc
@@ -133,7 +141,7 @@ enum ConsentsOf {
             guard let purpose = try ConsentPurpose(rawValue: row["purpose"]) else { return nil }
             return try Text(
                 id: row["id"], purpose: purpose, schoolID: row["school_id"], schoolName: row["school_name"], version: row["version"],
-                title: row["title"])
+                title: row["title"], keepsDecisions: row["keeps_decisions"])
         }
         var newest: [Stream: Text] = [:]
         for case let text? in texts { newest[Stream(purpose: text.purpose, school: text.schoolID)] = text }
@@ -144,15 +152,15 @@ enum ConsentsOf {
         let decisions = try transaction.records(
             """
             select distinct on (c.person_id, t.purpose, t.school_id) c.person_id, t.purpose, t.school_id, t.version, c.given, c.at,
-                   b.surname, b.given_name, b.patronymic, c.by_person_id = c.person_id as is_own, l.is_lapsed,
+                   c.text_id, b.surname, b.given_name, b.patronymic, c.by_person_id = c.person_id as is_own, l.is_lapsed,
                    first_value(l.is_lapsed) over (
                        partition by c.person_id, t.purpose, t.school_id order by c.at desc, c.id desc) as is_last_lapsed
             from consent c join consent_text t on t.id = c.text_id join person b on b.id = c.by_person_id
                 cross join lateral (select \(LapsedConsents.condition) as is_lapsed offset 0) l
-            where c.person_id = any(\(people.map(\.id)))
+            where c.person_id = any(\(people.map(\.id))) and c.cancelled_at is null
             order by c.person_id, t.purpose, t.school_id, l.is_lapsed, c.at desc, c.id desc
             """
-        ) { row -> (Key, (decision: ConsentDecision?, by: PersonName?, hasLapsed: Bool))? in
+        ) { row -> (Key, (decision: ConsentDecision?, by: PersonName?, hasLapsed: Bool, text: UUID?))? in
             guard let purpose = try ConsentPurpose(rawValue: row["purpose"]) else { return nil }
             let key = try Key(person: row["person_id"], stream: Stream(purpose: purpose, school: row["school_id"]))
             let decision = try ConsentDecision(version: row["version"], isGiven: row["given"], at: row["at"])
@@ -160,7 +168,8 @@ enum ConsentsOf {
             let hasLapsed: Bool = try row["is_last_lapsed"]
             // An earlier consent of the other parent takes the place of a lapsed one; an overruled refusal does not.
             let isOpen: Bool = try row["is_lapsed", as: Bool.self] || hasLapsed && !decision.isGiven
-            return (key, isOpen ? (nil, nil, true) : (decision, by, hasLapsed))
+            let text: UUID = try row["text_id"]
+            return (key, isOpen ? (nil, nil, true, nil) : (decision, by, hasLapsed, text))
         }
         let last = Dictionary(decisions.compactMap(\.self), uniquingKeysWith: { $1 })
         var result: [UUID: [ConsentLine]] = [:]
@@ -172,12 +181,18 @@ enum ConsentsOf {
                     let own = Stream(purpose: purpose, school: school)
                     let stream = newest[own] == nil ? Stream(purpose: purpose, school: nil) : own
                     guard let text = newest[stream], seen.insert(stream).inserted else { continue }
-                    let latest = last[Key(person: person, stream: stream)]
+                    var latest = last[Key(person: person, stream: stream)]
+                    if latest == nil, text.keepsDecisions {
+                        latest = last[Key(person: person, stream: Stream(purpose: purpose, school: nil))]
+                        // No text has version 0, so the decision counts as one about an earlier wording.
+                        let earlier: ConsentDecision? = latest?.decision.map { ConsentDecision(version: 0, isGiven: $0.isGiven, at: $0.at) }
+                        latest?.decision = earlier
+                    }
                     result[person, default: []].append(
                         ConsentLine(
                             textID: text.id, purpose: purpose, title: text.title, version: text.version, schoolID: text.schoolID,
                             schoolName: text.schoolName, last: latest?.decision, lastBy: latest?.by,
-                            hasLapsed: latest?.hasLapsed ?? false))
+                            hasLapsed: latest?.hasLapsed ?? false, decidedTextID: latest?.text))
                 }
             }
         }

@@ -13,6 +13,8 @@ struct ConsentsPage: Page {
         let school: String?
         let version: Int
         let text: String
+        /// The address of the earlier wording for which the consent stands.
+        let earlierText: String?
         let state: ConsentState
         let stateWords: String
         /// Waits for the reader.
@@ -47,8 +49,8 @@ struct ConsentsPage: Page {
             let by = line.lastBy.map { visit.tr("by %@", $0.initials) }
             return Line(
                 title: line.title, purpose: visit.tr(line.purpose.text), school: line.schoolName, version: line.version,
-                text: Routes.address("/identity/consent-texts/{text}", line.textID), state: line.state, stateWords: visit.tr(line.state.text),
-                isOpen: line.isAwaited,
+                text: Routes.address("/identity/consent-texts/{text}", line.textID), earlierText: line.earlierText, state: line.state,
+                stateWords: visit.tr(line.state.text), isOpen: line.isAwaited,
                 decided: line.last.map { last in
                     [visit.format.moment(last.at, now: visit.now), by].compactMap(\.self).joined(separator: ", ")
                 },
@@ -90,6 +92,8 @@ struct ConsentTextsPage: Page {
     let section = "staff"
     let done: String?
     let texts: [Text]
+    /// The forms of the schools' policies on personal data.
+    let policies: [PolicyPage.School]
     let school: Field
     let purpose: Field
     let heading: Field
@@ -118,6 +122,10 @@ struct ConsentOverviewPage: Page {
     struct School: Encodable, Sendable {
         let name: String
         let classes: [SchoolClass]
+        /// Canteen's list of the pupils who have a diet and no consent; nil for a reader of single classes.
+        let diets: String?
+        /// The form of its policy on personal data; nil for a user who may not change it.
+        let policy: String?
     }
 
     let title: String
@@ -127,7 +135,8 @@ struct ConsentOverviewPage: Page {
     let isEmpty: Bool
     let empty: StateBlock
 
-    init(_ visit: Visit, _ classes: [ClassConsents]) {
+    /// - Parameter whole: the schools of which the user reads all classes.
+    init(_ visit: Visit, _ classes: [ClassConsents], whole: Set<UUID>, administered: Set<UUID>) {
         title = visit.tr("Consents")
         let columns = ConsentPurpose.allCases.filter { purpose in purpose.isAsked || classes.contains { $0.given[purpose] != nil } }
         purposes = columns.map { visit.tr($0.text) }
@@ -141,7 +150,8 @@ struct ConsentOverviewPage: Page {
                             let given = item.given[purpose] ?? 0
                             return (visit.tr("%@ of %@", given, item.pupils), given < item.pupils)
                         })
-                })
+                }, diets: whole.contains(school.id) ? Routes.address("/canteen/schools/{school}/diets/without-consent", school.id) : nil,
+                policy: administered.contains(school.id) ? Routes.address("/identity/schools/{school}/privacy", school.id) : nil)
         }
         isEmpty = classes.isEmpty
         empty = .empty(visit.tr("No classes"), visit.tr("Here are the classes whose consents you may read; none is yours yet."))
@@ -155,6 +165,8 @@ struct ClassConsentsPage: Page {
     struct Pupil: Encodable, Sendable {
         let id: UUID
         let name: String
+        /// Where the office records a paper consent; nil for other readers.
+        let paper: String?
         let cells: [ConsentCell]
     }
 
@@ -163,7 +175,7 @@ struct ClassConsentsPage: Page {
     let purposes: [String]
     let pupils: [Pupil]
 
-    init(_ visit: Visit, _ className: ClassName, _ pupils: [(id: UUID, name: PersonName, lines: [ConsentLine])]) {
+    init(_ visit: Visit, _ className: ClassName, _ pupils: [(id: UUID, name: PersonName, lines: [ConsentLine])], isOffice: Bool) {
         title = visit.tr("Consents of class %@", className.description)
         let columns = ConsentsOf.purposes(shownAmong: pupils.flatMap(\.lines))
         purposes = columns.map { visit.tr($0.text) }
@@ -171,6 +183,7 @@ struct ClassConsentsPage: Page {
         self.pupils = pupils.map { pupil in
             Pupil(
                 id: pupil.id, name: labels.label(of: pupil.id, pupil.name),
+                paper: isOffice ? Routes.address("/identity/people/{person}/health-consent", pupil.id) : nil,
                 cells: visit.consentCells(columns) { purpose in
                     let state = pupil.lines.first { $0.purpose == purpose }?.state ?? .open
                     return (visit.tr(state.text), !state.holds)

@@ -52,6 +52,8 @@ struct PublishConsentText: Sendable {
     let text: String
     let by: UUID?
     let now: Date
+    /// Whether it was filled in from the school's data policy.
+    var isFromPolicy: Bool = false
     static let longestTitle = 200
     static let longestText = 20_000
 
@@ -75,8 +77,9 @@ struct PublishConsentText: Sendable {
         let version = ((present ?? nil) ?? 0) + 1
         try transaction.execute(
             """
-            insert into consent_text (id, purpose, school_id, version, title, body, published_at, published_by)
-            values (\(UUID.v7(at: now)), \(purpose.rawValue), \(school), \(version), \(title.trimmed), \(text.trimmed), \(now), \(by))
+            insert into consent_text (id, purpose, school_id, version, title, body, published_at, published_by, is_from_policy)
+            values (\(UUID.v7(at: now)), \(purpose.rawValue), \(school), \(version), \(title.trimmed), \(text.trimmed), \(now), \(by),
+                \(isFromPolicy))
             """)
         let schools = try school.map { [$0] } ?? transaction.rows("select id from school where not ended and not is_municipality", as: UUID.self)
         for school in schools {

@@ -65,6 +65,8 @@ struct RegistrationPage: Page {
     let children: FilledField
     let consents: [ConsentBox]
     let hasConsents: Bool
+    /// The address of the school's policy on personal data.
+    let policy: String
     /// Whether the code opens only a part of what is the person's.
     var isKnownElsewhere = false
 
@@ -134,6 +136,7 @@ struct RegistrationPage: Page {
             box("child-consent", asked.child, "As the parent, I consent to the processing of my child's data", typed?.childConsent),
         ].compactMap(\.self)
         hasConsents = !consents.isEmpty
+        policy = PolicyPage.address(of: invitation.schoolID)
     }
 }
 

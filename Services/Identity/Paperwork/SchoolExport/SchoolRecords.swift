@@ -62,7 +62,7 @@ struct SchoolRecords {
         let source: SQL = """
             \(Self.pupils) join consent c on c.person_id = p.id join consent_text t on t.id = c.text_id
             join person signer on signer.id = c.by_person_id
-            where u.school_id = \(school) and (t.school_id is null or t.school_id = \(school))
+            where u.school_id = \(school) and (t.school_id is null or t.school_id = \(school)) and c.cancelled_at is null
             order by \(SQL.nameOrder(of: "p")), p.id, t.purpose, c.at, c.id
             """
         let about = "все решения о согласиях учеников. По каждому виду согласия действует последнее."

@@ -125,6 +125,8 @@ enum PeopleFacts {
                     from \(GuardianshipEnds.ofEnded) f where f.guardian_id = p.id and f.until_on is not null
                         and (select kid.surname from person kid where kid.id = f.child_id) <> \(ErasedName.surname)
                 ), '[]'::jsonb) as former_children,
+                (select jsonb_agg(jsonb_build_object('childID', r.child_id, 'from', r.from_on, 'until', r.until_on) order by r.id)
+                    from pickup_restriction r where \(RestrictedParents.includes("p"))) as pickup_restrictions,
                 p.ended
             from person p
             where \(which.rows(by: "p.id"))
@@ -133,7 +135,8 @@ enum PeopleFacts {
             try RightsChanged(
                 personID: row["id"], version: row["rights_number"], roles: row["roles", as: JSON<[RoleHeld]>.self].value,
                 children: row["children", as: JSON<[Guardianship]>.self].value,
-                formerChildren: row["former_children", as: JSON<[FormerGuardianship]>.self].value, ended: row["ended"])
+                formerChildren: row["former_children", as: JSON<[FormerGuardianship]>.self].value,
+                pickupRestrictions: row["pickup_restrictions", as: JSON<[PickupRestriction]>?.self]?.value, ended: row["ended"])
         }
     }
 

@@ -58,6 +58,7 @@ struct SignInRoutes: Sendable {
         case "unsent":
             notice = visit.tr(
                 "A note of absence that was written without a connection has not reached the school. Sign in and write it again.")
+        case "installed": notice = visit.tr("The application on the Home Screen needs a sign-in of its own, once. Safari stays signed in.")
         case "recovered": notice = visit.tr("The new password is saved. Sign in with it.")
         case "late": notice = visit.tr("The 15 minutes for choosing a password are up. Sign in again.")
         case "step": notice = visit.tr("The time for the second step is over. Sign in again.")

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Identity's lines of what a school still needs: people, invitations and a safe way in.
+/// Identity's lines of what a school still needs: people, invitations, a safe way in and a policy on personal data.
 struct PeopleNeeds: Sendable {
     /// How many classes a line names.
     private static let namedAtMost: Int = 6
@@ -23,6 +23,7 @@ struct PeopleNeeds: Sendable {
     private let uninvitedClasses: [UUID]
     private let hasChosenSecondStep: Bool
     private let hasConfirmedAddress: Bool
+    private let hasPolicy: Bool
 
     static func add(to book: inout RouteBook, _ database: Database) {
         book.page("/identity/schools/{school}/needs", .seeSchoolNeeds, about: .school(parameter: "school")) { visit in
@@ -31,7 +32,7 @@ struct PeopleNeeds: Sendable {
                 let isAlone: Bool = try OutOfReach.isOfEveryCurator(visit.viewer.personID, in: transaction)
                 return [
                     (.people, needs.people(visit)), (.invitations, needs.invitations(visit)),
-                    (.secondStep, needs.signingIn(visit, isAlone: isAlone)),
+                    (.secondStep, needs.signingIn(visit, isAlone: isAlone)), (.dataPolicy, needs.policy(visit)),
                 ]
             }
         }
@@ -67,7 +68,8 @@ struct PeopleNeeds: Sendable {
                 order by c.grade, c.letter) as uninvited_classes,
                 s.second_factor or s.has_chosen_second_step as has_chosen_second_step,
                 exists (select from contact where person_id = \(visit.viewer.personID) and email_confirmed
-                    and email is not null) as has_confirmed_address
+                    and email is not null) as has_confirmed_address,
+                exists (select from data_policy where school_id = s.id) as has_policy
             from school s where s.id = \(id) and not s.is_municipality
             """
         ) { row in
@@ -80,7 +82,7 @@ struct PeopleNeeds: Sendable {
                 isInLastYear: isDue && !hasChangedYear, unledClasses: unled.map { ClassName($0)?.text ?? $0 },
                 uninvitedStaff: row["uninvited_staff"],
                 uninvitedClasses: row["uninvited_classes"], hasChosenSecondStep: row["has_chosen_second_step"],
-                hasConfirmedAddress: row["has_confirmed_address"])
+                hasConfirmedAddress: row["has_confirmed_address"], hasPolicy: row["has_policy"])
         }
     }
 
@@ -112,6 +114,13 @@ struct PeopleNeeds: Sendable {
                 at: Routes.address("/identity/classes/{class}/invitations", next), needing: .issueInvitations)
         }
         return hasPupils && hasTeachers ? nil : .init(visit.tr("After the lists of people."))
+    }
+
+    private func policy(_ visit: Visit) -> SchoolNeeds.Gap? {
+        guard !hasPolicy else { return nil }
+        return .init(
+            visit.tr("Publish the school's policy. Do it before the invitations, so that consents name the school."),
+            at: Routes.address("/identity/schools/{school}/privacy", school), needing: .administer)
     }
 
     /// - Parameter isAlone: whether no curator could give the reader a new password.

@@ -40,6 +40,15 @@ package enum SubmissionRoutes {
     }
 
     private static func file(of pupil: UUID?, _ visit: Visit, _ database: Database) async throws -> Answer {
-        try await database.read { try SubmittedFile.answer(visit.uuid("upload"), task: visit.uuid("assignment"), pupil: pupil, in: $0) }
+        let task: UUID = try visit.uuid("assignment")
+        return try await database.read { tx in
+            if let pupil {
+                guard let child = try Directory.child(pupil, in: tx), let set = try Assignment.find(task, in: tx) else {
+                    throw Problem.notFound
+                }
+                try PupilAssignment.checkReader(of: set, by: child, visit, in: tx)
+            }
+            return try SubmittedFile.answer(visit.uuid("upload"), task: task, pupil: pupil, in: tx)
+        }
     }
 }

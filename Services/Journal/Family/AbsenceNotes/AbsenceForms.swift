@@ -15,17 +15,28 @@ struct AbsenceForms {
 
     /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
-        case sent, known, corrected, withdrawn, begun, attached
+        case sent, known, corrected, withdrawn, begun, attached, restricted, different
 
         var words: String {
             switch self {
             case .sent: "The school knows. The note awaits the class teacher's confirmation."
             case .known: "The school knows this already."
+            case .different: "A note for these days exists, so the new reason and text are not saved. Correct that note below."
+            case .restricted: "The class teacher will see the note, but it excuses no absence: you may not take the child from school."
             case .corrected: "The note is corrected."
             case .withdrawn: "The note is withdrawn."
             case .attached: "The file is attached for the class teacher."
             case .begun: "The absence began before today: only its last day can be changed now."
             }
+        }
+
+        /// Whether the form has not done all that its sender asked.
+        var isAlarming: Bool { [.begun, .restricted, .different].contains(self) }
+
+        /// Returns the outcome of a form whose absence a stored note already covers.
+        static func repeating(_ note: AbsenceNote?, with text: AbsenceText) -> Done {
+            guard let note, !note.isWithdrawn else { return .known }
+            return note.reason == text.reason && [note.words, nil, ""].contains(text.words) ? .known : .different
         }
     }
 
@@ -60,14 +71,14 @@ struct AbsenceForms {
     func send(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let reader = try await visit.formReader()
-        let isNew = try await database.transaction { [outbox] tx in
+        let done: Done = try await database.transaction { [outbox] tx in
             guard let record = try Directory.child(child, in: tx), let schoolClass = record.classID, !record.hasLeft else {
                 throw Problem.notFound
             }
             let text = try Self.text(reader)
             let id = Self.id(of: reader, text.term, child, visit)
             // Taken back since, it is not made once more either.
-            guard try AbsenceNote.locked(id, of: child, in: tx) == nil else { return false }
+            if let known = try AbsenceNote.locked(id, of: child, in: tx) { return .repeating(known, with: text) }
             let named: NamedClass = try Self.checkLessons(of: text.term, reader, about: record, corrected: nil, in: tx)
             let home: UUID = named.place?.classID ?? named.ofMove ?? schoolClass
             let timetable = try SchoolTimetable.of(school: named.place?.schoolID ?? record.schoolID, only: home, in: tx)
@@ -76,12 +87,14 @@ struct AbsenceForms {
                 .run(timetable, at: visit.now, in: tx, outbox: outbox)
             if isNew { try Self.tellParents(of: id, about: child, was: nil, visit, in: tx, outbox) }
             let files = try reader.read(AbsenceInputs.files)
-            if !files.isEmpty, let note = try AbsenceNote.saying(text.term, of: child, numberedIn: home, in: tx) {
+            let note: AbsenceNote? =
+                try isNew ? AbsenceNote.locked(id, of: child, in: tx) : AbsenceNote.saying(text.term, of: child, numberedIn: home, in: tx)
+            if !files.isEmpty, let note {
                 try AttachedFile.keep(files, from: AbsenceInputs.files.name, on: note.id, for: visit, in: tx)
             }
-            return isNew
+            return !isNew ? .repeating(note, with: text) : note?.mealsUntil == nil ? .sent : .restricted
         }
-        return Self.back(child, isNew ? .sent : .known)
+        return Self.back(child, done)
     }
 
     func correct(_ visit: Visit) async throws -> Answer {

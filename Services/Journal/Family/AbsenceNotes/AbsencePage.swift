@@ -122,8 +122,9 @@ extension AbsencePage {
         accent = read.child.accent.rawValue
         siblings = ChildSwitch.row(read.siblings, current: child, visit) { Routes.address("/journal/children/{child}/absence", $0) }
         let outcome = visit.query(Self.query.done)
-        done = outcome.flatMap { $0 == .begun ? nil : visit.tr($0.words) }
-        alarm = outcome == .begun ? visit.tr(AbsenceForms.Done.begun.words) : nil
+        let isAlarming: Bool = outcome?.isAlarming ?? false
+        done = isAlarming ? nil : outcome.map { visit.tr($0.words) }
+        alarm = isAlarming ? outcome.map { visit.tr($0.words) } : nil
         form = read.form
         isClosed = read.maySend && read.child.hasLeft
         mealsHint = form == nil || Self.explainsAbsence(visit) ? nil : read.meals?.hint(visit)
@@ -179,8 +180,17 @@ extension AbsencePage {
                 }, hasFiles: files[note.id] != nil,
                 attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil, meals: meals?.sentences(of: note, visit) ?? [],
                 lapse: lapsesAfter.map {
-                    visit.tr("The note is not valid after %@, when its sender stops acting for the child.", visit.format.date($0))
+                    note.mealsUntil == nil
+                        ? visit.tr("The note is not valid after %@, when its sender stops acting for the child.", visit.format.date($0))
+                        : Self.restriction(from: $0 < note.term.from ? nil : $0 + 1, visit)
                 } ?? away)
+        }
+
+        /// Words why a restricted parent's note excuses nothing, from a day or at all.
+        private static func restriction(from day: Day?, _ visit: Visit) -> String {
+            guard let day else { return visit.tr("The note excuses no absence, because its sender may not take the child from school.") }
+            return visit.tr(
+                "From %@ the note excuses no absence, because its sender may not take the child from school.", visit.format.date(day))
         }
 
         private func attaching(_ note: AbsenceNote, _ visit: Visit) -> Attaching {

@@ -44,7 +44,8 @@ package struct NoteMeals: Sendable {
     /// Returns sentences on how a note affected the child's meals.
     /// - Parameter shown: the days to mention; nil for all.
     func sentences(of note: AbsenceNote, within shown: ClosedRange<Day>? = nil, _ visit: Visit) -> [String] {
-        func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && note.heldTerm?.takesIn(day) == true }
+        let term: AbsenceTerm? = note.mealsUntil.map { AbsenceTerm(from: note.term.from, until: $0) } ?? note.heldTerm
+        func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && term?.takesIn(day) == true }
         func listed(_ days: [Day], where fits: (Day) -> Bool) -> String? {
             let days = days.filter { fits($0) && shown?.contains($0) != false }
             guard let first = days.first, let last = days.last else { return nil }

@@ -70,6 +70,8 @@ struct ClassTodayPage: Page {
     let needsCheck: Bool
     let notes: [Note]
     let hasNotes: Bool
+    /// A warning for each note of a parent who may not take the child from school.
+    let restrictedNotes: [String]
     /// The address that confirms all pending notes at once; nil unless there are several and the user may confirm.
     let confirmation: String?
     let troubles: [Trouble]
@@ -112,6 +114,7 @@ extension ClassTodayPage {
         let waiting: [AbsenceNote] = sight == .presence ? [] : today.waiting
         notes = waiting.map { Self.note($0, of: names[$0.personID] ?? "", files: files[$0.id], schoolClass, visit) }
         hasNotes = !notes.isEmpty
+        restrictedNotes = sight == .presence ? [] : today.restricted.map { Self.warning(about: $0, of: names[$0.personID] ?? "", visit) }
         confirmation =
             mayReason && notes.count > 1 ? Routes.address("/journal/classes/{class}/absence-notes/confirmation", schoolClass) : nil
         let unclear: [(child: ChildRecord, day: PupilDay)] = today.pupils.filter { $0.day.discrepancy(at: time) != nil }
@@ -157,8 +160,17 @@ extension ClassTodayPage {
             mayReason
             ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
         links = .ofClass(schoolClass, current: "today", sight: sight, visit)
-        achievements =
-            achieved == 0 || sight != .everything ? nil : visit.trn(achieved, "%d achievement to confirm", "%d achievements to confirm")
+        achievements = sight == .everything ? Self.waitingAchievements(achieved, visit) : nil
+    }
+
+    private static func waitingAchievements(_ count: Int, _ visit: Visit) -> String? {
+        count == 0 ? nil : visit.trn(count, "%d achievement to confirm", "%d achievements to confirm")
+    }
+
+    private static func warning(about note: AbsenceNote, of name: String, _ visit: Visit) -> String {
+        visit.tr(
+            "%@: a note (%@, %@) has come from a parent who may not take the child. It excuses nothing. Check with the other parent.", name,
+            AbsenceWords.term(of: note, visit), AbsenceWords.reason(note.reason, visit))
     }
 
     private static func note(_ note: AbsenceNote, of name: String, files: [AttachedFile]?, _ schoolClass: UUID, _ visit: Visit) -> Note {

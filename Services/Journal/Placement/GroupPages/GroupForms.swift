@@ -110,6 +110,10 @@ struct GroupForms {
         if typed != nil { try await checkSpelling(ofSubject: subject, at: school, reader) }
         let id = reader.form.newID("group", of: school, token: inputs.token.name, at: visit.now)
         try await change(school) { tx in
+            let known: [String]? = try tx.first(
+                "select array[kind, title, subject] || class_ids::text[] from study_group where id = \(id)", as: [String].self)
+            let sent: [String] = [kind.kind.rawValue, title, subject] + classes.map(\.text)
+            if try visit.isRepeat(of: known, by: sent, beside: GroupInputs.title.name) { return }
             if try StudyGroups.found(id, kind.kind, title, subject, classes: classes, school: school, in: tx) {
                 try kind.purpose?.set(for: id, in: tx)
                 try GroupStates.changed([id], in: tx)

@@ -13,7 +13,8 @@ struct QuestionPicture: Encodable, Sendable, Equatable {
 
     static func all(_ files: [AttachedFile]?, _ visit: Visit, address: (UUID) -> String) -> [QuestionPicture] {
         (files ?? []).enumerated().map { place, file in
-            QuestionPicture(id: file.id.text, address: address(file.id), caption: visit.tr("Picture %@", place + 1))
+            let caption: String = [visit.tr("Picture %@", place + 1), file.warning(for: visit)].compactMap(\.self).joined(separator: ". ")
+            return QuestionPicture(id: file.id.text, address: address(file.id), caption: caption)
         }
     }
 
@@ -32,7 +33,8 @@ struct QuestionPicture: Encodable, Sendable, Equatable {
         guard !files.isEmpty else { return }
         let known = try AttachedFile.contents(of: try AttachedFile.on([question], in: tx)[question] ?? [], in: tx).values
         try AttachedFile.keep(
-            files.filter { !known.contains($0.content) }, from: inputs.pictures.name, on: question, for: reader.visit, in: tx)
+            files.filter { !known.contains(AttachedFile.stored($0).content) }, from: inputs.pictures.name, on: question,
+            for: reader.visit, in: tx)
     }
 
     /// Serves a picture to the test's author, from one of its questions or from an import's preview.

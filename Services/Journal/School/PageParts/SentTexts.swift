@@ -17,9 +17,3 @@ extension FormReader {
     /// Returns a submitted name to search for; nil when none was sent. An invalid one becomes "", which finds nothing.
     package func soughtName(_ input: Input<String>) -> String? { has(input) ? self[input] ?? "" : nil }
 }
-
-extension FormRenderer {
-    /// Returns this renderer if its form was the one submitted, otherwise one without typed values and errors.
-    /// For pages with several forms.
-    package func ifSent(_ wasSent: Bool) -> FormRenderer { wasSent ? self : FormRenderer(for: visit, typed: nil) }
-}

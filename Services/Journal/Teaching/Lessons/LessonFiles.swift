@@ -23,7 +23,7 @@ package enum LessonFiles {
             try tx.first(
                 """
                 select f.id from attached_file f join attached_content c on c.file_id = f.id
-                where f.thing_id = \(lesson) and f.name = \(file.name) and c.content = \(file.content)
+                where f.thing_id = \(lesson) and f.name = \(file.name) and c.content = \(AttachedFile.stored(file).content)
                 """, as: UUID.self) == nil
         }
         return try !AttachedFile.keep(new, from: field, on: lesson, for: visit, in: tx).isEmpty
@@ -40,8 +40,9 @@ package enum LessonFiles {
             """
             with pair as (select * from unnest(\(originals)::uuid[], \(copies)::uuid[]) with ordinality as p (original, id, place)),
             made as (
-                insert into attached_file (id, thing_id, added_by, name, size, added_at)
-                select pair.id, \(lesson), \(owner), f.name, f.size, \(visit.now)::timestamptz + place * interval '1 microsecond'
+                insert into attached_file (id, thing_id, added_by, name, size, added_at, may_hold_place)
+                select pair.id, \(lesson), \(owner), f.name, f.size, \(visit.now)::timestamptz + place * interval '1 microsecond',
+                    f.may_hold_place
                 from pair join attached_file f on f.id = pair.original on conflict (id) do nothing returning id)
             insert into attached_content (file_id, content)
             select id, c.content from made join pair using (id) join attached_content c on c.file_id = pair.original

@@ -40,6 +40,8 @@ enum CashOutRefused: Error, Equatable {
     case hasEnded
     /// Its payment order is made, and may be at the bank already.
     case isOrdered
+    /// The person who asked has lost his rights to the child.
+    case hasLapsed
     case noPaper
     case noReason
     /// A sale without a connection has left less than was held.
@@ -109,6 +111,8 @@ struct EndCashOut {
     /// The school that the accountant answers for; nil for the guardian, who names the child.
     var school: UUID?
     var child: UUID?
+    /// Whether the accountant states that the bank had the order before the request lapsed.
+    var wasSent: Bool = false
 
     /// Ending twice the same way changes nothing.
     /// - Throws: `CashOutRefused`.
@@ -127,18 +131,27 @@ struct EndCashOut {
         _ = try transaction.lock(accounts: [accountID])
         guard
             let request = try transaction.record(
-                "select state, amount, way, school_id, asked_by, paper, answer from cash_out where id = \(id)", as: StoredCashOut.self),
+                """
+                select c.state, c.amount, c.way, c.school_id, c.asked_by, c.paper, c.answer,
+                    c.state = 'withdrawn' and c.has_lapsed or c.state = 'asked' and \(LapseCashOuts.lacksRights(at: now))
+                        and not exists (select from payout_order o where o.id = c.id) as is_void
+                from cash_out c join meals_account m on m.id = c.account_id where c.id = \(id)
+                """, as: StoredCashOut.self),
             let account = try transaction.account(of: person, at: now)
         else { throw CashOutRefused.noRequest }
         let (amount, way, schoolID) = (request.amount, request.way, request.schoolID)
-        guard request.state == CashOutState.asked.rawValue else {
+        let isHeld: Bool = request.state == CashOutState.asked.rawValue
+        let isPaidLate: Bool = request.isVoid && paper != nil
+        guard !isPaidLate || wasSent && way == CashOutWay.bank.rawValue else { throw CashOutRefused.hasLapsed }
+        guard isHeld || isPaidLate else {
             guard isSame(request.state, request.paper, request.answer) else { throw CashOutRefused.hasEnded }
             return
         }
         switch end {
         case .paid(let paper):
             guard !paper.isEmpty, paper.count <= 40 else { throw CashOutRefused.noPaper }
-            guard amount <= account.balance else { throw CashOutRefused.noLongerThere(account.balance) }
+            // What the bank has paid is booked even if the released money has been spent.
+            guard amount <= account.balance || isPaidLate else { throw CashOutRefused.noLongerThere(account.balance) }
             guard try !transaction.isPosted(id) else { throw CashOutRefused.idTaken }
             if way == CashOutWay.cashDesk.rawValue {
                 // A closing that is under way is waited for.
@@ -167,7 +180,7 @@ struct EndCashOut {
             where id = \(id)
             """)
         try transaction.execute(
-            "update meals_account set held = held - \(amount), version = version + 1 where id = \(accountID)")
+            "update meals_account set held = held - \(isHeld ? amount : Money.zero), version = version + 1 where id = \(accountID)")
         if case .paid = end { try transaction.say(.payout, id, of: person, -amount, by: by, outbox, at: now) }
         try transaction.tell(person, outbox, at: now)
     }
@@ -205,6 +218,8 @@ private struct StoredCashOut: Record {
     let askedBy: UUID
     let paper: String?
     let answer: String?
+    /// Whether it has lapsed with its author's rights, or is about to.
+    let isVoid: Bool
 
     init(row: DatabaseRow) throws {
         state = try row["state"]
@@ -214,5 +229,6 @@ private struct StoredCashOut: Record {
         askedBy = try row["asked_by"]
         paper = try row["paper"]
         answer = try row["answer"]
+        isVoid = try row["is_void"]
     }
 }

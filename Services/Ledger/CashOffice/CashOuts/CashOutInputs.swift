@@ -13,6 +13,8 @@ enum CashOutInputs {
     static let paper = Input.recorded(
         "paper", .tr("Number of the order"), maximumLength: 40,
         error: .tr("Write the number of the order by which it is paid."))
+    /// The accountant's statement that the bank had the order of a request which has lapsed since.
+    static let wasSent: Input<Bool> = Input.tick("sent")
     static let answer = Input.recorded(
         "answer", .tr("Why not"), maximumLength: AskRefund.longestReason,
         error: .tr("Say in a sentence why the money is not paid out."))

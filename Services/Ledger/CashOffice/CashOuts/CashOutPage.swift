@@ -22,6 +22,8 @@ struct CashOutRequest: Equatable {
     let answer: String?
     /// Whether the accountant has made its payment order, after which it cannot be withdrawn.
     let isOrdered: Bool
+    /// Whether it has lapsed with its author's rights, or waits although he has lost them.
+    let lacksRights: Bool
 }
 
 extension CashOutRequest: Record {
@@ -30,7 +32,7 @@ extension CashOutRequest: Record {
             id: row["id"], schoolID: row["school_id"], accountNumber: row["number"], pupilCode: row["pupil_code"], amount: row["amount"],
             way: CashOutWay(rawValue: row["way"]) ?? .cashDesk, details: row["details"], askedAt: row["asked_at"], dueOn: row["due_on"],
             state: CashOutState(rawValue: row["state"]) ?? .asked, endedAt: row["ended_at"], paper: row["paper"], answer: row["answer"],
-            isOrdered: row["is_ordered"])
+            isOrdered: row["is_ordered"], lacksRights: row["lacks_rights"])
     }
 }
 
@@ -57,7 +59,8 @@ extension Transaction {
         return try records(
             """
             select c.id, c.school_id, m.number, m.pupil_code, c.amount, c.way, c.details, c.asked_at, c.due_on, c.state,
-                c.ended_at, c.paper, c.answer, exists (select from payout_order o where o.id = c.id) as is_ordered
+                c.ended_at, c.paper, c.answer, exists (select from payout_order o where o.id = c.id) as is_ordered,
+                c.has_lapsed or c.state = 'asked' and \(LapseCashOuts.lacksRights(at: Date())) as lacks_rights
             from cash_out c join meals_account m on m.id = c.account_id
             where \(condition) limit 500
             """, as: CashOutRequest.self)
@@ -144,6 +147,11 @@ extension Visit {
         }
     }
 
+    /// The warning on a request that waits although its author has lost his rights.
+    var lostRightsWarning: String {
+        tr("The requester's rights have ended. If the bank has paid the order, record it. Otherwise recall it and refuse the request.")
+    }
+
     /// How a request stands, with the day that matters.
     func words(_ request: CashOutRequest) -> String {
         let ended = format.moment(request.endedAt ?? now, now: now)
@@ -151,6 +159,7 @@ extension Visit {
         case .asked: tr("requested %@; an answer is due by %@", format.moment(request.askedAt, now: now), date(request.dueOn))
         case .paid: tr("paid on %@, order no. %@", ended, request.paper ?? "")
         case .refused: tr("refused on %@", ended)
+        case .withdrawn where request.lacksRights: tr("lapsed on %@: the rights of the person who asked have ended", ended)
         case .withdrawn: tr("taken back on %@", ended)
         }
     }
@@ -194,8 +203,8 @@ struct CashOutForm {
     }
 
     func pay(_ visit: Visit) async throws -> Answer {
-        let paper = try await visit.formReader().read(CashOutInputs.paper)
-        return try await end(visit, .paid(paper: paper))
+        let form: FormReader = try await visit.formReader()
+        return try await end(visit, .paid(paper: form.read(CashOutInputs.paper)), wasSent: form[CashOutInputs.wasSent] == true)
     }
 
     func refuse(_ visit: Visit) async throws -> Answer {
@@ -203,10 +212,10 @@ struct CashOutForm {
         return try await end(visit, .refused(words))
     }
 
-    private func end(_ visit: Visit, _ end: EndCashOut.End) async throws -> Answer {
+    private func end(_ visit: Visit, _ end: EndCashOut.End, wasSent: Bool = false) async throws -> Answer {
         let end = EndCashOut(
             id: try await FormKey.cashOut.named("request", visit, database), end: end, by: visit.viewer.personID,
-            school: try visit.uuid("school"))
+            school: try visit.uuid("school"), wasSent: wasSent)
         return try await run(visit, then: "/ledger/cash-outs") { try end.run(in: $0, outbox, at: visit.now) }
     }
 
@@ -237,6 +246,8 @@ struct CashOutForm {
         case .hasEnded: FieldErrors(["id": visit.tr("This request has been paid, refused or taken back meanwhile.")])
         case .isOrdered:
             FieldErrors(["id": visit.tr("The school has made the payment order already. Ask its accountant to stop it.")])
+        case .hasLapsed:
+            FieldErrors(["id": visit.tr("The request has lapsed: the rights of the person who asked have ended. Do not pay it.")])
         case .noPaper: FieldErrors(["paper": visit.tr("Write the number of the order by which it is paid.")])
         case .noReason: FieldErrors(["answer": visit.tr("Say in a sentence why the money is not paid out.")])
         case .dayClosed:

@@ -26,6 +26,9 @@ struct CashOutsPage: Page {
         let orderPath: String?
         let paperField: Field
         let answerField: Field
+        let warning: String?
+        /// Whether it has lapsed, and the bank may have had an order that was made elsewhere.
+        let mayHaveBeenSent: Bool
     }
 
     struct Leaver: Encodable, Sendable, Equatable {
@@ -81,7 +84,9 @@ extension CashOutsPage {
                     orderPath: request.way == .bank
                         ? Routes.address("/ledger/schools/{school}/payouts/{payout}", request.schoolID, request.id) : nil,
                     paperField: form.field(CashOutInputs.paper.or(""), id: "paper-\(request.id.text)"),
-                    answerField: form.field(CashOutInputs.answer.or(""), id: "answer-\(request.id.text)"))
+                    answerField: form.field(CashOutInputs.answer.or(""), id: "answer-\(request.id.text)"),
+                    warning: request.state == .asked && request.lacksRights ? visit.lostRightsWarning : nil,
+                    mayHaveBeenSent: request.state == .withdrawn && request.lacksRights && request.way == .bank)
             )
         }
         let waiting = shown.filter(\.isWaiting).map(\.request)

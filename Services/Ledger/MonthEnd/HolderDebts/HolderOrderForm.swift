@@ -15,6 +15,13 @@ struct HolderOrderForm {
         let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -1830...30)
     }
 
+    private struct Contents: Equatable {
+        let amount: Money
+        let payee: BankParty
+        let number: Int
+        let day: Day
+    }
+
     static let ordering = Ordering()
     let database: Database
 
@@ -30,10 +37,10 @@ struct HolderOrderForm {
         try await database.transaction { tx in
             try tx.lockPayouts(of: school)
             let debt: HolderDebt = try HolderDebt.named(by: visit, among: HolderDebt.all(claims, HolderOrder.all(of: school, in: tx)))
-            if let known = debt.orders.first(where: { $0.id == id }) {
-                if known.amount == amount, known.payee == payee, known.number == number, known.day == day { return }
-                throw FieldErrors(inputs.id, visit.tr("This form was already sent with other details. No second request was made."))
-            }
+            let known: Contents? = debt.orders.first { $0.id == id }
+                .map { Contents(amount: $0.amount, payee: $0.payee, number: $0.number, day: $0.day) }
+            let sent: Contents = Contents(amount: amount, payee: payee, number: number, day: day)
+            if try visit.isRepeat(of: known, by: sent, beside: inputs.id.name) { return }
             let left: Money = debt.debtor.school == school ? debt.left : .zero
             guard amount <= left else {
                 throw FieldErrors(inputs.amount, visit.tr("Only %@ is owed and not yet in an order.", visit.money(left)))

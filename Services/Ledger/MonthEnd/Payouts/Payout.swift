@@ -37,6 +37,8 @@ struct Payout: Sendable, Equatable {
     var owed: Money?
     /// Whether it pays what corrections have added after all of the child's lists were ordered.
     var isRest: Bool = false
+    /// Whether it is a request that waits although its author has lost his rights.
+    var lacksRights: Bool = false
 
     var isPaid: Bool { paper != nil }
     /// Whether it was closed without payment, because later corrections took it back.
@@ -95,7 +97,14 @@ extension Transaction {
 
     /// Returns one payout; throws `Problem.notFound` for another school's, and for a request refused or withdrawn.
     func payout(_ id: UUID, of school: UUID) throws -> Payout {
-        if let cashOut = try bankCashOuts(of: school, id: id).first { return cashOut }
+        if var cashOut = try bankCashOuts(of: school, id: id).first {
+            let lacksRights: SQL = """
+                select c.state = 'asked' and \(LapseCashOuts.lacksRights(at: Date()))
+                from cash_out c join meals_account m on m.id = c.account_id where c.id = \(id)
+                """
+            cashOut.lacksRights = try first(lacksRights, as: Bool.self) ?? false
+            return cashOut
+        }
         guard let found = try compensations(of: school).first(where: { $0.id == id }) else { throw Problem.notFound }
         return found
     }

@@ -36,6 +36,7 @@ struct PayoutForm {
         let (payee, number, day, seen) = try await visit.formReader().read(inputs.payee, inputs.number, inputs.day, inputs.kopecks)
         return try await change(visit) { payout, school, tx in
             guard !payout.isPaid else { throw Self.paidAlready(visit) }
+            guard !payout.lacksRights else { throw try CashOutForm.errors(.hasLapsed, visit) }
             guard payout.isWaiting, seen.map({ Int64($0) == payout.amount.kopecks }) ?? true else {
                 throw FieldErrors(["id": visit.tr("The sum has changed meanwhile. Check it, and save the order again.")])
             }
@@ -124,6 +125,9 @@ struct PayoutForm {
         }
         guard !payout.isPaid else {
             throw Problem(.conflict, "This is paid already: its order is not given out again.")
+        }
+        guard !payout.lacksRights else {
+            throw Problem(.conflict, "The request has lapsed: the rights of the person who asked have ended. Do not pay it.")
         }
         guard let payer = payout.recordedPayer(under: terms), let order = payout.paymentOrder(from: payer) else {
             throw Problem(.conflict, "A payment order needs the details of payee and payer.")

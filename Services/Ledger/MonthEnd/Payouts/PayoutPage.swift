@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -43,6 +44,8 @@ extension PayoutPage {
         let payer: SupplyParty?
         /// Who was paid the child's last compensation.
         let lastPayee: BankParty?
+        /// Whether that payee may be a parent who has lost his rights. Ledger knows no names, so the accountant must check.
+        let doubtsPayee: Bool
         let number: Int
         /// The id under which Canteen's list has the child.
         let listedAs: UUID
@@ -54,7 +57,11 @@ extension PayoutPage {
             payer = found.recordedPayer(under: terms) ?? found.payer(under: terms, on: today)
             number = try tx.nextOrderNumber(of: school, on: today)
             let own: [Payout] = try tx.compensations(of: school).filter { $0.child == found.child }
-            lastPayee = own.last { $0.order != nil }?.order?.payee
+            let last: BankParty? = own.last { $0.order != nil }?.order?.payee
+            let isDoubted: Bool =
+                try last != nil && found.month != nil && found.order == nil && Directory.hasFormerGuardian(found.child, in: tx)
+            doubtsPayee = isDoubted
+            lastPayee = isDoubted ? nil : last
             listedAs = own.first { $0.ground == found.ground && !$0.isRest }?.id ?? id
         }
 
@@ -86,8 +93,11 @@ extension PayoutPage {
         isUncorrected = payout.isUncorrected
         facts = Self.facts(of: read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks]
-        otherAccount = Self.warning(about: payout, visit)
+        alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks] ?? (payout.lacksRights ? visit.lostRightsWarning : nil)
+        otherAccount =
+            read.doubtsPayee
+            ? visit.tr("An adult has lost the rights to this child, so the last payee is not filled in. Ask the office who is to be paid.")
+            : Self.warning(about: payout, visit)
         if case .compensation(let month) = payout.ground {
             list = Routes.address(
                 "/canteen/schools/{school}/compensation", school, query: ["month": month.iso],
@@ -99,7 +109,7 @@ extension PayoutPage {
             unmarking = nil
         }
         let file: String = Routes.address("/ledger/schools/{school}/payouts/{payout}/order.txt", school, id)
-        order = !payout.isPaid && payout.order != nil && read.payer != nil ? file : nil
+        order = !payout.isPaid && !payout.lacksRights && payout.order != nil && read.payer != nil ? file : nil
         let payer: String = Routes.address(
             "/ledger/schools/{school}/supplier/details", school, query: ["side": "payer"])
         details = !payout.isPaid && read.payer == nil ? payer : nil

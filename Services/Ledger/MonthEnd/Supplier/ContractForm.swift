@@ -22,9 +22,13 @@ struct ContractForm {
         if isNew || (isAnother && named == nil) {
             guard startsOn != nil || !isNew else { throw FieldErrors(inputs.startsOn, visit.tr("Write the first day.")) }
             let first: Day = startsOn ?? visit.today
-            if let same = terms.contracts.first(where: { $0.startsOn == first && $0.supplier == party }) { return same }
-            contract = MealContract(id: .v7(at: visit.now), startsOn: first)
-            try check(first, in: tx)
+            // The same contract entered again may bring a corrected last day.
+            let same: MealContract? = terms.contracts.first { $0.startsOn == first && $0.supplier == party }
+            contract = same ?? MealContract(id: .v7(at: visit.now), startsOn: first)
+            if same == nil {
+                try check(first, in: tx)
+                try checkRepeat(of: party, from: first)
+            }
         } else {
             if isAnother { try checkReplacing(in: contract, tx) }
             if let before = contract.startsOn, let startsOn, startsOn != before {
@@ -58,6 +62,15 @@ struct ContractForm {
         guard !terms.contracts.contains(where: { $0.startsOn == first }) else {
             throw FieldErrors(inputs.startsOn, visit.tr("Another contract begins on this day."))
         }
+    }
+
+    /// Refuses a contract that stands with the same details and another first day, on this day or next after it.
+    private func checkRepeat(of party: SupplyParty, from first: Day) throws {
+        let running: MealContract = terms.contract(on: first)
+        let next: MealContract? = terms.contracts.first { $0.startsOn.map { first < $0 } ?? false }
+        let isRunning: Bool = running.startsOn != nil && running.supplier == party && first <= running.endsOn ?? first
+        guard isRunning || next?.supplier == party else { return }
+        throw FieldErrors(inputs.startsOn, visit.tr("Not saved: this contract is entered with another first day. Correct it on its page."))
     }
 
     /// Another organisation takes a contract over only as the correction of a mistake that no signed act and no order repeats.

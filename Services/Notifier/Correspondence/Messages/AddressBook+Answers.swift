@@ -6,7 +6,7 @@ import Postgres
 
 /// The rules for replies, which follow today's rights rather than those at the time of the original message.
 extension AddressBook {
-    /// Returns the recipients of a reply in a message's thread; nil if the writer may not reply.
+    /// Returns the recipients of a reply in a message's thread; nil if the writer may not reply, or the other person may not receive it.
     static func addressees(
         answering message: Message, as writer: Viewer, at now: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> Addressees? {
@@ -27,7 +27,13 @@ extension AddressBook {
             }
             return try AddressBook(of: writer, at: now, in: tx).reaches(author, on: today, in: tx) ? plain : nil
         }
-        return between.isEmpty || !between.isDisjoint(with: own) ? plain : nil
+        let shared: Set<UUID> = between.isEmpty ? own : between.intersection(own)
+        return try Readership.includes(author, at: shared, answering: message.id, on: today, in: tx) ? plain : nil
+    }
+
+    /// Whether the writer is staff who may write to the families of one of these classes or groups.
+    func hasFamilies(inAnyOf places: [UUID]) -> Bool {
+        entries.contains { $0.isWhole && $0.audience.people == .guardians && places.contains($0.audience.place) }
     }
 
     /// Whether a child may write to an adult himself: to his own family, his teachers, the heads and specialists of his school.

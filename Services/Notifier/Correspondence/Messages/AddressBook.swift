@@ -78,7 +78,7 @@ struct AddressBook: Sendable {
     }
 
     /// Returns the children through whom the writer belongs to schools; for a pupil, the pupil's own record.
-    private static func children(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
+    static func children(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
         // This brings a pupil's own record and roles along.
         let family = try Directory.children(of: writer, .readMessages, at: now, in: tx)
         return try writer.isPupil ? Directory.children([writer.personID], in: tx) : family

@@ -11,6 +11,7 @@ struct MessageInputs: Inputs {
     let subject = Input.line("subject", .tr("Subject"), maximumLength: maximumSubjectLength).or("")
     let text = Input.text("text", .tr("Message"), maximumLength: maximumTextLength).or("")
     let files = Input.attachments
+    let unwarned: Input<Bool> = Readership.unwarned
     let link = Input.line("link", .tr("Link to a web page"), maximumLength: WebLink.maximumLength)
         .assisted(inputMode: "url", placeholder: .verbatim("https://"))
         .converted(.tr("Write an address as a browser shows it: https://example.ru"), read: { WebLink.typed($0) }, written: { $0 })

@@ -53,6 +53,8 @@ struct MessagePage: Page {
     let reply: ReplyForm?
     /// Why there is no reply field.
     let closed: String?
+    /// Whom a family can write to instead of a teacher who has left.
+    let instead: [PresentTeacher]
     /// The list from which the reader came, as a URL and as the fields of a form.
     let back: String
     let place: [MailboxPlace.HiddenField]
@@ -92,6 +94,12 @@ extension MessagePage {
             ? visit.tr("To: %@", try name ?? Addressed([message], on: today, in: tx).line(message, maximumNames: 40, visit))
             : people.line(message.writtenBy, visit)
         let closed: String? = to == nil ? try silence(about: answered, visit, in: tx) : nil
+        var warning: String?
+        var instead: [PresentTeacher] = []
+        if let partner = answered.partner {
+            warning = to == nil ? nil : try Readership.warning(about: partner, for: visit, in: tx)
+            instead = to == nil ? try PresentTeacher.all(after: partner, in: answered, for: visit, in: tx) : []
+        }
         let live: String = Routes.address("/notifier/messages/{message}/live", id, query: ["first": thread.entries.first?.message.id])
         return MessagePage(
             title: message.subject, id: id, box: message.isOwn ? "sent" : "received", who: who,
@@ -112,8 +120,9 @@ extension MessagePage {
             live: name != nil && thread.newer == nil ? live : nil,
             // A reply that was refused keeps its field, so that the text is not lost.
             reply: to == nil && form.typed == nil
-                ? nil : ReplyForm(answering: answered, of: thread, isCopied: (to?.people.count ?? 0) > 1, form),
-            closed: closed, back: place.address, place: place.fields)
+                ? nil : ReplyForm(answering: answered, of: thread, isCopied: (to?.people.count ?? 0) > 1, warning: warning, form),
+            closed: instead.isEmpty ? closed : visit.tr("This person no longer works at the school."), instead: instead,
+            back: place.address, place: place.fields)
     }
 
     private static func readers(of own: Message, _ thread: MessageThread, _ visit: Visit, in tx: borrowing Transaction) throws -> String? {
@@ -129,11 +138,11 @@ extension MessagePage {
         guard message.partner != nil else {
             return visit.tr("Each reply comes as a conversation of its own. The other recipients do not see it.")
         }
-        guard visit.viewer.isPupil else { return visit.tr("You cannot write to this person any more.") }
+        guard visit.viewer.isPupil else { return visit.tr("This person no longer gets messages here.") }
         let parents = try Directory.guardians(of: visit.viewer.personID, topic: .messages, on: visit.today, in: tx)
         let copy = try tx.first(
             "select person_id from message_copy where message_id = \(message.id) and person_id = any(\(parents)) limit 1", as: UUID.self)
         return copy == nil
-            ? visit.tr("You cannot write to this person any more.") : visit.tr("Your parents have this message too, and can answer it.")
+            ? visit.tr("This person no longer gets messages here.") : visit.tr("Your parents have this message too, and can answer it.")
     }
 }

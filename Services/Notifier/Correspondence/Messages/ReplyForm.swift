@@ -8,6 +8,7 @@ struct ReplyForm: Encodable, Sendable {
         let text: Input<String> = SendMessage.inputs.text
         let files: Input<[FormFile]> = SendMessage.inputs.files
         let link: Input<String?> = SendMessage.inputs.link
+        let unwarned: Input<Bool> = Readership.unwarned
     }
 
     let action: String
@@ -18,11 +19,14 @@ struct ReplyForm: Encodable, Sendable {
     let isAttaching: Bool
     /// Who will read the reply, where that is not obvious.
     let readers: String?
+    /// The children about whom the recipient may no longer be told.
+    let warning: String?
     /// The recipient's hours for messages.
     let hours: String?
 
     /// - Parameter isCopied: whether the parents of the child who is answered get the reply too.
-    init(answering message: Message, of thread: MessageThread, isCopied: Bool, _ form: FormRenderer) {
+    init(answering message: Message, of thread: MessageThread, isCopied: Bool, warning: String?, _ form: FormRenderer) {
+        self.warning = warning
         let visit: Visit = form.visit
         let inputs: Fields = Fields()
         action = Routes.address("/notifier/messages/{message}/replies", message.id) + MailboxPlace(visit.queryReader).queryString

@@ -37,7 +37,7 @@ struct SendMessage: Sendable {
         } catch let reached as WritingRate.Reached {
             return try await reached.answer(visit, beside: Self.inputs.text) { try await refusedReply(visit, $0) }
         } catch is MayNotReply {
-            throw FieldErrors(Self.inputs.text, visit.tr("You cannot write to this person any more."))
+            throw FieldErrors(Self.inputs.text, visit.tr("This person no longer gets messages here."))
         }
     }
 
@@ -66,7 +66,7 @@ struct SendMessage: Sendable {
         let copies = copies
         let words = [text, link].compactMap(\.self).filter { !$0.isEmpty }.joined(separator: "\n\n")
         let recipients: [UUID] = try await database.transaction { tx in
-            let to = try Self.addressees(chosen, answering: answers, visit, in: tx)
+            let to = try Self.addressees(chosen, answering: answers, reader, in: tx)
             guard !to.people.isEmpty else { throw FieldErrors(inputs.recipients, visit.tr("None of them can be reached now.")) }
             try WritingRate.messages.admit(visit.viewer.personID, at: visit.now, in: tx)
             let kept = try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
@@ -100,14 +100,16 @@ struct SendMessage: Sendable {
     }
 
     private static func addressees(
-        _ chosen: [Recipient], answering answered: UUID?, _ visit: Visit, in tx: borrowing Transaction
+        _ chosen: [Recipient], answering answered: UUID?, _ form: FormReader, in tx: borrowing Transaction
     ) throws -> AddressBook.Addressees {
+        let visit: Visit = form.visit
         let writer = visit.viewer
         let today = visit.today
         if let answered {
             guard let message = try Mailbox(owner: writer.personID).message(answered, in: tx),
                 let to = try AddressBook.addressees(answering: message, as: writer, at: visit.now, on: today, in: tx)
             else { throw MayNotReply() }
+            if let partner = message.partner { try Readership.checkWarned(about: partner, form, beside: inputs.text.name, in: tx) }
             return to
         }
         let book = try AddressBook(of: writer, at: visit.now, in: tx)
@@ -135,9 +137,13 @@ struct SendMessage: Sendable {
         let people = to.people.sorted { $0.key < $1.key }
         try tx.execute(
             """
-            insert into message_copy (message_id, person_id, is_sent, is_named, sent_at, read_at)
-            select \(id), person, false, named, \(now), null from unnest(\(people.map(\.key)), \(people.map(\.value))) as t (person, named)
-            union all select \(id), \(writer), true, false, \(now), \(now)
+            insert into message_copy (message_id, person_id, is_sent, is_named, sent_at, read_at, is_staff)
+            select \(id), t.person, t.is_sent, t.named, \(now), case when t.is_sent then \(now)::timestamptz end, exists (
+                select from \(Directory.rolesHeld) held
+                where held.person_id = t.person and held.school_id = any(\(to.schools.sorted())) offset 0)
+            from (
+                select person, false as is_sent, named from unnest(\(people.map(\.key)), \(people.map(\.value))) as other (person, named)
+                union all select \(writer), true, false) t
             """)
     }
 }

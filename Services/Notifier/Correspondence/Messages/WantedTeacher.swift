@@ -17,15 +17,10 @@ struct WantedTeacher: Inputs {
         let sent = visit.queryReader
         let subject: String? = sent[taught]
         guard subject != nil || sent[classTeacher] == true, let id: UUID = sent[child],
-            visit.viewer.children.contains(where: { $0.id == id }), let record = try Directory.child(id, in: tx),
-            let home = record.classID
+            id == visit.viewer.personID || visit.viewer.children.contains(where: { $0.id == id }),
+            let record = try Directory.child(id, in: tx), let home = record.classID
         else { return [] }
-        var people: [UUID] = []
-        if let subject {
-            let groups: [UUID: String] = try Directory.groups(beside: [id], on: visit.today, in: tx)[id] ?? [:]
-            people = try Directory.teachers(of: [home] + groups.keys, on: visit.today, in: tx).values.joined()
-                .filter { $0.subject == subject }.map(\.personID)
-        }
+        var people: [UUID] = try subject.map { try Self.teachers(of: $0, to: record, visit, in: tx) } ?? []
         if people.isEmpty {
             people = try tx.rows(
                 """
@@ -34,5 +29,12 @@ struct WantedTeacher: Inputs {
                 """, as: UUID.self)
         }
         return people.map { Recipient(Audience(.teachers, home), $0).key }
+    }
+
+    /// Returns who teaches a child a subject today.
+    static func teachers(of subject: String, to child: ChildRecord, _ visit: Visit, in tx: borrowing Transaction) throws -> [UUID] {
+        let groups: [UUID: String] = try Directory.groups(beside: [child.id], on: visit.today, in: tx)[child.id] ?? [:]
+        return try Directory.teachers(of: [child.classID].compactMap(\.self) + groups.keys, on: visit.today, in: tx).values.joined()
+            .filter { $0.subject == subject }.map(\.personID)
     }
 }

@@ -42,6 +42,8 @@ struct WriteMessagePage: Page {
     let receiver: String?
     /// The note that the child's parents get the reply too.
     let copied: String?
+    /// The children about whom the recipient of a reply may no longer be told.
+    let warning: String?
     let answers: String?
     let school: [Section]
     /// The title of the fold with the school's groups after the first few.
@@ -93,7 +95,7 @@ extension WriteMessagePage {
             title: read.receiver == nil ? visit.tr("New message") : visit.tr("Answer"),
             receiver: read.receiver.map { visit.tr("To: %@", $0) },
             copied: read.isCopied ? visit.tr("If you write to somebody else's child, the parents can read it too.") : nil,
-            answers: answers?.text, school: school, others: folded == 0 ? nil : visit.tr("Other recipients"),
+            warning: read.warning, answers: answers?.text, school: school, others: folded == 0 ? nil : visit.tr("Other recipients"),
             further: further, hasFurther: read.sections.contains(where: \.isFurther),
             isFurtherOpen: school.isEmpty || further.contains(where: \.isOpen),
             hasNobody: read.receiver == nil && read.sections.isEmpty,
@@ -105,6 +107,7 @@ extension WriteMessagePage {
     private struct Reading: Sendable {
         var receiver: String?
         var isCopied = false
+        var warning: String?
         var subject: String?
         var signature: String?
         var sections: [(section: Section, isFurther: Bool, isTeachers: Bool)] = []
@@ -117,6 +120,7 @@ extension WriteMessagePage {
                     let to = try AddressBook.addressees(answering: message, as: reader, at: visit.now, on: today, in: tx)
                 else { throw Problem.notFound }
                 isCopied = to.people.count > 1
+                warning = try Readership.warning(about: message.writtenBy, for: visit, in: tx)
                 receiver = try Correspondents(of: [message.writtenBy], for: visit, in: tx).line(message.writtenBy, visit)
                 subject = message.subject
                 signature = try Self.settings(of: reader.personID, and: [], in: tx).signature

@@ -124,6 +124,11 @@ struct DueAlerts: Sendable {
         Words(catalogue: catalogue, language: languages[person] ?? .russian, zone: zone(of: person))
     }
 
+    /// Returns the rights by which a person is told these notices.
+    func grounds(of told: [Notice], for person: UUID) -> DeliveryGrounds {
+        .children(told.reduce(into: [:]) { $0[$1.childID] = grants[person]?[$1.childID] ?? [] })
+    }
+
     /// The payment that these notices of one child lead to; nil unless they tell its reader that money lacks.
     func topUp(after told: [Notice], for person: UUID) -> TopUpOffer? {
         guard let child = told.first?.childID, grants[person]?[child]?.contains(.money) == true, let standing = standings[child],

@@ -120,6 +120,7 @@ struct SendAlerts: ScheduledJob {
             html: pages.render(content, template: "alert/html", language: words.language) ?? "",
             // One letter for what it tells, however often it is begun.
             name: "alert.\(UUID.derived(from: person, told.map { "\($0.id.text) \($0.version)" }.sorted().joined()).text)",
-            unsubscribeToken: token, expiresAt: now.addingTimeInterval(AlertKind.marks.lifetime))
+            unsubscribeToken: token, expiresAt: now.addingTimeInterval(AlertKind.marks.lifetime),
+            grounds: due.grounds(of: told, for: person))
     }
 }

@@ -74,6 +74,7 @@ struct LetterDelivery: Sendable {
         guard !claimed.isEmpty else { return LetterRound.Result() }
         let ready = try await database.transaction { tx in
             let paused = try LetterPause.all(at: now, in: tx).map(\.kind)
+            let claimed: [QueuedLetter] = try LetterQueue.entitled(claimed, at: now, in: tx)
             let unpaused = claimed.filter { !paused.contains($0.kind) }
             let admitted = try quota?.admit(unpaused, at: now, in: tx) ?? unpaused
             let left = Set(claimed.map(\.id)).subtracting(admitted.map(\.id))

@@ -15,17 +15,19 @@ enum LetterQueue {
     /// - Parameter worker: the sender that claims them at once; nil leaves them to any sender.
     static func add(_ letters: [QueuedLetter], at now: Date, by worker: UUID? = nil, in tx: borrowing Transaction) throws {
         guard !letters.isEmpty else { return }
+        let grounds: [String?] = letters.map { ($0.kind == .access ? .ownAccount : $0.grounds).listed }
         try tx.execute(
             """
             insert into letter (id, person_id, kind, urgency, email, subject, body_text, body_html, name, unsubscribe_token, expires_at,
-                return_token, queued_at, try_after, state, attempts, claimed_until, claimed_by)
+                return_token, queued_at, try_after, state, attempts, claimed_until, claimed_by, grounds)
             select id, person, kind, urgency, email, subject, body, html, name, token, expires, back, \(now), coalesce(not_before, \(now)),
                 \(worker == nil ? "waiting" : "sending"), \(worker == nil ? 0 : 1)::integer,
-                \(worker == nil ? nil : now.addingTimeInterval(term)), \(worker)
+                \(worker == nil ? nil : now.addingTimeInterval(term)), \(worker),
+                \(DeliveryGrounds.stored("t.grounds", for: "t.person", at: now))
             from unnest(\(letters.map(\.id)), \(letters.map(\.personID)), \(letters.map(\.kind.rawValue)), \(letters.map(\.kind.urgency)),
                 \(letters.map(\.email)), \(letters.map(\.subject)), \(letters.map(\.text)), \(letters.map(\.html)), \(letters.map(\.name)),
-                \(letters.map(\.unsubscribeToken)), \(letters.map(\.expiresAt)), \(letters.map(\.notBefore)), \(letters.map(\.returnToken)))
-                as t (id, person, kind, urgency, email, subject, body, html, name, token, expires, not_before, back)
+                \(letters.map(\.unsubscribeToken)), \(letters.map(\.expiresAt)), \(letters.map(\.notBefore)), \(letters.map(\.returnToken)),
+                \(grounds)) as t (id, person, kind, urgency, email, subject, body, html, name, token, expires, not_before, back, grounds)
             on conflict (id) do nothing
             """)
     }
@@ -60,6 +62,18 @@ enum LetterQueue {
                 html: row["body_html"], name: row["name"], unsubscribeToken: row["unsubscribe_token"], expiresAt: row["expires_at"],
                 attempts: row["attempts"], returnToken: row["return_token", as: UUID?.self] ?? UUID())
         }.compactMap(\.self).sorted { ($0.kind.urgency, $0.attempts, $0.id.uuidString) < ($1.kind.urgency, $1.attempts, $1.id.uuidString) }
+    }
+
+    /// Returns the claimed e-mails that may still be sent, and withdraws those whose recipients have lost the rights to them.
+    static func entitled(_ claimed: [QueuedLetter], at now: Date, in tx: borrowing Transaction) throws -> [QueuedLetter] {
+        let lapsed: [UUID] = try tx.rows(
+            """
+            update letter l set state = 'withdrawn', subject = '', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)
+            where l.id = any(\(claimed.map(\.id))) and l.state = 'sending' and \(DeliveryGrounds.areLost(of: "l", at: now)) returning l.id
+            """, as: UUID.self)
+        guard !lapsed.isEmpty else { return claimed }
+        try QueuedDigests.giveUp(lapsed, in: tx)
+        return claimed.filter { !lapsed.contains($0.id) }
     }
 
     /// Whether a letter of these kinds may be waiting to be claimed.

@@ -32,6 +32,8 @@ struct LetterRound: Sendable {
 
     /// So much of a claim must be left when a letter is begun: more than a beat and the commit that follows.
     private static let margin: TimeInterval = 120
+    /// How old the check of a recipient's rights may be when his letter is begun.
+    private static let freshness: TimeInterval = 1
     /// After so many letters in a row that failed because of us, the others are spared the attempt.
     private static let patience = 3
 
@@ -40,6 +42,7 @@ struct LetterRound: Sendable {
         let underWay = UnderWay()
         var waiting = letters[...]
         var until = claimedUntil
+        var checkedAt: Date = clock()
         var result = Result()
         var faults = 0
         // Refusals are written down with what follows them: the first ones of a run must not end their letters.
@@ -70,6 +73,12 @@ struct LetterRound: Sendable {
                     waiting = waiting.filter { ours.ids.contains($0.id) }[...]
                     continue
                 }
+                if clock().timeIntervalSince(checkedAt) > Self.freshness {
+                    guard let left = try? await entitled(Array(waiting)) else { break }
+                    waiting = left[...]
+                    checkedAt = clock()
+                    if waiting.isEmpty { break }
+                }
                 let letter = waiting.removeFirst()
                 underWay.begin(letter.id)
                 group.addTask { TriedLetter(letter: letter, outcome: await send(letter)) }
@@ -98,6 +107,11 @@ struct LetterRound: Sendable {
         let (now, worker) = (clock(), worker)
         let ours = try await database.transaction { try LetterQueue.renew(ids, at: now, by: worker, in: $0) }
         return (now.addingTimeInterval(LetterQueue.term), ours)
+    }
+
+    private func entitled(_ letters: [QueuedLetter]) async throws -> [QueuedLetter] {
+        let now: Date = clock()
+        return try await database.transaction { try LetterQueue.entitled(letters, at: now, in: $0) }
     }
 
     private func settle(_ tried: [TriedLetter]) async throws {

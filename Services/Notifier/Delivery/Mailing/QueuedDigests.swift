@@ -22,7 +22,12 @@ enum QueuedDigests {
             try outbox.publish(settled, in: tx)
         }
         let refused = ended.filter { $0.outcome != .sent }.map(\.letter.id)
-        if !refused.isEmpty { try tx.execute("update digest set state = 'refused' where id = any(\(refused)) and state = 'queued'") }
+        if !refused.isEmpty { try giveUp(refused, in: tx) }
+    }
+
+    /// Marks the digests of these e-mails as never sent.
+    static func giveUp(_ letters: [UUID], in tx: borrowing Transaction) throws {
+        try tx.execute("update digest set state = 'refused' where id = any(\(letters)) and state = 'queued'")
     }
 
     /// Withdraws these people's unsent digests; the next digest includes their content.

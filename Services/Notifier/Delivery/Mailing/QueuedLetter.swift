@@ -59,4 +59,6 @@ struct QueuedLetter: Sendable, Equatable, Identifiable {
     var notBefore: Date?
     /// The token in the return address, by which a bounce is matched to this e-mail.
     var returnToken = UUID()
+    /// The rights that the recipient must still have when it is sent. A sign-in e-mail needs none, whatever stands here.
+    var grounds: DeliveryGrounds = .presentRights
 }

@@ -41,7 +41,9 @@ async function install() {
 function handleGet(event, path) {
   const { request } = event;
   const asset = addresses.ofAsset(path);
-  if (asset || request.destination === "font") event.respondWith(shell.file(request, asset ?? path));
+  const firstPage = addresses.firstPages[path];
+  if (firstPage) event.respondWith(Response.redirect(new URL(firstPage, location.origin), 303));
+  else if (asset || request.destination === "font") event.respondWith(shell.file(request, asset ?? path));
   else if (request.mode === "navigate" && path === addresses.rollCall) event.respondWith(pages.answerRollCall(event));
   else if (request.mode === "navigate" || request.headers.get("accept")?.includes("text/html")) event.respondWith(pages.answer(event));
 }

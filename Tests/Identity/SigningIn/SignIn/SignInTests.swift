@@ -149,15 +149,34 @@ import Testing
         #expect(!stored.contains { $0.contains(second.renewal.text) })
     }
 
-    @Test("A renewal token used a second time ends the session for both, and everybody hears it")
+    @Test("A spent renewal token whose successor was presented ends the session for both, and everybody hears it")
     func reuse() async throws {
         try await school.open()
         try await school.give("G1", login: "olga")
         let (session, _) = try signedIn(try await school.signIn("olga"))
         guard case .renewed(let second) = try await renew(session.renewal.text, after: 300) else { Issue.record("over"); return }
+        let third = try await renewed(second, after: 350)
         try await expectEqual(renew(session.renewal.text, after: 400), .reused)
-        try await expectEqual(renew(second.renewal.text, after: 401), .over)
+        try await expectEqual(renew(third.renewal.text, after: 401), .over)
         try await expectEqual(school.said(SessionEnded.name), 1)
+    }
+
+    private func renewed(_ session: OpenedSession, after: TimeInterval) async throws -> OpenedSession {
+        guard case .renewed(let next) = try await renew(session.renewal.text, after: after) else { throw CancellationError() }
+        return next
+    }
+
+    @Test("Lost answers sign nobody out, two tabs may repeat together, and a replaced successor is theft", arguments: [0, 1])
+    func lostAnswers(tab: Int) async throws {
+        try await school.open()
+        try await school.give("G1", login: "olga")
+        let (session, _) = try signedIn(try await school.signIn("olga"))
+        let lost = [try await renewed(session, after: 300), try await renewed(session, after: 400)]
+        let tabs = [try await renewed(session, after: 500), try await renewed(session, after: 510)]
+        let next = try await renewed(tabs[tab], after: 900)
+        try await expectEqual(school.said(SessionEnded.name), 0)
+        try await expectEqual(renew(lost[tab].renewal.text, after: 1000), .reused)
+        try await expectEqual(renew(next.renewal.text, after: 1001), .over)
     }
 
     @Test("Two tabs that wake together both stay signed in")

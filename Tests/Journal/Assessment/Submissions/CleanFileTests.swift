@@ -2,7 +2,7 @@ import Foundation
 import Support
 import Testing
 
-@testable import JournalCore
+@testable import Files
 
 @Suite("The metadata of handed-in files") struct CleanFileTests {
     private let samples: [Data] = [SamplePhotos.jpeg, SamplePhotos.png, SamplePhotos.webP, SamplePhotos.pdf, SamplePhotos.video]

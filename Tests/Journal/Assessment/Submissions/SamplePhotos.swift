@@ -1,6 +1,6 @@
 import Foundation
 
-@testable import JournalCore
+@testable import Files
 
 /// Files with the structure of real ones, which name a place wherever their format has room for it.
 enum SamplePhotos {

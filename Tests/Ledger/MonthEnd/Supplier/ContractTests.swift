@@ -48,6 +48,10 @@ import Testing
                 send("details", Self.successor, ["contract-id": first, "mistake": "yes"]).body.contains("заменить его нельзя"))
             try await expect(send("contracts", Self.successor, ["starts": "31.10.2026"]).body.contains("Этот месяц закрыт"))
             for _ in 1...2 { try await expectEqual(send("contracts", Self.successor).status, .seeOther) }
+            try await expectEqual(send("contracts", Self.successor, ["ends": "31.05.2027"]).status, .seeOther)
+            try await expect(send("contracts", Self.successor, ["starts": "15.12.2026"]).body.contains("с другим первым днём"))
+            let lastDays: [Day?] = try await school.database.read { try SupplyTerms(of: school.school, in: $0).contracts.map(\.endsOn) }
+            expectEqual(lastDays.map { $0?.iso }, [nil, "2027-05-31"])
             _ = try await send("details", SupplierPaymentTests.payer, ["name": "ИП Новикова"])
             try await expectEqual(accountant.bytes("\(early)/order.txt"), recorded)
             let late: String = try await accountant.get(pay(2, ["month": "2026-10"])).body

@@ -204,6 +204,41 @@ import Testing
         }
     }
 
+    @Test("a session that ends against its owner's wish is reported as a lost device; a sign-out is not", arguments: [true, false])
+    func endedSession(isUnwanted: Bool) async throws {
+        let service = try await PushServer()
+        try await school.story(service.settings) { browsers in
+            try await giveContact()
+            let parts = try await school.parts(service.settings)
+            try await service.switchOn(Way.taken, by: try await browsers.of(school.mother(0)))
+            let session = try #require(try await school.database.rows("select session_id from push_device", as: UUID.self).first)
+            let ended = SessionEnded(sessionID: session, personID: mother, at: Date(), isUnwanted: isUnwanted)
+            let reaction = WhenSessionEnds(lost: LostDevices(pages: parts.pages, publicAddress: parts.publicAddress))
+            for _ in 1...2 { try await school.database.transaction { try reaction.react(to: ended, at: Date(), in: $0) } }
+
+            let letters = try await school.database.rows("select body_text from letter", as: String.self)
+            expectEqual(letters.map { $0.contains("больше не приходят уведомления") }, isUnwanted ? [true] : [])
+            let home = try await browsers.of(school.mother(0)).get("/notifier/home").body
+            expectEqual(home.contains("больше не приходят уведомления"), isUnwanted)
+            _ = try await send(SendPings(parts))
+            try expect(service.told.isEmpty, "what waited for the device is not sent")
+        }
+    }
+
+    @Test("a queued push is dropped once its recipient has lost the child") func lostRights() async throws {
+        let service = try await PushServer()
+        try await school.story(service.settings) { browsers in
+            let sender = SendPings(try await school.parts(service.settings))
+            try await service.switchOn(Way.taken, by: try await browsers.of(school.mother(0)))
+            try await expectEqual(send(sender), 1)
+            try await queue(1, to: try await device(at: service.subscriptions[Way.taken].address))
+            try await school.database.execute("update directory_guardianship set until_on = current_date - 2 where guardian_id = \(mother)")
+            try await expectEqual(send(sender), 0)
+            try expectEqual(service.told.count, 1)
+            try await expectEqual(school.database.rows("select state from ping", as: String.self), ["sent"])
+        }
+    }
+
     @Test("a VAPID token lasts an hour, for one push service; `check` warns of a contact that Apple refuses") func signatures() async throws
     {
         let key = try await school.database.transaction { try PushKey.own(in: $0) }

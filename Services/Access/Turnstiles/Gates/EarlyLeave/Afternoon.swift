@@ -27,7 +27,7 @@ struct Afternoon: Sendable, Equatable {
                 array(select a.lesson_id from noted_attendance a
                     where a.person_id = m.person_id and a.day = h.day and a.is_absent and a.lesson_id is not null),
                 (select max(l.from_time) from alone_permission l where l.person_id = m.person_id and l.school_id = h.school_id
-                    and not l.ended and \(Directory.giverHasRights("l.given_by", about: "l.person_id", on: "h.day")))
+                    and not l.ended and \(Directory.giverMayRelease("l.given_by", about: "l.person_id", on: "h.day")))
             from class_hours h join \(Directory.memberships(of: pupils, on: day)) m on m.group_id = h.class_id
             where h.school_id = \(school) and h.day = \(day) and h.meetings <> '[]'
             """, as: UUID.self, JSON<[PupilsDay.Lesson]>.self, [UUID].self, TimeOfDay?.self)

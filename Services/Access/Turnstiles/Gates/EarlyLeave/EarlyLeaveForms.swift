@@ -44,6 +44,9 @@ struct EarlyLeaveForms {
             let permit = PermitEarlyLeave(
                 pupils: [id], schoolClass: schoolClass, day: day, from: from, isByTeacher: !isParent, giver: visit.viewer.personID)
             guard try !permit.covered(in: tx).isEmpty else {
+                if try Directory.rights(ofGivers: [permit.giver], in: tx).restrictedDays(of: permit.giver, about: id).includes(day) {
+                    throw FieldErrors(Self.permission, visit.tr("No permission was given: you may not take the child on that day."))
+                }
                 throw isParent ? FieldErrors(Self.when.day, visit.tr("Your access ends before this day.")) : Self.notOnThatDay(visit)
             }
             try permit.run(at: visit.now, in: tx)

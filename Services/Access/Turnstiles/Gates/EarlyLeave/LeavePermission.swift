@@ -18,7 +18,7 @@ struct LeavePermission: Sendable, Equatable {
     /// The condition that the pupil's stay and the giver's rights both hold on the day of permission `l`.
     static let holds: SQL = "(\(isInClass) and \(hasRights))"
 
-    private static let hasRights: SQL = Directory.giverHasRights("l.given_by", about: "l.person_id", on: "l.day")
+    private static let hasRights: SQL = Directory.giverMayRelease("l.given_by", about: "l.person_id", on: "l.day")
 
     /// The pupil must begin or spend that day in the class for which it was given, or in the one to which a change of year will carry it.
     private static let isInClass: SQL = """
@@ -51,10 +51,13 @@ struct LeavePermission: Sendable, Equatable {
         try holding("l.school_id = \(school) and l.day = \(day)", in: tx)
     }
 
-    /// Returns a school's permissions for these days that would hold if their givers' rights had not ended.
+    /// Returns a school's permissions for these days that would hold if their givers' rights were not ended or restricted.
     static func lapsed(at school: UUID, on days: [Day], in tx: borrowing Transaction) throws -> [LeavePermission] {
         days.isEmpty ? [] : try standing("l.school_id = \(school) and l.day = any(\(days)) and \(isInClass) and not (\(hasRights))", in: tx)
     }
+
+    /// Whether it has lapsed because its giver, who keeps his rights, may not take the child from school.
+    func isRestricted(by rights: GiverRights) -> Bool { rights.restrictedDays(of: givenBy, about: personID).includes(day) }
 
     /// Returns the pupils' permissions, from a day on, that somebody other than the giver has withdrawn.
     ///

@@ -54,11 +54,19 @@ extension PermissionRow {
         at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction
     ) throws -> [PermissionRow] {
         let permissions: [LeavePermission] = try LeavePermission.lapsed(at: school, on: [visit.today], in: tx)
-        return try rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx).map { row in
-            var lapsed: PermissionRow = row
-            lapsed.lapse = visit.tr("Not valid: this person's rights have ended")
-            return lapsed
+        let rights: GiverRights = try Directory.rights(ofGivers: permissions.map(\.givenBy), in: tx)
+        var found: [PermissionRow] = []
+        for isRestricted in [false, true] {
+            let own: [LeavePermission] = permissions.filter { $0.isRestricted(by: rights) == isRestricted }
+            guard !own.isEmpty else { continue }
+            for var row in try rows(own, of: pupils, withdrawal: nil, for: visit, in: tx) {
+                row.lapse =
+                    isRestricted
+                    ? visit.tr("Not valid: this parent may not take the child") : visit.tr("Not valid: this person's rights have ended")
+                found.append(row)
+            }
         }
+        return found
     }
 
     /// A sentence for each permission of these pupils that another has withdrawn: its giver would go on expecting the child.

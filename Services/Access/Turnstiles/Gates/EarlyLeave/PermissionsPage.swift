@@ -31,6 +31,8 @@ struct PermissionsPage: Page {
     let permissions: [PermissionRow]
     /// A sentence for each permission that somebody other than its giver has withdrawn.
     var overruled: [String] = []
+    /// A line for each pupil whom a parent may not take from school.
+    var restrictions: [String] = []
     /// The form that gives a permission; nil for a viewer who may only read, or where the rule does not apply.
     let giving: Giving?
 }
@@ -50,7 +52,9 @@ extension PermissionsPage {
             let lastGrade = try EarlyLeaveRule.lastGrade(at: child.schoolID, in: tx)
             let applies = !child.hasLeft && EarlyLeaveRule.covers(child, lastGrade: lastGrade)
             let viewer: UUID = visit.viewer.personID
-            let lastDay: Day? = try Directory.rights(ofGivers: applies && mayGive ? [viewer] : [], in: tx).lastDay(of: viewer, about: id)
+            let rights: GiverRights = try Directory.rights(ofGivers: applies && mayGive ? [viewer] : [], in: tx)
+            let lastDay: Day? = rights.lastDay(of: viewer, about: id)
+            let isRestricted: Bool = rights.restrictedDays(of: viewer, about: id).includes(visit.today)
             let rows = try PermissionRow.rows(
                 LeavePermission.of(pupils: applies ? [id] : [], from: visit.today, in: tx), of: [child],
                 withdrawal: mayGive ? Routes.address("/access/children/{child}/early-leave/withdrawal", id) : nil, until: lastDay,
@@ -58,9 +62,10 @@ extension PermissionsPage {
             var page = PermissionsPage(
                 form, section: "attendance", subject: PermissionRow.name(child),
                 enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) : nil, permissions: rows,
-                giving: applies && mayGive
+                giving: applies && mayGive && !isRestricted
                     ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil, lastDay: lastDay) : nil)
             page.overruled = try PermissionRow.overruled(of: applies ? [child] : [], for: visit, in: tx)
+            page.restrictions = try RestrictedPickups.lines(about: mayGive ? [child] : [], for: visit, in: tx)
             page.back = Routes.address("/access/children/{child}/attendance", id)
             return page
         }
@@ -88,6 +93,7 @@ extension PermissionsPage {
                     + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx) + rows,
                 giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
             page.overruled = try PermissionRow.overruled(of: pupils, for: visit, in: tx)
+            page.restrictions = try RestrictedPickups.lines(about: pupils, for: visit, in: tx)
             if own.count > 1 { page.classes = links(to: own, current: id, for: visit) }
             return page
         }

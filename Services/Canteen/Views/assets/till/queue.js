@@ -65,6 +65,7 @@ export const removeEntry = (entry) => withStore("readwrite", (store) => store.de
 export async function enqueue(entry) {
   const place = 1 + Math.max(0, ...(await allEntries()).map((one) => one.place ?? 0));
   await putEntry({ ...entry, place });
+  keepStorage();
 }
 
 export const waitingEntries = async () => (await allEntries()).filter((entry) => !entry.wrong);

@@ -93,7 +93,14 @@ package struct HomeworkForms {
                     \(visit.now), \(due ?? lesson.next), \(minutes), \(isTicked))
                 on conflict (id) do nothing
                 """)
-            guard given == 1 else { return lesson.tasks(isSaved: true) }
+            guard given == 1 else {
+                let known: String? = try tx.first(
+                    "select coalesce(minutes, 0) || ' ' || needs_submission from homework_task where id = \(id)", as: String.self)
+                let names: [String] = try AttachedFile.on([id], in: tx)[id]?.map(\.name) ?? []
+                let sent: [String] = ["\(minutes ?? 0) \(isTicked)"] + (files.isEmpty ? names : files.map(\.name))
+                _ = try visit.isRepeat(of: known.map { [$0] + names }, by: sent, beside: inputs.text.name)
+                return lesson.tasks(isSaved: true)
+            }
             let isOverSummer: Bool = lesson.key.day.month < 7 && (due ?? lesson.next).map { $0.month >= 7 } == true
             if !isForAll || isOverSummer {
                 let named: [UUID] = isForAll ? lesson.learners.pupils.map(\.id) : pupils

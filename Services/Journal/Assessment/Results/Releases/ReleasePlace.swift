@@ -18,6 +18,8 @@ struct ReleasePlace: Sendable {
     let seesClass: Bool
     /// The first day of the school year.
     let since: Day
+    /// By pupil, his last day at a former school. The days until then are that school's, and are not changed here.
+    let lastDaysElsewhere: [UUID: Day]
 
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
         let id: UUID = try (try? visit.uuid("class")) ?? visit.uuid("group")
@@ -38,12 +40,17 @@ struct ReleasePlace: Sendable {
         subjects = taught.filter { powers.may(.enterLessons, id, teaching: $0) }
         seesClass = isClass && powers.may(.seeClassToday, id)
         since = timetable.calendar.firstDay(ofYearBegunBy: today)
+        let schools: [UUID: UUID] = Dictionary(learners.pupils.map { ($0.id, $0.schoolID) }) { $1 }
+        let former: [ClassStay] = try Directory.stays(ofPupils: schools.keys.sorted(), includingComing: false, in: tx)
+            .filter { $0.schoolID != schools[$0.personID] }
+        lastDaysElsewhere = Dictionary(former.compactMap { stay in stay.until.map { (stay.personID, $0) } }) { max($0, $1) }
     }
 
-    /// Returns the releases that the user may read and end: those of this school year and later ones.
+    /// Returns the releases that the user may read and end: those of this school year and later ones that reach into this school.
     func releases(today: Day, in tx: borrowing Transaction) throws -> [Release] {
         try Releases(of: pupils.map(\.id), from: since, to: today + ReleaseForms.longest, in: tx).all
             .filter { seesClass || subjects.contains($0.subject) }
+            .filter { release in lastDaysElsewhere[release.personID].map { $0 < release.until } ?? true }
     }
 
     /// Returns the address of the page.

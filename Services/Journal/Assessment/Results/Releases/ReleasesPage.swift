@@ -13,6 +13,8 @@ struct ReleasesPage: Page {
         let days: String
         /// The address that ends the release.
         let ending: String?
+        /// Whether it began at this school; the days at a former one stay.
+        let isDeletable: Bool
     }
 
     struct Giving: Encodable, Sendable, Equatable {
@@ -64,7 +66,7 @@ struct ReleasesPage: Page {
         func row(_ release: Release) -> Row {
             Row(
                 name: names[release.personID] ?? "", subject: release.subject, days: visit.format.days(release.from, release.until),
-                ending: place.ending(release))
+                ending: place.ending(release), isDeletable: place.lastDaysElsewhere[release.personID].map { $0 < release.from } ?? true)
         }
         rows = releases.filter { $0.until >= today }.map(row)
         past = releases.filter { $0.until < today }.map(row)

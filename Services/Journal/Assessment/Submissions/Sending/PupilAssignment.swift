@@ -22,6 +22,7 @@ struct PupilAssignment: Sendable {
         guard let child = try Directory.child(pupil, in: tx), let task = try Assignment.find(visit.uuid("assignment"), in: tx) else {
             throw Problem.notFound
         }
+        try Self.checkReader(of: task, by: child, visit, in: tx)
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: task.schoolID, in: tx)
         let isOwnSchool: Bool = child.schoolID == task.schoolID
         let zone: SchoolZone = try isOwnSchool ? visit.zone : Directory.zone(of: task.schoolID, in: tx)
@@ -48,6 +49,18 @@ struct PupilAssignment: Sendable {
         } else {
             obstacle = nil
         }
+    }
+
+    /// Keeps what a pupil handed in at a former school from the staff of his present one.
+    ///
+    /// - Throws: `Problem.notFound` unless the reader is of the family, or works at the task's school.
+    static func checkReader(of task: Assignment, by child: ChildRecord, _ visit: Visit, in tx: borrowing Transaction) throws {
+        guard child.schoolID != task.schoolID, visit.viewer.personID != child.id,
+            try !Directory.children(of: visit.viewer, .seeDiary, at: visit.now, in: tx).contains(where: { $0.id == child.id }),
+            try !Directory.workplaces(of: visit.viewer, .seeDiary, in: tx).contains(task.schoolID)
+        else { return }
+        let stays: [ClassStay] = try Directory.stays(ofPupils: [child.id], includingComing: false, in: tx)
+        if stays.contains(where: { $0.schoolID == task.schoolID }) { throw Problem.notFound }
     }
 
     /// Whether the task is a pupil's. A newcomer catches up with his class's tasks, but not with those of last year's pupils.

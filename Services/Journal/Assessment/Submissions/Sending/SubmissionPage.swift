@@ -124,7 +124,7 @@ struct SubmissionPage: Page {
             let files: [File] = version.fileIDs.compactMap { stored[$0] }.map {
                 File(
                     id: $0.id.text, name: $0.name, address: $0.familyAddress, isPicture: $0.isPicture,
-                    isChosen: chosen?.contains($0.id) ?? (review == nil))
+                    isChosen: chosen?.contains($0.id) ?? true)
             }
             let verdict: String? = review.map {
                 let who: String = signed($0.reviewedBy, $0.reviewedAt)

@@ -30,6 +30,8 @@ struct DoorRow: Encodable, Sendable {
     let isAlarming: Bool
     /// What his guardians have said about leaving alone.
     let rule: String?
+    /// The parents to whom he may not be handed over.
+    let restriction: String?
     /// The ways in which he may leave.
     let ways: [Key]
     /// The keys for his attendance and for an undo.
@@ -55,6 +57,8 @@ struct DoorRow: Encodable, Sendable {
         standing = Self.standing(of: child, isToday: isToday, visit)
         isAlarming = child.alarm != nil
         rule = isOpen ? aloneFrom.map { visit.tr("May leave alone from %@", $0.text) } ?? visit.tr("Leaves only with an adult") : nil
+        let barred: String = child.list.restricted.map(\.name.full).joined(separator: "; ")
+        restriction = isOpen && isStillOurs && !barred.isEmpty ? visit.tr("May not take the child: %@", barred) : nil
         canLeave = isOpen && child.departure == nil
         lastPress = child.presses.last?.token.text
 

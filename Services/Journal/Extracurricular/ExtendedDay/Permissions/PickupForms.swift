@@ -74,6 +74,13 @@ struct PickupForms {
         try await database.transaction { [outbox] tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             try tx.execute("select pg_advisory_xact_lock(hashtext('pickup_permission'), hashtext(\(child.text)))")
+            let list: PickupList = try PickupList.of([child], at: record.schoolID, on: visit.today, in: tx)[child] ?? PickupList()
+            guard !list.restricted.contains(where: { $0.id == guardian }) else {
+                throw FieldErrors(Self.permission, visit.tr("Nothing was changed."))
+            }
+            if case .collector(let name, _, _)? = content, list.bars(name) {
+                throw FieldErrors(Self.collector.name, visit.tr("This parent may not take the child. Ask the school's office."))
+            }
             let old: [PickupPermission] = try ending(
                 PickupPermission.rows("person_id = \(child) and school_id = \(record.schoolID) and withdrawn_at is null", in: tx))
             guard !old.contains(where: { $0.content == content && $0.giver == guardian }) else { return }

@@ -22,6 +22,9 @@ struct PickupPage: Page {
     /// The child's extended-day groups; empty if he is in none.
     let groups: String
     let isSaved: Bool
+    /// Whether the user may not take the child, and so only reads the list.
+    let isRestricted: Bool
+    let refusal: String?
     let collectors: [Row]
     let alone: Row?
     /// Who took the child in the last two weeks, the latest first.
@@ -56,12 +59,17 @@ struct PickupPage: Page {
         accent = record.accent.rawValue
         groups = own.filter { $0.purpose == .extendedDay && !$0.isClosed }.map(\.title).joined(separator: ", ")
         isSaved = visit.isAsked(Input.saved)
+        let isBarred: Bool = list.restricted.contains { $0.id == visit.viewer.personID }
+        isRestricted = isBarred
+        refusal = isBarred ? errors?[PickupForms.permission] : nil
+        let barred: [Row] = list.restricted.map { Row(name: $0.name.full, detail: visit.tr("may not take the child"), permission: nil) }
         let named: [Row] = list.permissions.compactMap { permission in
-            guard case .collector(let name, let relation, let phone) = permission.content else { return nil }
+            guard case .collector(let name, let relation, let phone) = permission.content, !list.bars(name) else { return nil }
             let detail: String = [relation, PhoneNumber.spaced(phone), giver(permission)].joined(separator: " · ")
-            return Row(name: name, detail: detail, permission: permission.id.text)
+            return Row(name: name, detail: detail, permission: isBarred ? nil : permission.id.text)
         }
-        collectors = list.guardians.map { Row(name: $0.name.full, detail: visit.tr("parent or guardian"), permission: nil) } + named
+        let guardians: [Row] = list.guardians.map { Row(name: $0.name.full, detail: visit.tr("parent or guardian"), permission: nil) }
+        collectors = guardians + named + barred
         alone = list.alone.map {
             Row(name: visit.tr("May leave alone from %@", $0.content.aloneFrom?.text ?? ""), detail: giver($0), permission: $0.id.text)
         }

@@ -37,6 +37,7 @@ struct AchievementForms {
             // The same form sent twice adds it once; something else written into it after Back is added, too.
             let person = visit.viewer.personID
             let what = "achievement \(child.text) \(text.title) \(text.subject ?? "")"
+            let sent: [String?] = [text.form, text.day.iso] + results.sorted { $0.0 < $1.0 }.map { "\($0.0) \($0.1.rawValue)" }
             let id = reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: person, "\(what) \($0)") } ?? .v7(at: visit.now)
             let confirmed: (by: UUID, name: String, at: Date)? = isStaff ? (person, name, visit.now) : nil
             let added = try tx.execute(
@@ -47,7 +48,12 @@ struct AchievementForms {
                     \(text.preparedBy), \(person), \(name), \(visit.now), \(confirmed?.by), \(confirmed?.name), \(confirmed?.at))
                 on conflict (id) do nothing
                 """)
-            guard added == 1 else { return section }
+            guard added == 1 else {
+                let known: Achievement = try Achievement.locked(id, of: child, in: tx)
+                let rounds: [String?] = known.results.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.value.rawValue)" }
+                _ = try visit.isRepeat(of: [known.form, known.day.iso] + rounds, by: sent, beside: Self.inputs.title.name)
+                return section
+            }
             for (round, value) in results {
                 try tx.execute(
                     """

@@ -66,6 +66,15 @@ struct ApplyForms {
                     \(visit.viewer.personID), \(visit.now), \(agreed), \(reader[Self.withData] == true))
                 on conflict do nothing
                 """)
+            if filed == 0 {
+                let known: [String]? = try tx.first(
+                    """
+                    select array[full_name, born_on::text, coalesce(agreed_part, 0)::text] from study_application
+                    where group_id = \(group.id) and person_id = \(child.id) and not by_organisation order by filed_at desc limit 1
+                    """, as: [String].self)
+                let sent: [String] = [name, born.iso, "\(agreed?.kopecks ?? 0)"]
+                _ = try visit.isRepeat(of: known, by: sent, beside: Self.inputs.group.name)
+            }
             if filed > 0, number == nil, let typed {
                 _ = try TypedCertificates.request(typed, for: child.id, on: today, at: visit.now, in: tx, outbox: outbox)
             }

@@ -33,8 +33,10 @@ package struct AbsenceNote: Sendable, Equatable {
     var mealsFreeOn: [Day] = []
     /// The title of the trip that this note stands for in a lesson; such a note is never stored.
     package var trip: String?
-    /// The last day on which the note holds, where its writer's rights end before its own last day.
+    /// The last day on which the note holds, where its writer's rights end, or are restricted, before its own last day.
     var lapsesAfter: Day?
+    /// Set if the note lapses because its writer may not take the child from school: it still cancels meals until this day.
+    package var mealsUntil: Day?
     /// The last day for which a teacher has recorded the same absence himself.
     var recordedUntil: Day?
     /// The class whose lessons the note names, if its first day is the day of a move or transfer, or it ``namesOtherClass``.
@@ -86,11 +88,20 @@ package struct AbsenceNote: Sendable, Equatable {
         return term.takesIn(key.number, on: key.day, at: bell, during: timed(by: timetable).hoursOfMove)
     }
 
-    /// Returns what ``lapsesAfter`` is under these rights. What a teacher has written or recorded never lapses.
-    func lapse(by rights: GiverRights) -> Day? {
-        guard confirmedBy != writtenBy, let last = rights.lastDay(of: writtenBy, about: personID) else { return nil }
-        let day: Day = max(last, recordedUntil ?? last)
-        return day < term.until ? day : nil
+    /// Returns the note with ``lapsesAfter`` and ``mealsUntil`` as they are under these rights.
+    ///
+    /// What a teacher has written or recorded never lapses. A restriction voids the rest of a note, even if it ends earlier.
+    func limited(by rights: GiverRights) -> AbsenceNote {
+        func held(until last: Day?) -> Day { min(term.until, last.map { max($0, recordedUntil ?? $0) } ?? term.until) }
+        let isOwn: Bool = confirmedBy == writtenBy
+        let restriction: DayRange? = rights.restrictedDays(of: writtenBy, about: personID).ranges
+            .first { $0.overlaps(DayRange(from: term.from, until: term.until)) }
+        let entitled: Day = held(until: isOwn ? nil : rights.lastDay(of: writtenBy, about: personID))
+        let excused: Day = min(entitled, held(until: isOwn ? nil : restriction?.from.map { $0 - 1 }))
+        var note: AbsenceNote = self
+        note.lapsesAfter = excused < term.until ? excused : nil
+        note.mealsUntil = excused < entitled && term.from <= entitled ? entitled : nil
+        return note
     }
 
     /// The reason that the note gives a missed lesson in the register.
@@ -103,7 +114,8 @@ package struct AbsenceNote: Sendable, Equatable {
             until: (heldTerm ?? term).until, firstLesson: term.firstLesson, lastLesson: term.lastLesson,
             awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: classID, on: term.from)?.starts },
             awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: classID, on: term.until)?.ends },
-            reason: reason, state: state, at: writtenAt, ended: isWithdrawn || heldTerm == nil)
+            reason: reason, state: state, at: writtenAt, mealsUntil: isWithdrawn ? nil : mealsUntil,
+            ended: isWithdrawn || heldTerm == nil)
     }
 }
 
@@ -119,7 +131,7 @@ extension AbsenceNote: Record {
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
-            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"])
+            lapsesAfter: row["lapses_after"], mealsUntil: row["meals_until"], recordedUntil: row["recorded_until"])
         if let places = try row["places", as: JSON<DayPlaces>?.self]?.value { follow(places) }
     }
 
@@ -140,7 +152,7 @@ extension AbsenceNote: Record {
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
             confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on, meals_free_on, lapses_after,
-            recorded_until,
+            recorded_until, meals_until,
             \(Directory.dayPlaces(of: "absence_note.person_id", on: "absence_note.from_on", unlessIn: "absence_note.class_id"))
                 as places
         from absence_note
@@ -176,10 +188,15 @@ extension AbsenceNote: Record {
         return try read(standingQuery(of: people, from: from, to: to), in: transaction).compactMap(\.held)
     }
 
-    static func standingQuery(of people: [UUID], from: Day, to: Day) -> SQL {
+    /// The same notes, and those of parents who may not take the child from school, each as it is stored.
+    static func standingOrRestricted(of people: [UUID], from: Day, to: Day, in tx: borrowing Transaction) throws -> [AbsenceNote] {
+        people.isEmpty ? [] : try read(standingQuery(of: people, from: from, to: to, or: "meals_until is not null"), in: tx)
+    }
+
+    static func standingQuery(of people: [UUID], from: Day, to: Day, or isWanted: SQL = "false") -> SQL {
         """
         \(columns) where person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) and not ended
-            and (lapses_after is null or lapses_after >= \(from))
+            and (lapses_after is null or lapses_after >= \(from) or \(isWanted))
         order by confirmed_by is null, written_at, id
         """
     }
@@ -206,21 +223,21 @@ extension AbsenceNote {
 
     /// Saves the note and publishes its event, with the hours of its own school even if `timetable` is another's.
     func save(_ timetable: SchoolTimetable, in transaction: borrowing Transaction, outbox: Outbox) throws {
-        var saved = self
-        saved.lapsesAfter = lapse(by: try Directory.rights(ofGivers: [writtenBy], in: transaction))
+        let saved: AbsenceNote = limited(by: try Directory.rights(ofGivers: [writtenBy], in: transaction))
         try transaction.execute(
             """
             insert into absence_note
                 (id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-                confirmed_by, confirmed_at, ended, version, sent_at, lapses_after, recorded_until)
+                confirmed_by, confirmed_at, ended, version, sent_at, lapses_after, recorded_until, meals_until)
             values (\(id), \(schoolID), \(classID), \(personID), \(term.from), \(term.until), \(term.firstLesson), \(term.lastLesson),
                 \(reason.rawValue), \(words), \(writtenBy), \(writtenAt), \(confirmedBy), \(confirmedAt), \(isWithdrawn), \(version),
-                \(sentAt), \(saved.lapsesAfter), \(recordedUntil))
+                \(sentAt), \(saved.lapsesAfter), \(recordedUntil), \(saved.mealsUntil))
             on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, first_lesson = excluded.first_lesson,
                 last_lesson = excluded.last_lesson, reason = excluded.reason, words = excluded.words, written_by = excluded.written_by,
                 written_at = excluded.written_at, confirmed_by = excluded.confirmed_by, confirmed_at = excluded.confirmed_at,
                 ended = excluded.ended, version = excluded.version, lapses_after = excluded.lapses_after,
-                recorded_until = excluded.recorded_until, class_id = excluded.class_id, school_id = excluded.school_id
+                recorded_until = excluded.recorded_until, class_id = excluded.class_id, school_id = excluded.school_id,
+                meals_until = excluded.meals_until
             """)
         var bells: SchoolTimetable = timetable
         if timetable.school != schoolID, !term.isWholeDays { bells = try SchoolTimetable.of(school: schoolID, in: transaction) }

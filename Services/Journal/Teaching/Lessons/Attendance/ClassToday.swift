@@ -13,6 +13,8 @@ package struct ClassToday: Sendable {
     package let members: [ChildRecord]
     /// The absence notes that are not yet confirmed, those for recent days included. A pupil's next school confirms those for its days.
     package let waiting: [AbsenceNote]
+    /// The notes for today or later that excuse nothing, because their writers may not take the child from school.
+    package var restricted: [AbsenceNote] = []
     package let timetable: SchoolTimetable
 
     /// How far notes of coming days are shown, in days.
@@ -79,6 +81,7 @@ package struct ClassToday: Sendable {
         let written: [UUID: [UUID: WrittenLesson]]
         let register: DayRegister
         let notes: [AbsenceNote]
+        let restricted: [AbsenceNote]
         /// The IDs of the notes that wait for a pupil's next school.
         let deferred: Set<UUID>
         /// The day's entries and exits at the gate, by pupil ID and school ID.
@@ -104,7 +107,10 @@ package struct ClassToday: Sendable {
             children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)
             let ids = children.values.joined().map(\.id)
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
-            notes = try AbsenceNote.standing(of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
+            let sent: [AbsenceNote] = try AbsenceNote.standingOrRestricted(
+                of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
+            notes = sent.compactMap(\.held).filter { $0.term.until >= day - ClassToday.back }
+            restricted = sent.filter { $0.mealsUntil.map { day <= $0 } ?? false }
             deferred = ClassToday.forNextSchool(among: notes, of: Array(children.values.joined()), today: day)
             let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
             var held: [UUID: [ClubTimetable.Meeting]] = [:]
@@ -248,7 +254,8 @@ package struct ClassToday: Sendable {
                 return own.hasCome(by: Self.night) ? (child, own) : nil
             }
             return ClassToday(
-                classID: schoolClass, pupils: pupils + finishing, members: children, waiting: waiting, timetable: timetable)
+                classID: schoolClass, pupils: pupils + finishing, members: children, waiting: waiting,
+                restricted: restricted.filter { ids.contains($0.personID) }, timetable: timetable)
         }
 
         /// Returns the day of a pupil whom an order has taken from the school. What has seen him counts, but no lesson waits for him.

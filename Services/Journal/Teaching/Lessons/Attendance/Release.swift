@@ -16,6 +16,14 @@ package struct Release: Sendable, Equatable, Identifiable {
     package let from: Day
     /// The last day, included.
     package let until: Day
+
+    package init(id: UUID, personID: UUID, subject: String, from: Day, until: Day) {
+        self.id = id
+        self.personID = personID
+        self.subject = subject
+        self.from = from
+        self.until = until
+    }
 }
 
 /// The releases of some pupils within some days.

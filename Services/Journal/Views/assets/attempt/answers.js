@@ -49,6 +49,7 @@ export class Answers {
   /** @private */
   store() {
     remembered(storageKey(this.address), JSON.stringify(this.waiting));
+    keepStorage();
     this.onState(this.isWaiting ? "saving" : "kept");
   }
 

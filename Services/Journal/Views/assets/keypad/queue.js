@@ -194,6 +194,7 @@ export class PressQueue {
   /** @param {(presses: Press[]) => Press[]} change */
   edit(change) {
     this.presses = change(this.read());
+    if (this.presses.length) keepStorage();
     try {
       if (this.presses.length) localStorage.setItem(this.key, JSON.stringify({ title: this.title, presses: this.presses }));
       else localStorage.removeItem(this.key);

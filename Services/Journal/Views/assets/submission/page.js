@@ -33,6 +33,8 @@ const hasTooMany = () => chosen.size + form.querySelectorAll("[name=stored]:chec
 
 function refresh() {
   list.hidden = !chosen.size;
+  // The picker is empty, so app.js learns from this that leaving the page would lose something.
+  form.toggleAttribute("data-has-files", chosen.size > 0);
   tell(hasTooMany() ? form.dataset.tooMany : "", true);
 }
 
@@ -101,7 +103,8 @@ async function send(work) {
   const answer = await post(form.action, work, chosen.size);
   isSent = answer.status === 200 && Boolean(answer.response);
   if (isSent) {
-    // A page with typed text asks before it is left.
+    // A page with typed text or chosen files asks before it is left.
+    form.removeAttribute("data-has-files");
     for (const text of form.querySelectorAll("textarea")) text.value = text.defaultValue = "";
     return location.replace(answer.responseURL);
   }
@@ -134,11 +137,5 @@ if (form) {
     setBusy(false);
     tell(reason || form.dataset.failed, true);
     document.getElementById("handin-send")?.focus();
-  });
-  // There are no drafts: what is chosen and not sent would be lost.
-  addEventListener("beforeunload", (event) => {
-    if (isSent || !chosen.size) return;
-    event.preventDefault();
-    event.returnValue = true;
   });
 }

@@ -224,8 +224,3 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
             button: visit.tr("Carry forward"))
     }
 }
-
-extension FormRenderer {
-    /// Returns a renderer that shows what was typed and refused only in the form that was sent.
-    fileprivate func ifSent(_ wasSent: Bool) -> FormRenderer { wasSent ? self : FormRenderer(for: visit, typed: nil) }
-}

@@ -28,6 +28,9 @@ struct AppealPage: Page {
     let mayTake: Bool
     let mayClose: Bool
     let done: String?
+    /// Why the author cannot be answered, or about which children he may no longer be told.
+    let warning: String?
+    let mayWrite: Bool
 }
 
 extension AppealPage {
@@ -42,16 +45,23 @@ extension AppealPage {
                 who: people.line(entry.writtenBy, visit), time: visit.format.moment(entry.saidAt, now: visit.now), text: entry.text,
                 files: (files[entry.id] ?? []).map { file in
                     let address = Routes.address("/notifier/appeals/{appeal}/{entry}/files/{file}", appeal.id, entry.id, file.id)
-                    return AttachedLink(file.name, address, size: visit.format.size(file.size))
+                    return file.link(at: address, for: visit)
                 })
         }
+        let mayWrite: Bool = try found.takesEntries(on: visit.today, in: tx)
+        let closed: String =
+            found.isOwn
+            ? visit.tr("The school can no longer answer you here. Ask its office.") : visit.tr("This person no longer gets messages here.")
+        var warning: String? = mayWrite ? nil : closed
+        if mayWrite, !found.isOwn { warning = try Readership.warning(about: appeal.writtenBy, for: visit, in: tx) }
         self.init(
             title: appeal.subject, note: [visit.tr("No. %@", appeal.number), visit.name(of: appeal.addressee)].joined(separator: " · "),
             state: visit.tag(of: appeal), said: said, address: address,
             text: form.field(AppealInputs.words.text, label: found.isOwn ? visit.tr("Add something") : visit.tr("The answer")),
             files: form.field(AppealInputs.words.files),
-            isAnswering: !found.isOwn, mayTake: !found.isOwn && appeal.state == .asked, mayClose: found.isOwn && appeal.state != .closed,
-            done: visit.isAsked(.done) ? visit.tr("Message sent.") : nil)
+            isAnswering: !found.isOwn, mayTake: !found.isOwn && mayWrite && appeal.state == .asked,
+            mayClose: (found.isOwn || !mayWrite) && appeal.state != .closed,
+            done: visit.isAsked(.done) ? visit.tr("Message sent.") : nil, warning: warning, mayWrite: mayWrite || form.typed != nil)
     }
 
     /// An appeal and whether the user wrote it; throws `Problem.notFound` unless the user wrote or may answer it.
@@ -65,6 +75,11 @@ extension AppealPage {
             isOwn = found.writtenBy == reader
             guard try isOwn || found.isAnswered(by: Directory.roles(of: reader, in: tx)) else { throw Problem.notFound }
             appeal = found
+        }
+
+        /// Whether either side may still write, for which the author needs rights at the school.
+        func takesEntries(on day: Day, in tx: borrowing Transaction) throws -> Bool {
+            try Readership.includes(appeal.writtenBy, at: [appeal.schoolID], on: day, in: tx)
         }
     }
 }

@@ -24,7 +24,8 @@ struct AppealRoutes: Sendable {
             again: { try await AskPage(for: $0, database, errors: $1) }, { try await ask($0) })
         book.page("/notifier/appeals/{appeal}", .readMessages, about: .oneself, inputs: Input<Bool>.done) { try await open($0) }
         book.form(
-            "/notifier/appeals/{appeal}", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: AppealInputs.words,
+            "/notifier/appeals/{appeal}", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
+            inputs: AppealInputs.words.and(Readership.unwarned),
             again: { try await open($0, errors: $1) }, { try await answer($0) })
         book.post("/notifier/appeals/{appeal}/state", .readMessages, about: .oneself, inputs: AppealInputs.state) { try await change($0) }
         book.get("/notifier/appeals/{appeal}/{entry}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
@@ -100,6 +101,10 @@ struct AppealRoutes: Sendable {
         let copies = copies
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
+            guard try found.takesEntries(on: visit.today, in: tx) else {
+                throw FieldErrors(words.text, visit.tr("The message was not sent."))
+            }
+            try Readership.checkWarned(about: found.appeal.writtenBy, reader, beside: words.text.name, in: tx)
             let (text, files) = try reader.read(words.text, words.files)
             try WritingRate.appealWords.admit(visit.viewer.personID, at: visit.now, in: tx)
             let entry = try found.appeal.add(
@@ -111,13 +116,14 @@ struct AppealRoutes: Sendable {
         return .seeOther(Routes.address("/notifier/appeals/{appeal}", id, query: ["done": 1]))
     }
 
-    /// Changes an appeal's state: staff mark it as taken up, and its author closes it.
+    /// Changes an appeal's state: staff mark it as taken up, and its author closes it, or staff if he cannot be answered.
     private func change(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("appeal")
         let state = try await visit.formReader().read(AppealInputs.state)
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
-            guard found.isOwn == (state == .closed) else { throw Problem.notFound }
+            let isAbandoned: Bool = try !found.takesEntries(on: visit.today, in: tx)
+            guard found.isOwn == (state == .closed) || isAbandoned && state == .closed else { throw Problem.notFound }
             if state == .closed || found.appeal.state == .asked { try found.appeal.become(state, in: tx) }
         }
         return .seeOther(Routes.address("/notifier/appeals/{appeal}", id))

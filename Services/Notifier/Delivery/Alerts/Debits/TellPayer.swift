@@ -40,6 +40,9 @@ struct TellPayer: Sendable {
         let notBefore: Date
         let expiresAt: Date
 
+        /// A payer who may not read the child's money is told only about his own card.
+        var grounds: DeliveryGrounds { path == nil ? .ownAccount : .children([news.personID: [.money]]) }
+
         /// The key by which a request to confirm is withdrawn; nil for any other step.
         var pause: UUID? { news.step == .paused && news.cause == nil ? TellPayer.pause(of: news.personID) : nil }
     }
@@ -107,7 +110,7 @@ struct TellPayer: Sendable {
                 text: pages.render(letter, template: "access/text", language: words.language) ?? "",
                 html: pages.render(letter, template: "access/html", language: words.language) ?? "",
                 name: ["debit", news.stepID.text, message.pause?.text].compactMap(\.self).joined(separator: "."),
-                expiresAt: message.expiresAt, notBefore: message.notBefore)
+                expiresAt: message.expiresAt, notBefore: message.notBefore, grounds: message.grounds)
         ]
     }
 
@@ -130,7 +133,7 @@ struct TellPayer: Sendable {
                 id: .derived(from: news.stepID, "ping \(device?.text ?? "gateway")"), personID: news.payerID,
                 channel: device == nil ? .gateway : .push, deviceID: device, kind: .money, title: text.title,
                 text: text.text, path: message.path ?? "/", expiresAt: message.expiresAt, notBefore: message.notBefore,
-                schoolID: news.schoolID)
+                schoolID: news.schoolID, grounds: message.grounds)
             ping.about = message.pause
             return ping
         }

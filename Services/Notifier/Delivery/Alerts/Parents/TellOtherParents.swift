@@ -84,7 +84,7 @@ struct TellOtherParents: Sendable {
                 text: pages.render(letter, template: "access/text", language: words.language) ?? "",
                 html: pages.render(letter, template: "access/html", language: words.language) ?? "",
                 name: "parents.\(id.text)", expiresAt: now + 7 * 86_400,
-                notBefore: (hours[reader] ?? .usual).next(after: now, in: zone))
+                notBefore: (hours[reader] ?? .usual).next(after: now, in: zone), grounds: .children([notice.childID: []]))
         }
     }
 

@@ -106,7 +106,7 @@ struct ComposePings: Sendable {
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
                 path: due.topUp(after: notices, for: person)?.path ?? day, expiresAt: expires,
-                schoolID: due.children[group.child]?.schoolID)
+                schoolID: due.children[group.child]?.schoolID, grounds: due.grounds(of: notices, for: person))
         }
     }
 }

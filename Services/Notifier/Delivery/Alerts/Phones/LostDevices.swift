@@ -4,12 +4,13 @@ import Kernel
 import Postgres
 import Web
 
-/// Informs a user that the push service has ended a subscription of theirs.
+/// Informs a user that the push service, or the end of a session, has ended a subscription of theirs.
 ///
 /// They get one e-mail, and a note on the home and «Подписка» pages until they subscribe again.
 struct LostDevices: Sendable {
     private struct Letter: Sendable {
         let sentence: String
+        let isSignedOut: Bool
         let address: String
     }
 
@@ -37,7 +38,7 @@ struct LostDevices: Sendable {
                 where newer.person_id = old.person_id and newer.session_id = old.session_id and newer.added_at > old.added_at
                     and newer.gone_at is null)
             """)
-        if replaced == 0 { try write(about: device, at: now, in: tx) }
+        if replaced == 0 { try write(to: device.personID, about: device.address, called: device.name, at: now, in: tx) }
         return true
     }
 
@@ -47,25 +48,27 @@ struct LostDevices: Sendable {
 
     private static func letter(about address: String, to person: UUID) -> UUID { .derived(from: person, "gone \(address)") }
 
-    private func write(about device: PushDevice, at now: Date, in tx: borrowing Transaction) throws {
-        let person = device.personID
+    /// Queues the e-mail about the subscription with this push address and this device's name.
+    func write(
+        to person: UUID, about address: String, called device: String, isSignedOut: Bool = false, at now: Date, in tx: borrowing Transaction
+    ) throws {
         guard let email = try ContactAddress.emails(of: [person], in: tx)[person]?.of(nil),
             try !LetterConsents(of: [person], in: tx).stop(lettersTo: person)
         else { return }
         let zone = try Directory.zones(of: [person], in: tx)[person] ?? .moscow
         let words = Words(catalogue: pages.catalogue, language: try Language.ofReaders([person], in: tx)[person] ?? .russian, zone: zone)
         let hours = try QuietHours.of([person], in: tx)[person] ?? .usual
-        let name = device.name.isEmpty ? words.tr("A browser") : device.name
+        let name = device.isEmpty ? words.tr("A browser") : device
         let content = Letter(
-            sentence: words.tr("Notifications no longer reach one of your devices: %@.", name),
+            sentence: words.tr("Notifications no longer reach one of your devices: %@.", name), isSignedOut: isSignedOut,
             address: publicAddress + "/notifier/subscription")
-        let id = Self.letter(about: device.address, to: person)
+        let id = Self.letter(about: address, to: person)
         let letter = QueuedLetter(
             id: id, personID: person, kind: .alert, email: email, subject: words.tr("Notifications on your phone have stopped"),
             text: pages.render(content, template: "device/text", language: words.language) ?? "",
             html: pages.render(content, template: "device/html", language: words.language) ?? "",
             name: "device.\(id.text)", expiresAt: now.addingTimeInterval(7 * 86_400),
-            notBefore: hours.next(after: now.addingTimeInterval(Self.grace), in: zone))
+            notBefore: hours.next(after: now.addingTimeInterval(Self.grace), in: zone), grounds: .ownAccount)
         try LetterQueue.add([letter], at: now, in: tx)
     }
 }

@@ -26,6 +26,8 @@ struct Ping: Sendable, Equatable {
     var schoolID: UUID?
     /// The receiving service: `gateway`, or the domain of a push service. The queue fills it in.
     var service = ""
+    /// The rights that the recipient must still have when it is sent.
+    var grounds: DeliveryGrounds = .presentRights
 }
 
 /// How an attempt to hand over a ping ended.
@@ -55,14 +57,17 @@ enum PingQueue {
         try tx.execute(
             """
             insert into ping (id, person_id, channel, device_id, kind, about, title, body, path, queued_at, try_after, expires_at, school_id,
-                is_urgent, service)
+                is_urgent, service, grounds)
             select id, person, channel, device, kind, about, title, body, path, \(now), coalesce(not_before, \(now)), expires, school,
                 is_urgent, coalesce((
-                    select substring(split_part(d.address, '/', 3) from '(?:[^.]+[.])?[^.]+$') from push_device d where d.id = t.device), channel)
+                    select substring(split_part(d.address, '/', 3) from '(?:[^.]+[.])?[^.]+$')
+                    from push_device d where d.id = t.device), channel),
+                \(DeliveryGrounds.stored("t.grounds", for: "t.person", at: now))
             from unnest(\(pings.map(\.id)), \(pings.map(\.personID)), \(pings.map(\.channel.rawValue)), \(pings.map(\.deviceID)),
                 \(pings.map(\.kind.rawValue)), \(pings.map(\.about)), \(pings.map(\.title)), \(pings.map(\.text)), \(pings.map(\.path)),
-                \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)), \(pings.map(\.schoolID)), \(pings.map(\.kind.isUrgent)))
-                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school, is_urgent)
+                \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)), \(pings.map(\.schoolID)), \(pings.map(\.kind.isUrgent)),
+                \(pings.map(\.grounds.listed)))
+                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school, is_urgent, grounds)
             on conflict (id) do nothing
             """)
         if pings.contains(where: { ($0.notBefore ?? now) <= now }) { tx.afterCommit(SendPings.asked) }
@@ -107,6 +112,15 @@ enum PingQueue {
                 title: row["title"], text: row["body"], path: row["path"], expiresAt: row["expires_at"], attempts: row["attempts"],
                 schoolID: row["school_id"], service: row["service"])
         }.compactMap(\.self)
+    }
+
+    /// Returns the claimed pings that may still be sent, and deletes those whose recipients have lost the rights to them.
+    static func entitled(_ claimed: [Ping], at now: Date, in tx: borrowing Transaction) throws -> [Ping] {
+        guard !claimed.isEmpty else { return [] }
+        let lapsed: [UUID] = try tx.rows(
+            "delete from ping p where p.id = any(\(claimed.map(\.id))) and \(DeliveryGrounds.areLost(of: "p", at: now)) returning p.id",
+            as: UUID.self)
+        return claimed.filter { !lapsed.contains($0.id) }
     }
 
     /// Writes down how an attempt ended.

@@ -31,7 +31,7 @@ struct PushDevice: Sendable, Equatable {
     /// A hash of the address: a browser recognises its own subscription by it, and the page need not show the address.
     var mark: String { Data(SHA256.hash(data: Data(address.utf8)).prefix(12)).base64URL }
 
-    /// Beyond this number a person's oldest subscriptions are deleted.
+    /// Beyond this number a person's oldest subscriptions end, which his pages tell him.
     static let maximumPerPerson = 12
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [PushDevice] {
@@ -49,7 +49,7 @@ struct PushDevice: Sendable, Equatable {
         }.compactMap(\.self)
         // Whoever has signed out there, or ended that session from elsewhere, is told nothing there from then on.
         let ended = rows.isEmpty ? [] : try Directory.endedSessions(among: rows.map(\.session), in: tx)
-        return rows.filter { !ended.contains($0.session) }.map(\.device)
+        return rows.filter { $0.device.isGone || !ended.contains($0.session) }.map(\.device)
     }
 
     /// Returns these people's working subscriptions, newest first.
@@ -81,8 +81,15 @@ struct PushDevice: Sendable, Equatable {
             """)
         try tx.execute(
             """
+            update push_device set gone_at = \(addedAt) where id in (
+                select id from push_device where person_id = \(personID) and gone_at is null
+                order by added_at desc, id offset \(Self.maximumPerPerson))
+            """)
+        try tx.execute(
+            """
             delete from push_device where id in (
-                select id from push_device where person_id = \(personID) order by added_at desc, id offset \(Self.maximumPerPerson))
+                select id from push_device where person_id = \(personID) and gone_at is not null
+                order by gone_at desc, id offset \(Self.maximumPerPerson))
             """)
     }
 
@@ -113,7 +120,7 @@ struct PushDevice: Sendable, Equatable {
     static func sweep(in tx: borrowing Transaction) throws {
         try tx.execute("delete from push_device where gone_at < \(Date().addingTimeInterval(-LostDevices.memory))")
         let ended = try Directory.endedSessions(in: tx)
-        if !ended.isEmpty { try tx.execute("delete from push_device where session_id = any(\(Array(ended)))") }
+        if !ended.isEmpty { try tx.execute("delete from push_device where session_id = any(\(Array(ended))) and gone_at is null") }
     }
 }
 

@@ -77,7 +77,7 @@ struct SendPings: ScheduledJob {
     func finish() async { await underWay.finish() }
 
     private func errands(at now: Date, open: [String: Int], in tx: borrowing Transaction) throws -> [Errand] {
-        let pings = try PingQueue.claim(at: now, open: open, in: tx)
+        let pings = try PingQueue.entitled(PingQueue.claim(at: now, open: open, in: tx), at: now, in: tx)
         guard !pings.isEmpty else { return [] }
         let devices = Dictionary(try PushDevice.these(pings.compactMap(\.deviceID), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         let called = pings.filter { $0.channel == .gateway }.map(\.personID)

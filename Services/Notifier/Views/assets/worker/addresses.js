@@ -7,6 +7,12 @@ const addresses = {
   rollCall: "/access/roll-call",
   offlinePage: "/notifier/offline",
 
+  /**
+   * The first pages of the installed applications, by their start addresses. A store that has a worker is no new one.
+   * @type {Record<string, string | undefined>}
+   */
+  firstPages: { "/notifier/installed": "/", "/journal/installed": "/journal/gradebook", "/access/installed": "/access/roll-call" },
+
   /** @param {string} url */
   path: (url) => new URL(url, location.href).pathname,
 

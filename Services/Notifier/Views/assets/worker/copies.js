@@ -63,8 +63,9 @@ const copies = {
       if (addresses.isSignIn(answer.url)) return pocket.erase();
       const person = pocket.readerOf(answer);
       if (!person) continue;
-      own ??= await pocket.sign(await caches.open(pocket.name), person);
+      own ??= await pocket.sign(await caches.open(pocket.name), person, pocket.rightsOf(answer));
       if (own.person !== person) return pocket.erase();
+      if (pocket.isBehind(own, answer)) continue;
       isHeard = true;
       const html = await copies.keep(own.cache, answer.url, answer);
       await copies.keepSheets(html);
@@ -72,7 +73,7 @@ const copies = {
       for (const fragment of addresses.fragmentsIn(html)) asked.add(fragment);
     }
     // Looking at a copy makes it no younger.
-    if (own && isHeard) await pocket.sign(own.cache, own.person);
+    if (own && isHeard) await pocket.sign(own.cache, own.person, own.rights);
   },
 
   /**

@@ -54,8 +54,8 @@ const pages = {
     const isSignIn = answer.ok && !person && addresses.isSignIn(url);
     const own = await pocket.held();
     if (own && (person ? person !== own.person : isSignIn)) await pocket.erase();
-    else if (own && person && (await own.cache.match(url, anyVariant))) {
-      if (answer.ok) event.waitUntil(copies.keep(own.cache, url, answer.clone()).catch(ignore));
+    else if (own && person && !(await pocket.dropOutdated(own, answer)) && (await own.cache.match(url, anyVariant))) {
+      if (answer.ok && !pocket.isBehind(own, answer)) event.waitUntil(copies.keep(own.cache, url, answer.clone()).catch(ignore));
       else if (answer.status < 500) await own.cache.delete(url, anyVariant);
     }
     if (!isSignIn || !(await pocket.takeUnsentFlag())) return answer;

@@ -1,8 +1,8 @@
-import Foundation
+public import Foundation
 
 /// An uploaded file without the place where it was taken (HW-6). Its kind is told by its bytes, and no picture is decoded.
-struct CleanFile: Sendable, Equatable {
-    enum Refusal: Error {
+public struct CleanFile: Sendable, Equatable {
+    public enum Refusal: Error {
         case empty
         /// Its structure cannot be followed to the end, so metadata could hide in it.
         case damaged
@@ -18,11 +18,11 @@ struct CleanFile: Sendable, Equatable {
     /// HEIF, AVIF and Canon's raw format, which have the container of MP4.
     private static let photoBrands: [String] = ["hei", "hev", "mif", "msf1", "avif", "avis", "crx "]
 
-    let content: Data
+    public let content: Data
     /// The type of a picture that pages show; nil for a download.
-    let mediaType: String?
+    public let mediaType: String?
 
-    init(_ upload: Data) throws(Refusal) {
+    public init(_ upload: Data) throws(Refusal) {
         guard !upload.isEmpty else { throw .empty }
         let bytes: FileBytes = FileBytes(data: upload)
         if bytes.has("\u{FF}\u{D8}\u{FF}") {
