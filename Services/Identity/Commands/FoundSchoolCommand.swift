@@ -15,7 +15,7 @@ struct FoundSchoolCommand: AsyncParsableCommand {
         discussion: """
             Everything else is done in the browser: the curator registers with the code and loads the school's lists. He also runs the \
             system there until he gives that role to somebody else. Repeating the command prints a new invitation as long as he has not \
-            registered.
+            registered. A code that another school has is refused.
             """)
 
     @OptionGroup var options: ServiceOptions
@@ -24,10 +24,12 @@ struct FoundSchoolCommand: AsyncParsableCommand {
     @Option(help: "The school's time zone.") var zone = "Europe/Moscow"
     @Option(help: "Surname, name and patronymic of the first curator.") var curator: String
     @Option(help: "f or m, where the name does not say it.") var gender: String?
+    @Flag(help: "Give the existing school of this code and name a further curator.") var addCurator: Bool = false
 
     func run() async throws {
-        try await FoundSchool(typedCode: code, name: name, zone: zone, person: (option: "--curator", name: curator), gender: gender)
-            .runAndInvite(options)
+        var found = try FoundSchool(typedCode: code, name: name, zone: zone, person: (option: "--curator", name: curator), gender: gender)
+        found.addsCurator = addCurator
+        try await found.runAndInvite(options)
     }
 }
 
@@ -66,6 +68,12 @@ extension FoundSchool {
                 throw ValidationError("«\(code)» is the code of a \(isMunicipality ? "school" : "municipality"): give another --code.")
             } catch let other as OtherMunicipality {
                 throw ValidationError("«\(code)» is the code of «\(other.name)»: give another --code, or that --name.")
+            } catch Refusal.otherSchool(let other) {
+                throw ValidationError("«\(code)» is the code of «\(other)»: give another --code.")
+            } catch Refusal.otherCurator {
+                throw ValidationError("«\(name)» (\(code)) exists. Give another --code for a new school, or --add-curator for this one.")
+            } catch Refusal.noSchool {
+                throw ValidationError("No school has the code «\(code)». Leave out --add-curator to found one.")
             }
             var invitations = IssueInvitations(circle: .staff(school: founded.school), issuedBy: nil, now: Date())
             invitations.kinds = [.staff]

@@ -22,6 +22,8 @@ struct FoundSchool: Sendable {
     var correctsZone = false
     /// Whether a newly founded school or municipality requires two-factor sign-in.
     var requiresSecondStep = false
+    /// Whether the school exists, and gets a further curator.
+    var addsCurator: Bool = false
 
     /// The code is a municipality's where a school is founded, or the other way round.
     struct CodeTaken: Error {}
@@ -31,10 +33,20 @@ struct FoundSchool: Sendable {
         let name: String
     }
 
+    /// Why a school is not founded, and its curator gets no role.
+    enum Refusal: Error, Equatable {
+        /// The code is that of the school with this name.
+        case otherSchool(String)
+        /// The school exists, and the person is not its curator.
+        case otherCurator
+        /// A curator is to be added to a school that does not exist.
+        case noSchool
+    }
+
     /// Repeatable: a school that is there stays as it is, and so does its curator.
     ///
     /// - Returns: the school, and who looks after it.
-    /// - Throws: ``CodeTaken``, ``OtherMunicipality``.
+    /// - Throws: ``CodeTaken``, ``OtherMunicipality``, ``Refusal``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> (school: UUID, curator: UUID) {
         let proposed = UUID.v7(at: now)
         let isNew =
@@ -47,31 +59,52 @@ struct FoundSchool: Sendable {
         let found = try transaction.rows(
             "select id, name from school where code = \(code) and is_municipality = \(isMunicipality)", as: UUID.self, String.self)
         guard let (school, knownName) = found.first else { throw CodeTaken() }
+        if isNew, addsCurator { throw Refusal.noSchool }
+        if !isMunicipality, knownName != name { throw Refusal.otherSchool(knownName) }
         if isNew { try TouchedPeople(schools: [school]).publish(to: outbox, in: transaction) }
         if !isNew, isMunicipality {
             guard knownName == name else { throw OtherMunicipality(name: knownName) }
             if correctsZone { try transaction.execute("update school set time_zone = \(zone.identifier) where id = \(school)") }
             try RepublishMunicipality(id: school).run(in: transaction, outbox)
         }
-        if let known = try Namesake.find(curator, kind: "staff", at: school, in: transaction).first(where: { !$0.hasLeft }) {
-            return (school, known.id)
+        let namesakes: [UUID] = try Namesake.find(curator, kind: "staff", at: school, in: transaction).filter { !$0.hasLeft }.map(\.id)
+        if isMunicipality, let known = namesakes.first { return (school, known) }
+        let holder: UUID? = try transaction.first(
+            """
+            select person_id from role_held
+            where school_id = \(school) and person_id = any(\(namesakes)) and role = \(Role.curator.rawValue) and not ended limit 1
+            """, as: UUID.self)
+        if let holder { return (school, holder) }
+        guard isNew || isMunicipality || addsCurator else { throw Refusal.otherCurator }
+        guard let id = try namesakes.first ?? enterCurator(at: school, in: transaction) else { return (school, proposed) }
+        if !namesakes.isEmpty {
+            try transaction.execute("update person set rights_number = rights_number + 1, version = version + 1 where id = \(id)")
         }
+        try giveRoles(to: id, at: school, in: transaction)
+        try TouchedPeople(people: [id], rights: [id]).publish(to: outbox, in: transaction)
+        return (school, id)
+    }
+
+    private func enterCurator(at school: UUID, in transaction: borrowing Transaction) throws -> UUID? {
         let number = try MadeNumber.next(in: transaction)
         let person = RosterPerson(number: number, name: curator, gender: gender)
         let written = try UpsertPeople(
             kind: "staff", school: school,
             entries: [.init(number: number, name: curator, gender: gender, fingerprint: person.fingerprint + "|")]
         ).run(in: transaction)
-        guard let id = written.ids[number] else { return (school, proposed) }
+        return written.ids[number]
+    }
+
+    private func giveRoles(to id: UUID, at school: UUID, in transaction: borrowing Transaction) throws {
         for role in isMunicipality ? Role.ofMunicipalities : Self.roles {
             try transaction.execute(
                 """
                 insert into role_held (id, person_id, school_id, role, source)
                 values (\(UUID.v7(at: now)), \(id), \(school), \(role.rawValue), 'appointment')
+                on conflict (person_id, school_id, role, class_id, subject) do update set ended = false, ended_by = null,
+                    source = 'appointment'
                 """)
             try Audit.note(.roleGiven, by: nil, about: id, school: school, detail: ["role": role.rawValue], at: now, in: transaction)
         }
-        try TouchedPeople(people: [id], rights: [id]).publish(to: outbox, in: transaction)
-        return (school, id)
     }
 }

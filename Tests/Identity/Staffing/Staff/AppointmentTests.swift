@@ -152,6 +152,36 @@ import Testing
 @Suite("A school begins", .database(School.migrations)) struct FoundSchoolTests {
     let school = School(database: TestDatabase.current.database)
 
+    @Test("A code that is taken founds nothing and gives nobody a role, unless a curator is added on purpose")
+    func takenCode() async throws {
+        let outbox = school.outbox
+        func found(_ name: String, by surname: String, code: String = "s5", addsCurator: Bool = false) async throws {
+            var founding = FoundSchool(
+                code: code, name: name, zone: .moscow, curator: PersonName(surname: surname, given: "Инна"), gender: .female, now: Date())
+            founding.addsCurator = addsCurator
+            _ = try await school.database.transaction { [founding] in try founding.run(in: $0, outbox) }
+        }
+        func curators() async throws -> [String] {
+            try await school.database.rows(
+                "select surname from role_held r join person p on p.id = r.person_id where role = 'curator' and not r.ended order by 1",
+                as: String.self)
+        }
+        try await found("Школа № 5", by: "Савина")
+        for addsCurator in [false, true] {
+            await #expect(throws: FoundSchool.Refusal.otherSchool("Школа № 5")) {
+                try await found("Лицей", by: "Орлова", addsCurator: addsCurator)
+            }
+        }
+        await #expect(throws: FoundSchool.Refusal.otherCurator) { try await found("Школа № 5", by: "Орлова") }
+        await #expect(throws: FoundSchool.Refusal.noSchool) { try await found("Лицей", by: "Орлова", code: "l", addsCurator: true) }
+        try await expectEqual(curators(), ["Савина"])
+
+        try await school.database.execute("update role_held set ended = true where role = 'curator'")
+        await #expect(throws: FoundSchool.Refusal.otherCurator) { try await found("Школа № 5", by: "Савина") }
+        for surname in ["Орлова", "Орлова", "Савина"] { try await found("Школа № 5", by: surname, addsCurator: true) }
+        try await expectEqual(curators(), ["Орлова", "Савина"])
+    }
+
     @Test("With one person, once, who may then name everybody, a director too; his invitation brings him in")
     func founded() async throws {
         let name = PersonName(surname: "Савина", given: "Инна", patronymic: "Петровна")
