@@ -25,6 +25,9 @@ public struct Table: Sendable {
         /// Returns a column's normalized value; the raw text if it is invalid, and empty if the column is absent.
         public subscript(_ column: String) -> String { values[column] ?? "" }
 
+        /// Whether the file has nothing for a column, so that a stored value is to stay. An empty cell is not lacking.
+        public func lacks(_ column: String) -> Bool { values[column] == nil }
+
         /// Why a column's value cannot be read; nil for a valid or an empty one.
         public func refusal(of column: String) -> Sentence? { refusals[column] }
 

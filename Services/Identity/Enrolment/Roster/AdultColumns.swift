@@ -86,7 +86,9 @@ enum AdultColumns: String, CaseIterable, Sendable {
             !name.full.contains(where: { $0.isNumber && $0 != "1" || "@;,()/".contains($0) })
         else { throw LineRefused("Write surname, name and patronymic of one adult here, and nothing else.", at: column) }
         if let why = row.refusal(of: key(.number)) { throw LineRefused(why, at: key(.number)) }
-        return try RosterPerson(number: row[key(.number)], name: name, in: row, gender: key(.gender), relation: relation(in: row))
+        var person = try RosterPerson(number: row[key(.number)], name: name, in: row, gender: key(.gender), relation: relation(in: row))
+        if !isWhole, row.lacks(key(.patronymic)) { person.lacking.insert(.patronymic) }
+        return person
     }
 
     func relation(in row: Table.Row) -> String { row[key(.relation)].isEmpty ? relation : row[key(.relation)] }

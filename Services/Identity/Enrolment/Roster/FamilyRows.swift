@@ -109,6 +109,7 @@ struct FamilyRows {
                 row, phone: adult.key(.phone), email: adult.key(.email), of: owner, orIn: isAlone ? Self.phoneColumns : [])
             var line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)
             (line.school, line.childsClass) = (row["school"], ClassName(row["class"]))
+            line.lacksRelation = line.relation.isEmpty && row.lacks(adult.key(.relation))
             guardians.append(Roster.Line(content: line, file: table.name, number: row.line, rows: names))
             if !row[adult.key(.surname)].isEmpty, !row[adult.key(.name)].isEmpty, row[adult.key(.name)] != person.name.full {
                 let why = Sentence("Surname and name are read from their own columns.")

@@ -57,7 +57,7 @@ struct ImportGuardians: Sendable {
             entries: firsts.filter { staff[$0.person.number] == nil }.map {
                 UpsertPeople.Entry(
                     number: $0.person.number, name: $0.person.name, gender: $0.person.gender,
-                    fingerprint: $0.person.fingerprint)
+                    fingerprint: $0.person.fingerprint, lacking: $0.person.lacking)
             }, scope: scope
         ).run(in: transaction)
         step.guesses += people.notes
@@ -111,18 +111,20 @@ struct ImportGuardians: Sendable {
             """,
             as: UUID.self)
         var primaried = Set(withPrimary)
-        var rows: [(guardian: UUID, child: UUID, relation: String, isPrimary: Bool)] = []
+        var rows: [(guardian: UUID, child: UUID, relation: String?, isPrimary: Bool)] = []
         var seen: Set<[UUID]> = []
         for (line, child) in good {
             // Two numbers may mean one account since it was merged (ID-29).
             guard let guardian = ids[line.person.number], seen.insert([guardian, child]).inserted else { continue }
-            rows.append((guardian, child, line.relation, primaried.insert(child).inserted))
+            rows.append((guardian, child, line.lacksRelation ? nil : line.relation, primaried.insert(child).inserted))
         }
         let granted = try transaction.rows(
             """
             insert into guardianship as g (guardian_id, child_id, relation, is_primary, topics, source)
-            select t.guardian, t.child, nullif(t.relation, ''), t.is_primary, \(Topic.allCases.map(\.rawValue))::text[],
-                   'roster'
+            select t.guardian, t.child,
+                   nullif(coalesce(t.relation, (
+                       select relation from guardianship where guardian_id = t.guardian and child_id = t.child)), ''),
+                   t.is_primary, \(Topic.allCases.map(\.rawValue))::text[], 'roster'
             from unnest(\(rows.map(\.guardian))::uuid[], \(rows.map(\.child))::uuid[],
                         \(rows.map(\.relation))::text[], \(rows.map(\.isPrimary))::boolean[])
                  as t (guardian, child, relation, is_primary)

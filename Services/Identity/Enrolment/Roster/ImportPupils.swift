@@ -38,7 +38,7 @@ struct ImportPupils: Sendable {
             entries.append(
                 UpsertPeople.Entry(
                     number: pupil.person.number, name: pupil.person.name, gender: pupil.person.gender,
-                    birthDate: pupil.birthDate, fingerprint: pupil.fingerprint))
+                    birthDate: pupil.birthDate, fingerprint: pupil.fingerprint, lacking: pupil.person.lacking))
         }
         guard !entries.isEmpty else { return step }
         let good = lines.map(\.content).filter { places[$0.person.number] != nil }

@@ -295,18 +295,19 @@ struct ImportSchools: Sendable {
                 step.report.badLines.append(line.refused("«%@» is the code of a municipality", school.code))
                 continue
             }
-            let says = "\(school.name)|\(school.zone.identifier)|\(school.modules.joined(separator: ";"))|"
+            let says = "\(school.name)|\(school.zone?.identifier ?? "")|\(school.modules?.joined(separator: ";") ?? "-")|"
                 + (school.allowsPasswordSigns.map { "\($0)" } ?? "") + (school.needsSecondFactor.map { "|\($0)" } ?? "")
             let proposed = UUID.v7()
             let changed = try transaction.first(
                 """
                 insert into school as s (id, code, name, time_zone, modules, password_signs, second_factor, roster_line,
                     has_chosen_second_step)
-                values (\(proposed), \(school.code), \(school.name), \(school.zone.identifier), \(school.modules),
+                values (\(proposed), \(school.code), \(school.name), \((school.zone ?? .moscow).identifier), \(school.modules ?? []),
                         coalesce(\(school.allowsPasswordSigns), true), coalesce(\(school.needsSecondFactor), \(requiresSecondStep)), \(says),
                         \(school.needsSecondFactor != nil))
-                on conflict (code) do update set name = excluded.name, time_zone = excluded.time_zone,
-                    modules = \(ConnectModules.listed), roster_line = excluded.roster_line, ended = false,
+                on conflict (code) do update set name = excluded.name, time_zone = coalesce(\(school.zone?.identifier), s.time_zone),
+                    modules = case when \(school.modules == nil) then s.modules else \(ConnectModules.listed) end,
+                    roster_line = excluded.roster_line, ended = false,
                     password_signs = coalesce(\(school.allowsPasswordSigns), s.password_signs),
                     has_chosen_second_step = s.has_chosen_second_step or excluded.has_chosen_second_step,
                     second_factor_narrow = s.second_factor and s.second_factor_narrow,

@@ -65,7 +65,7 @@ struct ImportStaff: Sendable {
             entries: firsts.map {
                 UpsertPeople.Entry(
                     number: $0.person.number, name: $0.person.name, gender: $0.person.gender, room: $0.room,
-                    fingerprint: $0.fingerprint)
+                    fingerprint: $0.fingerprint, lacking: $0.person.lacking)
             }, scope: scope
         ).run(in: transaction)
         step.guesses += people.notes

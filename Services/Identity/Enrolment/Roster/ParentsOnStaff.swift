@@ -68,7 +68,8 @@ struct ParentsOnStaff {
             where c.person_id = any(\(lacking)) and exists (select from guardianship g where g.guardian_id = c.person_id and not g.ended)
             """, as: UUID.self, String.self)
         let listed = Dictionary(rows) { $1 }.mapValues(RosterContact.init(fingerprint:))
-        return entries.map { person, contact in (person, RosterContact(phone: contact.phone ?? listed[person]?.phone, email: contact.email))
+        return entries.map { person, contact in
+            (person, listed[person]?.phone.map { RosterContact(phone: $0, email: contact.email) } ?? contact)
         }
     }
 

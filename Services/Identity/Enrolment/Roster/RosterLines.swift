@@ -6,8 +6,10 @@ import Tables
 struct SchoolLine: Equatable, Sendable {
     let code: String
     let name: String
-    let zone: SchoolZone
-    let modules: [String]
+    /// Nil where the line names none: a new school is then in Moscow's, and a known one keeps its own.
+    let zone: SchoolZone?
+    /// Nil where the file lacks the column; empty for all modules.
+    let modules: [String]?
     let allowsPasswordSigns: Bool?
     /// Whether staff who handle money or people need the second step.
     let needsSecondFactor: Bool?
@@ -15,11 +17,11 @@ struct SchoolLine: Equatable, Sendable {
     init(_ row: Table.Row) throws {
         code = try row.required("school")
         name = try row.required("name")
-        guard let zone = SchoolZone(row["time_zone"].isEmpty ? "Europe/Moscow" : row["time_zone"]) else {
+        zone = row["time_zone"].isEmpty ? nil : SchoolZone(row["time_zone"])
+        guard zone != nil || row["time_zone"].isEmpty else {
             throw LineRefused("This is no time zone: write it like Europe/Moscow.", at: "time_zone")
         }
-        self.zone = zone
-        modules = row["modules"].split(separator: ";").map(\.trimmed).filter { !$0.isEmpty }
+        modules = row.lacks("modules") ? nil : row["modules"].split(separator: ";").map(\.trimmed).filter { !$0.isEmpty }
         switch row["password_signs"].lowercased() {
         case "": allowsPasswordSigns = nil
         case "yes", "allowed", "да": allowsPasswordSigns = true
@@ -56,6 +58,13 @@ struct RosterPerson: Equatable, Sendable {
     let gender: Gender
     /// Whether the list leaves the gender to be told from the name.
     private(set) var isGenderGuessed = false
+    /// What the list has no column for. It is no part of who the person is.
+    var lacking: Set<UpsertPeople.Detail> = []
+
+    static func == (left: RosterPerson, right: RosterPerson) -> Bool {
+        left.number == right.number && left.name == right.name && left.gender == right.gender
+            && left.isGenderGuessed == right.isGenderGuessed
+    }
 
     init(number: String, name: PersonName, gender: Gender, isGenderGuessed: Bool = false) {
         self.isGenderGuessed = isGenderGuessed
@@ -74,6 +83,7 @@ struct RosterPerson: Equatable, Sendable {
             surname: row[other].isEmpty ? try row.required("surname") : row[other], given: try row.required("given_name"), patronymic: row["patronymic"])
         let relation: String = column == "guardian_number" ? row["relation"] : ""
         try self.init(number: row[column], name: name, in: row, gender: "gender", relation: relation, typed: typed)
+        if row.lacks("patronymic") { lacking.insert(.patronymic) }
     }
 
     /// - Parameters:
@@ -96,6 +106,7 @@ struct RosterPerson: Equatable, Sendable {
             }
             gender = told
             isGenderGuessed = typed == nil && byRelation != told
+            if isGenderGuessed, row.lacks(column) { lacking.insert(.gender) }
         default: throw LineRefused("Write f for a woman or a girl, m for a man or a boy.", at: column)
         }
     }
@@ -108,8 +119,15 @@ struct RosterPerson: Equatable, Sendable {
 struct RosterContact: Equatable, Sendable {
     let phone: String?
     let email: String?
+    /// Whether the list has no column for the phone, or for the e-mail address. The stored one then stays.
+    private(set) var lacksPhone: Bool = false
+    private(set) var lacksEmail: Bool = false
 
-    init(phone: String? = nil, email: String? = nil) {
+    static func == (left: RosterContact, right: RosterContact) -> Bool { left.phone == right.phone && left.email == right.email }
+
+    init(phone: String? = nil, email: String? = nil, lacksPhone: Bool = false, lacksEmail: Bool = false) {
+        self.lacksPhone = lacksPhone && phone == nil
+        self.lacksEmail = lacksEmail && email == nil
         self.phone = phone
         self.email = email
     }
@@ -140,6 +158,8 @@ struct RosterContact: Equatable, Sendable {
             }
             email = address.text
         }
+        lacksPhone = phone == nil && row.lacks(phoneColumn)
+        lacksEmail = row.lacks(emailColumn)
     }
 
     /// Phone and e-mail as people read them.
@@ -148,7 +168,9 @@ struct RosterContact: Equatable, Sendable {
     /// What two lines about one person say together; nil where they contradict each other.
     func joined(with other: RosterContact) -> RosterContact? {
         guard phone == nil || other.phone == nil || phone == other.phone, email == nil || other.email == nil || email == other.email else { return nil }
-        return RosterContact(phone: phone ?? other.phone, email: email ?? other.email)
+        return RosterContact(
+            phone: phone ?? other.phone, email: email ?? other.email, lacksPhone: lacksPhone && other.lacksPhone,
+            lacksEmail: lacksEmail && other.lacksEmail)
     }
 
     var fingerprint: String { "\(phone ?? "")|\(email ?? "")" }
@@ -242,6 +264,8 @@ struct GuardianLine: Equatable, Sendable {
     var childsClass: ClassName?
     var person: RosterPerson
     let relation: String
+    /// Whether the list has no column for the relation, so that the stored one stays.
+    var lacksRelation: Bool = false
     var contact: RosterContact
 
     init(child: Child, person: RosterPerson, relation: String, contact: RosterContact) {
@@ -259,6 +283,7 @@ struct GuardianLine: Equatable, Sendable {
         let owner: NamedPhones.Owner = NamedPhones.Owner(relation: row["relation"], gender: person.gender)
         self.init(child: child, person: person, relation: row["relation"], contact: try RosterContact(row, of: owner))
         (school, childsClass) = (row["school"], ClassName(row["class"]))
+        lacksRelation = row.lacks("relation")
     }
 
     /// By which two lines are known to say the same.
@@ -285,7 +310,8 @@ struct StaffLine: Equatable, Sendable {
     /// - Parameter mapped: the school's own roles for unknown posts, by `RoleTitle.key(of:)`.
     /// - Returns: a line for each role: schools write several posts into one cell, and the class that somebody leads beside them.
     static func read(_ row: Table.Row, mapped: [String: Role]) throws -> [StaffLine] {
-        let person = try RosterPerson(row, number: "staff_number")
+        var person = try RosterPerson(row, number: "staff_number")
+        if row.lacks("room") { person.lacking.insert(.room) }
         let contact = try RosterContact(row)
         let written = try row.required("role")
         let own = row["class"].isEmpty ? nil : try row.className("class")

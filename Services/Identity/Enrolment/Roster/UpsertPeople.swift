@@ -8,11 +8,13 @@ import Tables
 struct UpsertPeople {
     struct Entry {
         let number: String
-        let name: PersonName
-        let gender: Gender
+        var name: PersonName
+        var gender: Gender
         var birthDate: Day?
         var room = ""
-        let fingerprint: String
+        var fingerprint: String
+        /// What the list has no column for.
+        var lacking: Set<Detail> = []
     }
 
     /// Who came and who changed; everybody else was as the line says.
@@ -35,6 +37,10 @@ struct UpsertPeople {
     var scope: ImportScope?
 
     func run(in transaction: borrowing Transaction) throws -> Result {
+        try UpsertPeople(kind: kind, school: school, entries: completedEntries(in: transaction), scope: scope).write(in: transaction)
+    }
+
+    private func write(in transaction: borrowing Transaction) throws -> Result {
         let proposed = entries.map { _ in UUID.v7() }
         try transaction.execute(
             """
@@ -109,10 +115,16 @@ struct UpsertContacts {
             try transaction.rows(
                 """
                 insert into contact as c (person_id, phone, email, email_from_school, roster_line)
-                select t.id, nullif(t.phone, ''), nullif(t.email, ''), t.email <> '', t.line
+                select t.id, case when t.lacks_phone then known.phone else nullif(t.phone, '') end,
+                    case when t.lacks_email then known.email else nullif(t.email, '') end,
+                    case when t.lacks_email then coalesce(known.email_from_school, false) else t.email <> '' end,
+                    concat(case when t.lacks_phone then split_part(known.roster_line, '|', 1) else t.phone end, '|',
+                        case when t.lacks_email then split_part(known.roster_line, '|', 2) else t.email end)
                 from unnest(\(entries.map(\.person))::uuid[], \(entries.map { $0.contact.phone ?? "" })::text[],
                             \(entries.map { $0.contact.email ?? "" })::text[],
-                            \(entries.map(\.contact.fingerprint))::text[]) as t (id, phone, email, line)
+                            \(entries.map(\.contact.lacksPhone))::boolean[], \(entries.map(\.contact.lacksEmail))::boolean[])
+                    as t (id, phone, email, lacks_phone, lacks_email)
+                left join lateral (select * from contact where person_id = t.id offset 0) known on true
                 on conflict (person_id) do update set phone = excluded.phone, email = excluded.email,
                     email_from_school = excluded.email_from_school,
                     email_confirmed = c.email_confirmed and c.email is not distinct from excluded.email,
