@@ -36,7 +36,9 @@ create table directory_school (
     -- The `SchoolBuilding`s of the school as JSON; null for a school with one building.
     buildings jsonb,
     -- When this service learned that the school's time zone had changed. Pages then drop the zones that they remember.
-    zone_changed_at timestamptz
+    zone_changed_at timestamptz,
+    -- The word by which lists and commands name the school; null from an older Identity.
+    code text
 );
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;

@@ -91,7 +91,7 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(SchoolChanged.self, revision: 4) { try PeopleFacts.schools(.page($0), in: $1) },
+        .of(SchoolChanged.self, revision: 5) { try PeopleFacts.schools(.page($0), in: $1) },
         .of(ClassChanged.self) { try PeopleFacts.classes(.page($0), in: $1) },
         .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page($0), in: $1) },
         .of(PupilChanged.self, revision: 3) { try PeopleFacts.pupils(.page($0), in: $1) },

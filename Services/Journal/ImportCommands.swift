@@ -13,8 +13,7 @@ struct ListOptions: ParsableArguments {
     @Argument(help: "The file.")
     var file: String
 
-    @Option(help: "The school's name; may be left out when there is only one.")
-    var school: String?
+    @OptionGroup var school: SchoolOption
 
     func table(_ kind: TableKind) throws -> NamedRows { try NamedRows(contentsOfFile: file, as: kind) }
 
@@ -23,13 +22,15 @@ struct ListOptions: ParsableArguments {
         announce: Bool = true, _ body: @escaping @Sendable (Parts, UUID, borrowing Transaction) throws -> ImportReport
     ) async throws {
         let report = try await withParts(of: JournalService.self, options) { [school] parts in
+            // Under an older Identity nobody can tell whether a word is the code of the only school.
+            let only: UUID? = try await parts.database.read { try SchoolChoice(in: $0).onlyOneWithoutCode }
+            let id: UUID = if let only { only } else { try await school.chosen(in: parts.database) }
             let (report, told) = try await parts.database.transaction { tx in
                 // A year's lessons are put together for longer than a page may leave the server waiting.
                 try tx.execute("set local idle_in_transaction_session_timeout = '10min'")
-                let school = try ListedSchool.find(school, in: tx)
-                let report = try body(parts, school.id, tx)
+                let report = try body(parts, id, tx)
                 try GroupStates.tell(in: tx, outbox: parts.outbox)
-                let told = announce ? try AnnounceClassDays(school: school.id).run(at: Date(), in: tx, outbox: parts.outbox) : 0
+                let told = announce ? try AnnounceClassDays(school: id).run(at: Date(), in: tx, outbox: parts.outbox) : 0
                 return (report, told)
             }
             print(report.text)

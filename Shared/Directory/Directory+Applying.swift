@@ -34,18 +34,19 @@ extension Directory {
         try tx.execute(
             """
             insert into directory_school as t (
-                id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings)
+                id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code)
             select id, name, time_zone, array(select jsonb_array_elements_text(modules)), contacts, ended, epoch,
-                version, told_at, is_municipality, municipality_id, nullif(buildings, '[]')
+                version, told_at, is_municipality, municipality_id, nullif(buildings, '[]'), code
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
                 \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
                 \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
                 \(events.map { $0.isMunicipality ?? false }), \(events.map(\.municipalityID)),
-                \(events.map { JSON($0.buildings ?? []) })
-            ) as s (id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings)
+                \(events.map { JSON($0.buildings ?? []) }), \(events.map(\.code))
+            ) as s (
+                id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code)
             on conflict (id) do update set
-                name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules,
+                name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules, code = coalesce(excluded.code, t.code),
                 is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id, buildings = excluded.buildings,
                 zone_changed_at = case when t.time_zone = excluded.time_zone then t.zone_changed_at else clock_timestamp() end,
                 contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,

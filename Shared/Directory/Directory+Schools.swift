@@ -81,10 +81,6 @@ extension Directory {
     /// One school or municipality; also one that has ended.
     public static func school(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolRecord? { try anySchool(id, in: tx)?.record }
 
-    public static func school(named name: String, in tx: borrowing Transaction) throws -> SchoolRecord? {
-        try schools(where: "name = \(name) and not ended and not is_municipality", tx.memory(Recalled.self), in: tx).first
-    }
-
     /// Returns these schools or municipalities, sorted by name; without ids, all current schools and no municipality.
     public static func schools(_ ids: [UUID]? = nil, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         guard let ids = ids?.withoutRepeats.sorted() else {

@@ -33,7 +33,7 @@ public enum DirectoryParts {
     ) -> Hearing {
         var subscriptions: [Subscription] = [
             state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) }
-                .needing(revision: 4),
+                .needing(revision: 5),
             state(SchoolDaysChanged.self, table: "directory_school_days") { told, tx, outbox in
                 try daysChanged(try Directory.apply(told, in: tx), tx, outbox)
             }.needing(revision: 2),

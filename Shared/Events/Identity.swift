@@ -79,6 +79,8 @@ public struct SchoolChanged: VersionedEvent {
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
     public let name: String
+    /// The word by which lists and commands name the school; nil from an older publisher.
+    public let code: String?
     /// IANA name, “Europe/Moscow”.
     public let timeZone: String
     /// Connected modules: meals, access, journal, notices …
@@ -98,8 +100,9 @@ public struct SchoolChanged: VersionedEvent {
     public init(
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
         contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
-        buildings: [SchoolBuilding]? = nil, ended: Bool = false
+        buildings: [SchoolBuilding]? = nil, code: String? = nil, ended: Bool = false
     ) {
+        self.code = code
         self.schoolID = schoolID
         self.version = version
         self.name = name
@@ -125,7 +128,7 @@ public struct SchoolChanged: VersionedEvent {
             buildings: [
                 SchoolBuilding(id: Example.school, name: "Основное здание"),
                 SchoolBuilding(id: Example.building, name: "Начальная школа", classIDs: [Example.otherClass]),
-            ], ended: false)
+            ], code: "g7", ended: false)
     }
 }
 

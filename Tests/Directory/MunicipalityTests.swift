@@ -76,7 +76,7 @@ import Testing
             }
             expect(all.map(\.registerID) == [register] && inside == (register == town ? all : []), "version \(version)")
         }
-        try await expect(database.read { try Directory.school(named: "Район", in: $0) } == nil)
+        await #expect(throws: SchoolChoice.Refusal.self) { try await database.read { try SchoolChoice(in: $0).school("Район") } }
         try await expectEqual(database.read { try Directory.school(town, in: $0)?.isMunicipality }, true)
     }
 }

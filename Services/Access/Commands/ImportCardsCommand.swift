@@ -13,7 +13,7 @@ struct ImportCardsCommand: AsyncParsableCommand {
 
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The list.") var file: String
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
     @OptionGroup var cards: CardFormatOptions
     @Flag(help: "Return when no line waits for its person any more.") var wait = false
     @Option(help: "How long to wait, in seconds.") var waitSeconds = 120
@@ -21,9 +21,9 @@ struct ImportCardsCommand: AsyncParsableCommand {
     func run() async throws {
         let format = cards.format()
         let table = try CardList.read(file, format: format)
-        let (name, wait, limit) = (school, wait, waitSeconds)
+        let (school, wait, limit) = (school, wait, waitSeconds)
         let report = try await withParts(of: AccessService.self, options) { parts in
-            let id = try await chosenSchool(name, parts.database)
+            let id = try await school.chosen(in: parts.database)
             let outbox = parts.outbox
             var report = try await parts.database.transaction {
                 try ImportCards(table, school: id, format: format).run(in: $0, outbox: outbox)

@@ -18,7 +18,7 @@ struct ImportLogCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The log.") var file: String
     @Option(help: "The device it comes from, as registered.") var device: String
-    @Option(help: "The school's name; needed where several have a device of this name.") var school: String?
+    @OptionGroup var school: SchoolOption
     @Option(help: "user,person_number: who the terminal's users are.") var users: String
     @Option(help: "Days to add to every date; an old log can be shown as a recent one.") var moveDays = 0
     @Option(help: "Leave out marks before this day (after moving).") var since: String?
@@ -32,7 +32,7 @@ struct ImportLogCommand: AsyncParsableCommand {
         log.last = until.flatMap { Day($0) } ?? log.last
         let (wanted, school) = (log, school)
         let done = try await withParts(of: AccessService.self, options) { parts in
-            let id = school == nil ? nil : try await chosenSchool(school, parts.database)
+            let id = try await school.named(in: parts.database)
             return try await wanted.run(parts.database, parts.outbox, at: Date(), school: id)
         }
         guard let done else { throw ValidationError("there is no device «\(device)»: register it first") }

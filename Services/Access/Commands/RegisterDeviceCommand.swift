@@ -16,7 +16,7 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
     @Option(help: "Its name within the school: small Latin letters, digits, hyphens.") var name: String
     @Option(help: "Where it stands, as people say it.") var place: String
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
     @Option(help: "The name of its building; the main one if left out.") var building: String?
     @Option(help: "entered or left, if there is only one way through it.") var direction: String?
     @Option(help: "own (our JSON over MQTT or AMQP), ironlogic, sigur or zkteco.") var make = DeviceMake.own
@@ -44,7 +44,7 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
         let way = direction.flatMap(Direction.init(rawValue:))
         if direction != nil, way == nil { throw ValidationError("--direction is entered or left") }
         try await withParts(of: AccessService.self, options) { parts in
-            let id = try await chosenSchool(school, parts.database)
+            let id = try await school.chosen(in: parts.database)
             let known: [SchoolBuilding] = try await parts.database.read { try Directory.school(id, in: $0)?.buildings ?? [] }
             let chosen: UUID? = known.first { $0.name.lowercased() == building?.lowercased() }?.id
             if let building, chosen == nil {

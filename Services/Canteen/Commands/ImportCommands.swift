@@ -13,14 +13,14 @@ struct ImportMenuCommand: AsyncParsableCommand {
 
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The list.") var file: String
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
     @Option(help: "Days to add to every date.") var moveDays = 0
 
     func run() async throws {
         let table = try TitledMenu.rows(try TableFile.bytes(atPath: file), name: URL(filePath: file).lastPathComponent)
-        let (name, days) = (school, moveDays)
+        let (school, days) = (school, moveDays)
         let (report, account) = try await withParts(of: CanteenService.self, options) { parts in
-            let menu = ImportMenu(table, school: try await chosenSchool(name, parts.database), movedBy: days)
+            let menu = ImportMenu(table, school: try await school.chosen(in: parts.database), movedBy: days)
             let outbox = parts.outbox
             return (try await parts.database.transaction { try menu.run(in: $0, outbox: outbox) }, menu.account)
         }
@@ -37,13 +37,13 @@ struct ImportProductsCommand: AsyncParsableCommand {
 
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The list.") var file: String
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
 
     func run() async throws {
         let table = try NamedRows(contentsOfFile: file, as: MenuLists.products)
-        let name = school
+        let school = school
         let ((changed, bad), account) = try await withParts(of: CanteenService.self, options) { parts in
-            let list = ImportProducts(table, school: try await chosenSchool(name, parts.database))
+            let list = ImportProducts(table, school: try await school.chosen(in: parts.database))
             return (try await parts.database.transaction { try list.run(in: $0) }, list.account)
         }
         print("\(changed) products new or changed, \(bad.count) bad lines")

@@ -11,12 +11,12 @@ struct RegisterTillCommand: AsyncParsableCommand {
 
     @OptionGroup var options: ServiceOptions
     @Option(help: "What families read: Касса 1.") var name: String
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
 
     func run() async throws {
         let (name, school) = (name, school)
         let key = try await withParts(of: CanteenService.self, options) { parts in
-            let id = try await chosenSchool(school, parts.database)
+            let id = try await school.chosen(in: parts.database)
             let outbox = parts.outbox
             return try await explained(name) {
                 try await parts.database.transaction { try RegisterTill(school: id, name: name).run(in: $0, outbox: outbox) }
@@ -40,12 +40,12 @@ struct ListTillsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(commandName: "list", abstract: "Say which tills work, by id and name.")
 
     @OptionGroup var options: ServiceOptions
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
 
     func run() async throws {
         let school = school
         let tills = try await withParts(of: CanteenService.self, options) { parts in
-            let id = try await chosenSchool(school, parts.database)
+            let id = try await school.chosen(in: parts.database)
             return try await parts.database.read { try Till.all(of: id, in: $0) }
         }
         for till in tills { print(till.id.text, "«\(till.name)»", separator: "  ") }
@@ -60,7 +60,7 @@ struct RenameTillCommand: AsyncParsableCommand {
     @Argument(help: "Its name or its id.") var till: String
     @Option(name: .customLong("to"), help: "What families read from now on.") var name: String
     @OptionGroup var options: ServiceOptions
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
 
     func run() async throws {
         let (till, name, school) = (till, name, school)
@@ -82,7 +82,7 @@ struct EndTillCommand: AsyncParsableCommand {
 
     @Argument(help: "Its name or its id.") var till: String
     @OptionGroup var options: ServiceOptions
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
 
     func run() async throws {
         let (till, school) = (till, school)
@@ -100,8 +100,8 @@ struct EndTillCommand: AsyncParsableCommand {
 /// The working till of a name or id.
 ///
 /// - Throws: a sentence for the operator when there is none, or several have the name.
-private func chosenTill(_ text: String, _ school: String?, _ database: Database) async throws -> UUID {
-    let schoolID = try await chosenSchool(school, database)
+private func chosenTill(_ text: String, _ school: SchoolOption, _ database: Database) async throws -> UUID {
+    let schoolID = try await school.chosen(in: database)
     let found = try await database.read { try Till.all(of: schoolID, in: $0) }.filter { $0.name == text || $0.id.text == text.lowercased() }
     guard let till = found.first else { throw ValidationError("no till that works is called «\(text)».") }
     guard found.count == 1 else { throw ValidationError("several tills are called «\(text)»: name one by its id (tills list).") }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -19,8 +20,7 @@ struct InviteCommand: AsyncParsableCommand {
     @Flag(help: "Codes for the school's staff instead of a class.")
     var staff = false
 
-    @Option(help: "The school's code in the roster; needed where there are several.")
-    var school: String?
+    @OptionGroup var school: SchoolOption
 
     @Flag(help: "Print JSON.")
     var json = false
@@ -41,18 +41,22 @@ struct InviteCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let (code, wanted, staff) = (school, className, staff)
+        let (code, wanted, staff) = (school.typed, className, staff)
         let issued = try await withParts(of: IdentityService.self, options) { parts in
             let circle = try await parts.database.read { transaction -> IssueInvitations.Circle in
-                let schools = try transaction.rows(
-                    "select id, code from school where not ended and (not is_municipality or code = \(code)) order by code", as: UUID.self, String.self)
-                guard let school = code == nil && schools.count == 1 ? schools[0] : schools.first(where: { $0.1 == code })
-                else { throw ValidationError("Schools here: \(schools.map(\.1).joined(separator: ", ")). Give --school.") }
-                if staff { return .staff(school: school.0) }
+                let schools: SQL =
+                    "select id, code, name from school where not ended and (not is_municipality or code = \(code)) order by code"
+                let school: UUID
+                do {
+                    school = try SchoolChoice(among: schools, in: transaction).school(code)
+                } catch let refusal as SchoolChoice.Refusal {
+                    throw ValidationError(refusal.description)
+                }
+                if staff { return .staff(school: school) }
                 guard let name = wanted.flatMap({ ClassName($0) }),
                     let id = try transaction.first(
                         """
-                        select id from class where school_id = \(school.0) and grade = \(name.grade)
+                        select id from class where school_id = \(school) and grade = \(name.grade)
                             and letter = \(name.letter) and not ended
                         """,
                         as: UUID.self)

@@ -15,7 +15,7 @@ struct ImportRegisterCommand: AsyncParsableCommand {
     @Argument(help: "The register.", completion: .file()) var file: String
     @Option(help: "A day that it speaks of though nothing was paid on it, as 2026-11-20.") var day: [String] = []
     @Flag(help: "Put payments that never came by themselves on their accounts, as of banks that send registers only.") var credit = false
-    @Option(help: "Name of the school whose accountant gets the payments with unclear accounts.") var school: String?
+    @OptionGroup var school: SchoolOption
     @OptionGroup var options: ServiceOptions
 
     func run() async throws {
@@ -33,7 +33,7 @@ struct ImportRegisterCommand: AsyncParsableCommand {
             guard let partner = try await parts.database.read({ try $0.partners().first { $0.name == partner } }) else {
                 throw ValidationError("no partner is called «\(partner)».")
             }
-            let bringer = RegisterBringer(school: try await school == nil ? nil : chosenSchool(school, parts.database))
+            let bringer = RegisterBringer(school: try await school.named(in: parts.database))
             let unplaced = try await parts.database.transaction { tx -> Int? in
                 try register.bring(of: partner, file: name, days: days, by: bringer, in: tx, at: Date())
                 return try tx.first(

@@ -10,7 +10,7 @@ struct SetCardTermsCommand: AsyncParsableCommand {
         commandName: "set-card-terms", abstract: "Say how a school takes bank cards: whether, at which fee, with receipts or without.",
         discussion: "What is not given goes back to its default: open, no fee, no receipts.")
 
-    @Option(help: "Name of the school, where there are several.") var school: String?
+    @OptionGroup var school: SchoolOption
     @Flag(help: "Cards are not taken.") var closed = false
     @Option(help: "What the payer adds, in percent, as 1,5. A seller may not ask for it.") var fee = "0"
     @Flag(help: "Receipts by 54-ФЗ are made by the acquirer.") var receipts = false
@@ -46,7 +46,7 @@ struct SetCardTermsCommand: AsyncParsableCommand {
     func run() async throws {
         let terms = try terms()
         try await withParts(of: LedgerService.self, options) { parts in
-            let school = try await chosenSchool(school, parts.database)
+            let school = try await school.chosen(in: parts.database)
             try await parts.database.transaction { try $0.set(terms, of: school, at: Date()) }
         }
         if terms.fee > 0 {
@@ -66,7 +66,7 @@ struct SetBankDetailsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set-bank-details", abstract: "Say where banks send money for a school's accounts: payment codes need it.")
 
-    @Option(help: "Name of the school, where there are several.") var school: String?
+    @OptionGroup var school: SchoolOption
     @Option(help: "Who is paid, up to 160 characters.") var payee: String
     @Option(help: "The payee's account at the bank, 20 digits.") var account: String
     @Option(help: "Name of the bank, up to 45 characters.") var bank: String
@@ -101,7 +101,7 @@ struct SetBankDetailsCommand: AsyncParsableCommand {
     func run() async throws {
         let details = try details()
         try await withParts(of: LedgerService.self, options) { parts in
-            let school = try await chosenSchool(school, parts.database)
+            let school = try await school.chosen(in: parts.database)
             try await parts.database.transaction { try $0.set(details, of: school, parts.outbox, at: Date()) }
         }
         // Scripts of released versions may name such an account, so it is stored all the same.

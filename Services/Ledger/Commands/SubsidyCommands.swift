@@ -102,19 +102,14 @@ struct ImportCalendarCommand: AsyncParsableCommand {
 
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The list.") var file: String
-    @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var school: SchoolOption
 
     func run() async throws {
         let table = try NamedRows(contentsOfFile: file, as: LedgerLists.calendar)
-        let name = school
+        let school = school
         let (count, bad) = try await withParts(of: LedgerService.self, options) { parts in
-            let outcome = try await parts.database.transaction { tx -> (days: Int, bad: [String]) in
-                let schools = try Directory.schools(in: tx).filter { name == nil || $0.name == name }
-                guard schools.count == 1, let school = schools.first else {
-                    throw ValidationError("Name the school with --school: \(schools.count) schools are meant.")
-                }
-                return try tx.remember(calendar: table, of: school.id)
-            }
+            let id: UUID = try await school.chosen(in: parts.database)
+            let outcome = try await parts.database.transaction { try $0.remember(calendar: table, of: id) }
             try await ReviewSubsidies.run(parts.database, at: Date())
             return outcome
         }

@@ -26,7 +26,7 @@ enum PeopleFacts {
     static func schools(_ which: Which, in transaction: borrowing Transaction) throws -> [SchoolChanged] {
         try transaction.records(
             """
-            select id, version, name, time_zone, modules, contacts, is_municipality, municipality_id, ended,
+            select id, version, name, code, time_zone, modules, contacts, is_municipality, municipality_id, ended,
                 coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording,
                 \(SchoolBuildings.ofSchool) as buildings
             from school
@@ -41,7 +41,7 @@ enum PeopleFacts {
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
                 isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], letterhead: letterhead,
-                buildings: buildings.count > 1 ? buildings : nil, ended: row["ended"])
+                buildings: buildings.count > 1 ? buildings : nil, code: row["code"], ended: row["ended"])
         }
     }
 

@@ -57,23 +57,6 @@ package struct ImportReport: Sendable, Equatable {
     }
 }
 
-/// The school that a list is about.
-package enum ListedSchool {
-    struct Unknown: Error, CustomStringConvertible {
-        let description: String
-    }
-
-    /// - Parameter name: the school's name or identifier; nil, or any other word, when there is only one school.
-    package static func find(_ name: String?, in transaction: borrowing Transaction) throws -> SchoolRecord {
-        let all = try Directory.schools(in: transaction)
-        if let name, let found = all.first(where: { $0.name == name || $0.id.text == name.lowercased() }) { return found }
-        if all.count == 1, let only = all.first { return only }
-        let names = all.map(\.name).joined(separator: ", ")
-        if all.isEmpty { throw Unknown(description: "no school is known yet: import the roster into Identity first") }
-        throw Unknown(description: "name the school with --school; there are: \(names)")
-    }
-}
-
 /// Somebody of the staff as a list names him.
 enum ListedStaff {
     /// By his number, also where a spreadsheet has dropped the zeros in front and nobody else can be meant.

@@ -188,7 +188,9 @@ import Testing
             try await expectEqual(school.stoppedAddresses(), Array(written[4...]))
         }
         func reopen(_ name: String?, _ domain: String? = nil) async throws -> Int {
-            try await city.database.transaction { try ReopenAddressesCommand.reopen(at: name, domain: domain, now: now, in: $0) }
+            try await city.database.transaction { tx in
+                try ReopenAddressesCommand.reopen(at: SchoolChoice(in: tx).school(name), domain: domain, now: now, in: tx)
+            }
         }
         for name in [nil, "Школа 3"] { await #expect(throws: (any Error).self) { try await reopen(name) } }
         try await expectEqual(reopen("Школа 1"), 0)
