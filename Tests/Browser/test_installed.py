@@ -73,6 +73,8 @@ def test_the_offline_pages_of_a_lost_child_go_at_the_next_visit(visitor, guardia
         return any(child.id in path for path in phone.page.evaluate(KEPT))
 
     assert is_kept(lost)
+    # An open home page reloads itself when the rights end, which would break off the visit below.
+    phone.go("/identity/profile")
     rights = f"/identity/people/{lost.id}/parents/{parent.id}/rights"
     demo.send(office, rights, {"from": str(demo.today), "document": "court", "number": "2-1", "dated": str(demo.today)})
     for service in ("journal", "notifier"):

@@ -75,7 +75,7 @@ import Testing
             ]
             for (reader, address) in watching {
                 let page = try await school.page(as: reader, address)
-                expect(page.lowercased().contains("запрещено") && !page.contains("2-77"), "\(address)")
+                expect(page.lowercased().contains("запрещено") && !page.contains("2-77/27"), "\(address)")
             }
             try await expect(!school.page(as: "FAR", "/access/schools/\(school.id("other").text)/early-leave").contains("Агеев"))
 

@@ -65,7 +65,7 @@ struct RightsSchool: Sendable {
         try await portal.six.member(service).database.rows(query, as: type)
     }
 
-    func courtPaper(from: Day) -> [String: String] { ["from": from.iso, "document": "court", "number": "2-77", "dated": today.iso] }
+    func courtPaper(from: Day) -> [String: String] { ["from": from.iso, "document": "court", "number": "2-77/27", "dated": today.iso] }
 
     func endFathersRights() async throws { try await send(as: "HEAD", "\(fathersPage)/rights", courtPaper(from: today)) }
 
