@@ -206,7 +206,9 @@ import Testing
             if let teaching { _ = try TakeRole(roleID: teaching, by: curator, now: now).run(in: transaction, outbox) }
         }
         for (index, id) in ids.enumerated() {
-            try await database.transaction { try RequestDeletion(personID: id, by: index == 0 ? ids[1] : id, now: now).run(in: $0) }
+            // The guardian is erased before the child whose erasure he has asked for.
+            let request = RequestDeletion(personID: id, by: index == 0 ? ids[1] : id, now: index == 1 ? now - 0.5 : now)
+            try await database.transaction { try request.run(in: $0) }
         }
         // Not a day too early.
         try await expectEqual(CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term - 1)).run(database, outbox), 0)
