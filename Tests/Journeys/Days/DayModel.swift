@@ -163,6 +163,8 @@ struct DayModel: Sendable {
         let evening: Moment = Self.evening(of: day)
         let own: [Int] = classes(of: pupil, on: day, at: evening)
         let starts: [Int] = own.flatMap { hours(of: pupil, in: $0, on: day, at: evening) }.map(\.minutes.lowerBound)
+        // The home page has a leaver's last day only if something shows that he was at school.
+        guard listed(pupil, on: day, at: evening) != nil || passesGate(pupil, on: day) else { return [] }
         return own.isEmpty ? [] : [.home(pupil: pupil, day: day, lessons: starts)]
     }
 

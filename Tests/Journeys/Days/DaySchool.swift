@@ -124,7 +124,7 @@ struct DaySchool: Sendable {
             ]
             expectEqual(reports.flatMap(\.bad), [])
             let groups: [UUID] = try tx.rows("select id from study_group where kind = 'subgroup' order by title", as: UUID.self)
-            if let home = plan.divided?.schoolClass { _ = try GroupPeople.join(pupils[home * 2], groups[1], from: monday, in: tx) }
+            if let home = plan.divided?.schoolClass { _ = try GroupPeople.join(pupils[home * 2], groups[1], from: monday - 7, in: tx) }
             try GroupStates.changed(Set(groups), in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
         }
