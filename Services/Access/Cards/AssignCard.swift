@@ -13,6 +13,8 @@ struct AssignCard {
     let kind: Carrier
     /// Whether a card that was blocked opens again by it: a list says whose a card is, not that it was found.
     var opensAgain = true
+    /// Whether a card that the person has already keeps its kind, as it does by a list without that column.
+    var keepsKind: Bool = false
 
     /// Why a card was not given.
     enum Refused: Error, Equatable {
@@ -43,18 +45,19 @@ struct AssignCard {
             let opens = opensAgain && own.status != .active
             guard isLonger || opens else { return .unchanged(own.id) }
             try save(
-                own.id, isLonger ? number : own.number, opens ? .active : own.status, version: own.version + 1, in: transaction,
-                outbox: outbox)
+                own.id, isLonger ? number : own.number, opens ? .active : own.status, kind: keepsKind ? own.kind : kind,
+                version: own.version + 1, in: transaction, outbox: outbox)
             return .assigned(own.id)
         }
         guard alike.isEmpty else { throw Refused.belongsToSomebodyElse }
         let id = UUID.v7()
-        try save(id, number, .active, version: 1, in: transaction, outbox: outbox)
+        try save(id, number, .active, kind: kind, version: 1, in: transaction, outbox: outbox)
         return .assigned(id)
     }
 
     private func save(
-        _ id: UUID, _ number: CardNumber, _ status: CardStatus, version: Int64, in transaction: borrowing Transaction, outbox: Outbox
+        _ id: UUID, _ number: CardNumber, _ status: CardStatus, kind: Carrier, version: Int64, in transaction: borrowing Transaction,
+        outbox: Outbox
     ) throws {
         try transaction.execute(
             """

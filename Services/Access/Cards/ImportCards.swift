@@ -25,6 +25,8 @@ struct ImportCards {
         let number: CardNumber
         /// As it stands in the list.
         let written: String
+        /// Whether the list has no column for the kind.
+        var lacksKind: Bool = false
     }
 
     /// A line that cannot be used.
@@ -81,7 +83,7 @@ struct ImportCards {
             let isPlain = CardFormat().read(row["number"])?.matches(number) == true
             return Line(
                 row: row.line, whose: person.isEmpty ? .name(name, ClassName(row["class"])) : .number(person), kind: kind,
-                number: number, written: isPlain ? row["number"] : "0x" + number.text)
+                number: number, written: isPlain ? row["number"] : "0x" + number.text, lacksKind: row.lacks("kind"))
         } catch {
             if case .notANumber = error, format.notation != nil {
                 throw Refused(why: Sentence("The number is not written in the way that was chosen for the list."))
@@ -123,9 +125,10 @@ struct ImportCards {
                 continue
             }
             do {
-                switch try AssignCard(person: person, number: line.number, written: line.written, kind: line.kind, opensAgain: false)
-                    .run(in: transaction, outbox: outbox)
-                {
+                let assign: AssignCard = AssignCard(
+                    person: person, number: line.number, written: line.written, kind: line.kind, opensAgain: false,
+                    keepsKind: line.lacksKind)
+                switch try assign.run(in: transaction, outbox: outbox) {
                 case .assigned: report.assigned += 1
                 case .unchanged: report.unchanged += 1
                 }

@@ -38,8 +38,11 @@ struct ImportMenu {
     let bad: [BadLine]
     /// The cells that are stored nowhere although their rows are not refused, and what was guessed.
     let account: CellAccount
+    /// The keys of the columns about a dish that the file does not have.
+    private let lacking: Set<String>
 
-    private init(school: UUID, days: [Day: [PublishedMeal]], bad: [BadLine], account: CellAccount) {
+    private init(school: UUID, days: [Day: [PublishedMeal]], bad: [BadLine], account: CellAccount, lacking: Set<String>) {
+        self.lacking = lacking
         self.school = school
         self.days = days
         self.bad = bad
@@ -52,7 +55,36 @@ struct ImportMenu {
         for (day, meals) in days.sorted(by: { $0.key < $1.key }) where day < first {
             account.skip(Self.place(day), cells: meals.flatMap(\.dishes).map(\.name), why: Sentence("The day is over; its menu stays as it was."))
         }
-        return ImportMenu(school: school, days: days.filter { $0.key >= first }, bad: bad, account: account)
+        return ImportMenu(school: school, days: days.filter { $0.key >= first }, bad: bad, account: account, lacking: lacking)
+    }
+
+    /// Returns the menus with the stored values in place of the columns that the file lacks.
+    func completed(in transaction: borrowing Transaction) throws -> ImportMenu {
+        guard !lacking.isEmpty else { return self }
+        var whole: [Day: [PublishedMeal]] = [:]
+        for (day, meals) in days {
+            let stored: [PublishedMeal] = try MenuOfDay.meals(school: school, day: day, in: transaction)
+            whole[day] = meals.map { completed($0, from: stored) }
+        }
+        return ImportMenu(school: school, days: whole, bad: bad, account: account, lacking: [])
+    }
+
+    /// A dish is the stored one if it is the only one of its name in the same meal, ration and shift.
+    private func completed(_ listed: PublishedMeal, from stored: [PublishedMeal]) -> PublishedMeal {
+        guard let before = stored.first(where: { $0.kind == listed.kind && $0.ration == listed.ration && $0.shift == listed.shift })
+        else { return listed }
+        var meal: PublishedMeal = listed
+        meal.dishes = listed.dishes.map { (dish: PublishedDish) -> PublishedDish in
+            let namesakes: [PublishedDish] = before.dishes.filter { $0.name == dish.name }
+            guard namesakes.count == 1, let old = namesakes.first else { return dish }
+            func source(_ column: String) -> PublishedDish { lacking.contains(column) ? old : dish }
+            return PublishedDish(
+                name: dish.name, yieldGrams: source("yield_g").yieldGrams, kilocalories: source("kcal").kilocalories,
+                protein: source("protein_g").protein, fat: source("fat_g").fat, carbohydrates: source("carbs_g").carbohydrates,
+                recipe: source("recipe_no").recipe, price: dish.price, allergens: source("allergens").allergens,
+                section: source("section").section)
+        }
+        return meal
     }
 
     private static func place(_ day: Day) -> Sentence { Sentence("The menu of %@", CellValue.day.shown(day.iso)) }
@@ -60,6 +92,7 @@ struct ImportMenu {
     /// - Parameter shift: days to add to every date, so that a menu of last spring can be served again.
     init(_ table: NamedRows, school: UUID, movedBy shift: Int = 0) {
         self.school = school
+        lacking = Set(MenuLists.ofDish.filter { key in table.rows.allSatisfy { $0.lacks(key) } })
         var days: [Day: [DraftMeal]] = [:]
         var account = table.account
         var bad = table.damage.map { BadLine(line: $0.line, why: $0.why) }
@@ -142,8 +175,10 @@ struct ImportMenu {
 
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Report {
         var report = Report(bad: bad)
-        for (day, meals) in days.sorted(by: { $0.key < $1.key }) {
-            if try MenuOfDay.meals(school: school, day: day, in: transaction) == meals {
+        for (day, listed) in days.sorted(by: { $0.key < $1.key }) {
+            let stored: [PublishedMeal] = try MenuOfDay.meals(school: school, day: day, in: transaction)
+            let meals: [PublishedMeal] = listed.map { completed($0, from: stored) }
+            if stored == meals {
                 report.unchangedDays += 1
                 continue
             }

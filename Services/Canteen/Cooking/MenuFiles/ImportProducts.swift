@@ -13,6 +13,7 @@ struct ImportProducts: Sendable {
     }
 
     let school: UUID
+    private let lacksGroups: Bool
     private(set) var products: [Listed] = []
     private(set) var bad: [ImportMenu.BadLine]
     /// The report of the cells ignored in accepted rows, and of the guesses made.
@@ -20,6 +21,7 @@ struct ImportProducts: Sendable {
 
     init(_ table: NamedRows, school: UUID) {
         (self.school, account) = (school, table.account)
+        lacksGroups = table.rows.allSatisfy { $0.lacks("group") }
         bad = table.damage.map { ImportMenu.BadLine(line: $0.line, why: $0.why) }
         var lines: [String: Int] = [:]
         for row in table.rows {
@@ -47,8 +49,11 @@ struct ImportProducts: Sendable {
     func run(in transaction: borrowing Transaction) throws -> (changed: Int, bad: [ImportMenu.BadLine]) {
         var changed = 0
         let names = try Product.names(of: school, in: transaction)
-        let onSale: [Product] = try Product.all(of: school, in: transaction)
-        let groups: [String: String] = Dictionary(onSale.map { ($0.name.foldedLine, $0.group) }) { first, _ in first }
+        // A product that comes back on sale gets its old group only from a list without that column.
+        let stored: [(String, String)] = try transaction.rows(
+            "select name, product_group from product where school_id = \(school) and (not ended or \(lacksGroups)) order by ended, id",
+            as: String.self, String.self)
+        let groups: [String: String] = Dictionary(stored.map { ($0.0.foldedLine, $0.1) }) { first, _ in first }
         for one in products {
             let group: String = one.group.isEmpty ? groups[one.name.foldedLine] ?? "" : one.group
             let isChanged = try Product.put(

@@ -23,7 +23,7 @@ extension ListDoor {
     ) { table, context, tx, outbox in
         let today = try Directory.zone(of: context.school, in: tx).day(of: context.now)
         let whole = ImportMenu(NamedRows(table), school: context.school)
-        let menu = whole.beginning(today)
+        let menu = try whole.beginning(today).completed(in: tx)
         let report = try menu.run(in: tx, outbox: outbox)
         context.done.add(table.rows.count)
         let stored = menu.days.sorted { $0.key < $1.key }.flatMap { day, meals in

@@ -66,6 +66,7 @@ struct EndMissing: Sendable {
             let named = Set(roster.staff.map(\.content.school)).compactMap { schools[$0] }
             // Nobody takes by a list what he could not take by hand, and nobody takes his own.
             let givable = try scope?.known(in: transaction).appointment.roles ?? Role.ofSchools
+            let kept: [(school: String, number: String, role: String)] = rolesOfAnyClass
             let left = try transaction.rows(
                 """
                 update role_held r set ended = true, ended_by = 'roster'
@@ -78,6 +79,8 @@ struct EndMissing: Sendable {
                                            \(roster.staff.map(\.content.person.number))::text[],
                                            \(roster.staff.map(\.content.role.rawValue))::text[],
                                            \(roster.staff.map(classOf))::text[]))
+                  and (s.code, n.number, h.role) not in (
+                      select * from unnest(\(kept.map(\.school))::text[], \(kept.map(\.number))::text[], \(kept.map(\.role))::text[]))
                 returning r.person_id
                 """,
                 as: UUID.self)
@@ -106,6 +109,16 @@ struct EndMissing: Sendable {
             where g.guardian_id = next.guardian_id and g.child_id = next.child_id
             returning g.guardian_id
             """, as: UUID.self)
+    }
+
+    /// The roles of listed people that stay whatever their class, because the list has no column for it.
+    private var rolesOfAnyClass: [(school: String, number: String, role: String)] {
+        var roles: [(school: String, number: String, role: String)] = []
+        for line in roster.staff.map(\.content) {
+            if line.lacksClass { roles.append((line.school, line.person.number, line.role.rawValue)) }
+            if line.lacksLedClass { roles.append((line.school, line.person.number, Role.classTeacher.rawValue)) }
+        }
+        return roles
     }
 
     private func classOf(_ line: Roster.Line<StaffLine>) -> String {

@@ -347,12 +347,18 @@ struct ImportSchools: Sendable {
             }
         }
         var contacts: [UUID: [SchoolContact]] = [:]
+        var stored: [UUID: [SchoolContact]] = [:]
         for line in named.1.lines {
             guard let school = schools[line.content.school] else {
                 step.report.badLines.append(line.refused("there is no school «%@»", line.content.school))
                 continue
             }
-            contacts[school, default: []].append(line.content.contact)
+            if line.content.lacksPhone, stored[school] == nil {
+                let found: [JSON<[SchoolContact]>] = try transaction.rows(
+                    "select contacts from school where id = \(school)", as: JSON<[SchoolContact]>.self)
+                stored[school] = found.first?.value ?? []
+            }
+            contacts[school, default: []].append(line.content.completed(from: stored[school] ?? []))
         }
         for (school, list) in contacts {
             let changed = try transaction.execute(

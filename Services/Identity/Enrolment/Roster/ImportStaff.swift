@@ -92,12 +92,16 @@ struct ImportStaff: Sendable {
         return step
     }
 
+    /// A line whose list lacks the class or the subject adds nothing to a role that is held with one, or was taken away on a page.
+    ///
     /// - Returns: who got or got back a role.
     private func appoint(
         _ good: [(line: StaffLine, school: UUID, schoolClass: UUID?)], _ ids: [String: UUID],
         in transaction: borrowing Transaction
     ) throws -> Set<UUID> {
         let rows = good.compactMap { entry in ids[entry.line.person.number].map { (id: $0, entry: entry) } }
+        let lacksClass: [Bool] = rows.map(\.entry.line.lacksClass)
+        let lacksSubject: [Bool] = rows.map(\.entry.line.lacksSubject)
         return Set(
             try transaction.rows(
                 """
@@ -107,8 +111,14 @@ struct ImportStaff: Sendable {
                 from unnest(\(rows.map { _ in UUID.v7() })::uuid[], \(rows.map(\.id))::uuid[],
                             \(rows.map(\.entry.school))::uuid[], \(rows.map(\.entry.line.role.rawValue))::text[],
                             \(rows.map { $0.entry.schoolClass?.text ?? "" })::text[],
-                            \(rows.map(\.entry.line.subject))::text[])
-                     as t (id, person, school, role, class, subject)
+                            \(rows.map(\.entry.line.subject))::text[], \(lacksClass)::boolean[], \(lacksSubject)::boolean[])
+                     as t (id, person, school, role, class, subject, lacks_class, lacks_subject)
+                where not (t.lacks_class or t.lacks_subject) or not exists (
+                    select from role_held h
+                    where h.person_id = t.person and h.school_id = t.school and h.role = t.role
+                        and (not h.ended or h.ended_by = 'appointment')
+                        and (t.lacks_class or h.class_id is not distinct from nullif(t.class, '')::uuid)
+                        and (t.lacks_subject or h.subject is not distinct from nullif(t.subject, '')))
                 on conflict (person_id, school_id, role, class_id, subject) do update set ended = false, ended_by = null
                 where r.ended and r.ended_by is distinct from 'appointment'
                 returning r.person_id

@@ -302,6 +302,11 @@ struct StaffLine: Equatable, Sendable {
     let subject: String
     var room: String
     var contact: RosterContact
+    /// Whether the list has no column for the role's class, or for its subject. The line then stands for the stored ones.
+    var lacksClass: Bool = false
+    var lacksSubject: Bool = false
+    /// Whether the list has no column that could name the class which somebody leads.
+    var lacksLedClass: Bool = false
 
     private static let noPost = Sentence(
         "There is no such post here. There are: director, deputy head, teacher, class teacher, social pedagogue, psychologist, nurse, librarian, secretary, tutor, cashier, cook, guard, accountant."
@@ -332,7 +337,9 @@ struct StaffLine: Equatable, Sendable {
         return try posts.map { role, className in
             if role == .classTeacher, className == nil { throw LineRefused("A class teacher needs a class.", at: "class") }
             return StaffLine(
-                school: row["school"], person: person, role: role, className: className, subject: row["subject"], room: row["room"], contact: contact)
+                school: row["school"], person: person, role: role, className: className, subject: row["subject"], room: row["room"],
+                contact: contact, lacksClass: className == nil && row.lacks("class"), lacksSubject: row.lacks("subject"),
+                lacksLedClass: className == nil && row.lacks("class") && row.lacks("leads_class"))
         }
     }
 
@@ -343,15 +350,23 @@ struct StaffLine: Equatable, Sendable {
 struct SchoolContactLine: Equatable, Sendable {
     var school: String
     let contact: SchoolContact
+    let lacksPhone: Bool
 
     init(_ row: Table.Row) throws {
         school = row["school"]
+        lacksPhone = row.lacks("phone")
         var phone = row["phone"]
         if !phone.isEmpty {
             guard let number = PhoneCell.read(phone)?.first else { throw row.noPhone(at: "phone") }
             phone = number.text
         }
         contact = SchoolContact(question: try row.required("question"), name: try row.required("name"), phone: phone)
+    }
+
+    /// Returns the contact with the phone that is stored for its question and name, if the list has no column of phones.
+    func completed(from stored: [SchoolContact]) -> SchoolContact {
+        guard lacksPhone else { return contact }
+        return stored.first { $0.question == contact.question && $0.name == contact.name } ?? contact
     }
 }
 

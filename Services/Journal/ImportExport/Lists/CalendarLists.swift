@@ -75,6 +75,8 @@ package struct ImportTerms {
     package func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
         var report = ImportReport(table, columns: ["name", "starts", "ends"])
         var taken: [SchoolCalendar.Term] = []
+        var stored: [SchoolCalendar.Term] = []
+        if table.rows.contains(where: { $0.lacks("grades") }) { stored = try SchoolCalendar.of(school: school, in: transaction).terms }
         for row in table.rows {
             guard !row["name"].isEmpty, let starts = Day(row["starts"]), let ends = Day(row["ends"]), starts <= ends else {
                 report.refuse(row.line, Sentence("A term has a name and two days like 14.05.2026, the first not after the last."))
@@ -88,10 +90,11 @@ package struct ImportTerms {
                 report.refuse(row.line, Sentence("No term is so long: check the years."))
                 continue
             }
-            guard let grades = GradeRange.read(row["grades"]) else {
+            guard let listed = GradeRange.read(row["grades"]) else {
                 report.refuse(row.line, Sentence("«%@» are no grades: write them like 10-11.", row["grades"]))
                 continue
             }
+            let grades: [Int] = row.lacks("grades") ? Self.grades(ofTerm: row["name"], from: starts, to: ends, among: stored) : listed
             // Half-years of some grades lie over the quarters of all.
             if let other = taken.first(where: { $0.starts <= ends && starts <= $0.ends && GradeRange.meet($0.grades, grades) }) {
                 report.refuse(row.line, Sentence("It overlaps «%@».", other.name))
@@ -110,6 +113,13 @@ package struct ImportTerms {
         report.taken = taken.count
         return report
     }
+
+    /// Returns the grades of the one stored term that has this name at this time; none if there is no such term, or several.
+    private static func grades(ofTerm name: String, from starts: Day, to ends: Day, among stored: [SchoolCalendar.Term]) -> [Int] {
+        var alike: [SchoolCalendar.Term] = stored.filter { $0.name == name && $0.starts <= ends && starts <= $0.ends }
+        if alike.count > 1 { alike = alike.filter { $0.starts == starts && $0.ends == ends } }
+        return alike.count == 1 ? alike[0].grades : []
+    }
 }
 
 /// Days unlike their weekday: `date,works_as,name`, where `works_as` is `mon` … `sun` or `holiday`.
@@ -124,7 +134,7 @@ package struct ImportCalendar {
     }
 
     package func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
-        var report = ImportReport(table, columns: ["date", "works_as", "name"])
+        var report = ImportReport(table, columns: ["date", "works_as"])
         var days: [Day] = []
         var earlier: [Day: Table.Row] = [:]
         for row in table.rows {
@@ -140,7 +150,8 @@ package struct ImportCalendar {
             try transaction.execute(
                 """
                 insert into unusual_day (school_id, day, works_as, name) values (\(school), \(day), \(worksAs), \(row["name"]))
-                on conflict (school_id, day) do update set works_as = excluded.works_as, name = excluded.name
+                on conflict (school_id, day) do update set works_as = excluded.works_as,
+                    name = case when \(row.lacks("name"))::boolean then unusual_day.name else excluded.name end
                 """)
             days.append(day)
             if let other = earlier.updateValue(row, forKey: day) {

@@ -30,6 +30,8 @@ struct ListedLesson: Sendable, Equatable {
 package struct ImportTimetable {
     let lines: [ListedLesson]
     let start: ImportReport
+    private var lacksTeachers: Bool = false
+    private var lacksRooms: Bool = false
 
     package init(table: NamedRows) {
         var report = ImportReport(table, columns: ["class", "day", "number", "subject"])
@@ -64,6 +66,8 @@ package struct ImportTimetable {
                 weeks: weeks)
         }
         start = report
+        lacksTeachers = table.rows.allSatisfy { $0.lacks("teacher") }
+        lacksRooms = table.rows.allSatisfy { $0.lacks("room") }
     }
 
     /// - Parameters:
@@ -157,7 +161,10 @@ package struct ImportTimetable {
         }
         try groups.make(school: school, from: from ?? today, in: transaction)
         if !groups.new.isEmpty { report.notes.append("\(groups.new.count) groups are new: place their pupils on the pages of the classes") }
-        try ReplaceLines(school: school, homes: homes, newLines: wishes, incomplete: spoilt, from: from).run(at: today, in: transaction)
+        var replacement: ReplaceLines = ReplaceLines(school: school, homes: homes, newLines: wishes, incomplete: spoilt, from: from)
+        replacement.keepsTeachers = lacksTeachers
+        replacement.keepsRooms = lacksRooms
+        try replacement.run(at: today, in: transaction)
         report.taken = wishes.count
         try FollowTimetable(school: school).run(at: now, in: transaction)
         let bells = try transaction.rows("select number from bell where school_id = \(school)", as: Int.self)

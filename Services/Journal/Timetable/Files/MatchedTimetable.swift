@@ -20,6 +20,8 @@ struct MatchedTimetable: Sendable {
     private var known: [Taught: [UUID]] = [:]
     /// Whether the file names no teachers, so that the present ones go on.
     let namesNoTeachers: Bool
+    /// Whether the file names no rooms, so that lessons which stay at their hours keep theirs.
+    let namesNoRooms: Bool
     /// The day whose teachers a draft names; nil for a file.
     let composedFor: Day?
     /// The names that could not be resolved, each with the number of its lessons.
@@ -35,6 +37,7 @@ struct MatchedTimetable: Sendable {
         groups = try NeededGroups(school, in: transaction)
         // A table that hangs in the hall says what is learned, not always with whom: whoever teaches it now goes on.
         namesNoTeachers = file.composed == nil && file.lessons.allSatisfy(\.teachers.isEmpty)
+        namesNoRooms = file.composed == nil && file.lessons.allSatisfy(\.rooms.isEmpty)
         composedFor = file.composed?.day
         if namesNoTeachers {
             // After a change of year those are the teachers who were accepted for it.
@@ -129,6 +132,7 @@ struct TakeTimetable {
     /// Returns the replacement of lines. Handovers outlast a draft.
     func replacement(in tx: borrowing Transaction) throws -> ReplaceLines {
         var replacement: ReplaceLines = ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from)
+        replacement.keepsRooms = matched.namesNoRooms
         if let day = matched.composedFor {
             replacement.handovers = try LoadHandover.standing(at: school, since: PlanningYear(of: day).first, in: tx)
         }

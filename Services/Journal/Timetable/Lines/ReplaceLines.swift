@@ -56,6 +56,9 @@ struct ReplaceLines {
     var from: Day?
     /// The handovers that outlast the replacement. The lines into which they have cut a lesson count as one.
     var handovers: [LoadHandover] = []
+    /// Whether the file says nothing of teachers, or of rooms. A lesson that stays at its hour then keeps its own.
+    var keepsTeachers: Bool = false
+    var keepsRooms: Bool = false
 
     private func classes(of group: UUID) -> [UUID] { homes[group] ?? [group] }
 
@@ -69,6 +72,17 @@ struct ReplaceLines {
                 && $0.from == last + 1 && $0.rooms == line.rooms && $0.weeks == line.weeks
         }
         return next.map { [$0] + continuations(of: $0, among: lines) } ?? []
+    }
+
+    /// Returns a new line with the teachers and rooms that it keeps, if exactly one of the `current` lines is the same lesson.
+    private func completed(_ new: NewLine, from current: [TimetableLine]) -> NewLine {
+        let same: [TimetableLine] = current.filter { line in
+            (line.weekday, line.number, line.subject) == (new.weekday, new.number, new.subject) && line.weeks.meets(new.weeks)
+        }
+        guard same.count == 1, let old = same.first else { return new }
+        return NewLine(
+            group: new.group, weekday: new.weekday, number: new.number, subject: new.subject, rooms: keepsRooms ? old.rooms : new.rooms,
+            teachers: keepsTeachers ? old.teachers : new.teachers, weeks: new.weeks)
     }
 
     func difference(at today: Day, in transaction: borrowing Transaction) throws -> Difference {
@@ -86,9 +100,16 @@ struct ReplaceLines {
             from ?? ((all[group] ?? [group]).contains(where: settled.contains) ? max(today, begin) : begin)
         }
         var difference = Difference()
+        // By group, the lines that would hold on the first day without this replacement.
+        var current: [UUID: [TimetableLine]] = [:]
+        for line in known where keepsTeachers || keepsRooms {
+            let first: Day = start(line.group)
+            if line.holds(on: first), first <= (lastDays[line.id] ?? first) { current[line.group, default: []].append(line) }
+        }
+        let whole: [NewLine] = newLines.map { completed($0, from: current[$0.group] ?? []) }
         // Classes that share a group name its lessons each for itself: that is one lesson.
         var named: Set<NewLine> = []
-        var open = newLines.filter { named.insert($0).inserted }
+        var open = whole.filter { named.insert($0).inserted }
         let listed = Set(newLines.flatMap { classes(of: $0.group) })
         var later: [UUID: [TimetableLine]] = [:]
         for line in known where line.holds(on: start(line.group)) { later[line.id] = continuations(of: line, among: known) }

@@ -97,6 +97,18 @@ import Testing
         #expect(report.bad.map(\.reason) == ["The number is not written in the way that was chosen for the list."])
     }
 
+    @Test("a list without kinds keeps the kind of a card whose number it lengthens") func lackingKind() async throws {
+        let (school, outbox) = (school, outbox)
+        let masha = pupil("P0217")
+        try await database.transaction { tx in _ = try Directory.apply([Told(masha)], in: tx) }
+        for text in ["person_number,kind,number\nP0217,fob,\"188,24910\"\n", "person_number,number\nP0217,0x01BC614E\n"] {
+            let table = try NamedRows(text: text)
+            let report = try await database.transaction { try ImportCards(table, school: school).run(in: $0, outbox: outbox) }
+            #expect(report.assigned == 1)
+            try await expectEqual(database.rows("select kind from card", as: String.self), ["fob"])
+        }
+    }
+
     @Test("a card list is repeatable, reports bad lines and keeps those whose person has not come") func cardList() async throws {
         let (school, outbox) = (school, outbox)
         let table = try NamedRows(text: "person_number,kind,number\nP1,serviceCard,0012345678\nP2,serviceCard,\"188,24911\"\nP1,spoon,1\nP3,fob,12x\n")

@@ -57,6 +57,29 @@ import Testing
         try await expectEqual(announced(), first.days)
     }
 
+    @Test("A dish keeps what a repeated menu has no column for; an empty cell clears it")
+    func lackingColumns() async throws {
+        func dishes(after text: String) async throws -> [String] {
+            _ = try await bring(try NamedRows(text: text))
+            return try await canteen.database.rows(
+                "select concat_ws('|', yield_grams, allergens, price_kopecks) from dish", as: String.self)
+        }
+        let head: String = "date,meal,dish,price_rub"
+        try await expectEqual(dishes(after: "\(head),yield_g,allergens\n2026-11-20,Обед,Суп,40,250,молоко\n"), ["250|молоко|4000"])
+        try await expectEqual(dishes(after: "\(head)\n2026-11-20,Обед,Суп,45\n"), ["250|молоко|4500"])
+        try await expectEqual(dishes(after: "\(head),allergens\n2026-11-20,Обед,Суп,45,\n"), ["250||4500"])
+    }
+
+    @Test("A product comes back on sale in its group by a list without groups")
+    func lackingGroups() async throws {
+        for text in ["name,price,group\nКекс,25,Выпечка\n", "name,price\nКекс,30\n"] {
+            try await canteen.database.execute("update product set ended = true")
+            let list: ImportProducts = ImportProducts(try NamedRows(text: text), school: canteen.school)
+            try await expectEqual(canteen.database.transaction { try list.run(in: $0).changed }, 1)
+            try await expectEqual(canteen.database.rows("select product_group from product where not ended", as: String.self), ["Выпечка"])
+        }
+    }
+
     @Test("A menu of last spring is served again on other days")
     func moved() async throws {
         _ = try await bring(try Self.kaspiysk(), movedBy: 233)

@@ -55,6 +55,37 @@ import Testing
             """, as: String.self)
     }
 
+    @Test("A list of staff without class or subject adds no second role, and one of contacts keeps the phones")
+    func rolesAndContacts() async throws {
+        let staff: List = (
+            "staff.csv",
+            [
+                ("school", "s5"), ("staff_number", "S2"), ("surname", "Лосева"), ("given_name", "Вера"), ("role", "subjectTeacher"),
+                ("class", "5А"), ("subject", "Химия"),
+            ], ["class", "subject"]
+        )
+        let contacts: List = (
+            "contacts.csv", [("school", "s5"), ("question", "Питание"), ("name", "Вера Лосева"), ("phone", "+79990000003")], ["phone"]
+        )
+        func held() async throws -> [String] {
+            try await school.database.rows(
+                """
+                select concat_ws(' ', role, class_id, subject, ended) from role_held
+                union all select contacts::text from school order by 1
+                """, as: String.self)
+        }
+        let all: [List] = Self.lists + [contacts]
+        try await expectEqual(school.open(all.map { file($0) }).badLines, [])
+        try await expectEqual(school.open([file(staff)]).badLines, [])
+        let whole: [String] = try await held()
+        for list in [staff, contacts] {
+            for column in list.optional {
+                try await expectEqual(school.open([file(list, without: column)]).badLines, [], "\(list.file) \(column)")
+                try await expectEqual(held(), whole, "\(list.file) without \(column)")
+            }
+        }
+    }
+
     @Test("Each optional column may be left out of a repeated list; an empty cell still clears its value") func lacking() async throws {
         try await expectEqual(school.open(Self.lists.map { file($0) }).badLines, [])
         let whole = try await stored()

@@ -82,6 +82,34 @@ import Testing
             """, as: String.self)
     }
 
+    @Test("lists without their optional columns keep a term's grades, a day's name, and a lesson's teacher and room")
+    func lackingColumns() async throws {
+        try await open()
+        let school = school
+        func bring(terms: String, days: String, week: String) async throws -> [String] {
+            let reports: [ImportReport] = try await database.transaction { tx in
+                [
+                    try ImportTerms(table: NamedRows(text: terms)).run(school: school, in: tx),
+                    try ImportCalendar(table: NamedRows(text: days)).run(school: school, in: tx),
+                    try ImportTimetable(table: NamedRows(text: week)).run(school: school, at: Self.now, in: tx),
+                ]
+            }
+            expect(reports.allSatisfy { $0.bad.isEmpty }, "\(reports)")
+            return try await database.rows(
+                """
+                select name || grades::text from term union all select name from unusual_day
+                union all select concat_ws(' ', subject, rooms, teacher_ids, until_on) from timetable_line order by 1
+                """, as: String.self)
+        }
+        let whole: [String] = try await bring(
+            terms: "name,starts,ends,grades\n2,2026-11-02,2026-12-28,7\n", days: "date,works_as,name\n2026-11-27,holiday,Праздник\n",
+            week: "class,day,number,subject,teacher,room\n7Б,wed,2,Биология,S1,12\n")
+        let repeated: [String] = try await bring(
+            terms: "name,starts,ends\n2,2026-11-02,2026-12-29\n", days: "date,works_as\n2026-11-27,holiday\n",
+            week: "class,day,number,subject\n7Б,wed,2,Биология\n")
+        expectEqual(repeated, whole)
+    }
+
     @Test("topics and homework stand at their lessons; earlier days are told as history, today as news, and a repeat tells nothing")
     func topics() async throws {
         try await open()
