@@ -38,7 +38,11 @@ create table directory_school (
     -- When this service learned that the school's time zone had changed. Pages then drop the zones that they remember.
     zone_changed_at timestamptz,
     -- The word by which lists and commands name the school; null from an older Identity.
-    code text
+    code text,
+    -- The first day on which the school is closed; null for an open one.
+    closed_on date,
+    -- The earlier names as SchoolChanged has them, the oldest first; null for none.
+    former_names jsonb
 );
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;

@@ -40,7 +40,7 @@ import Web
             } daysChanged: { schools, tx, outbox in
                 try WhenSchoolDaysChange.react(schools, at: Date(), in: tx, outbox: outbox)
             }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing, WhenYearChanges.hearing,
-            WhenPickupsChange.hearing, WhenPresenceIsReported.hearing,
+            WhenPickupsChange.hearing, WhenPresenceIsReported.hearing, WhenTopicIsWrong.hearing,
             Hearing(
                 queue: "access.people",
                 [
@@ -74,6 +74,7 @@ import Web
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
         try DueLists.startAnew(in: transaction)
         try StoredMemory.forgetAll(in: transaction)
+        try LostPeriods.note(period, in: transaction)
     }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {

@@ -914,6 +914,21 @@ create table roll_call_sighted (
 );
 create index roll_call_sighted_of_person on roll_call_sighted (person_id);
 
+-- ---- Migrations/1630-lost-periods.sql ---------------------------------------------------------------------------------------------------
+
+-- One row is a time whose readings may be lost, because the database was restored or went back.
+create table lost_period (
+    starts_at timestamptz not null,
+    ends_at timestamptz primary key
+);
+
+-- One row is a day on which all entrances of a school were silent at once while pupils were expected.
+create table silent_school_day (
+    school_id uuid not null,
+    day date not null,
+    primary key (day, school_id)
+);
+
 -- ---- Turnstiles/Gates/Lists/note_list_change.sql ----------------------------------------------------------------------------------------
 -- Notes in list_change whatever may change an allow-list, whoever writes it: also a command, or an older copy of the service.
 

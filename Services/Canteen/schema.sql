@@ -82,6 +82,8 @@ create table till (
     ended boolean not null default false,
     -- What a till is called is told to others, with a version that grows with every change (canteen.till.changed.v1).
     version bigint not null default 1,
+    -- When the till last presented its key or fetched its offline data, to the minute; null before that.
+    heard_at timestamptz,
     constraint till_key_is_one_tills unique (key_hash)
 );
 create unique index till_name_unique on till (school_id, name) where not ended;

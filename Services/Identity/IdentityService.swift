@@ -34,7 +34,7 @@ import Web
             DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
             WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
             WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing,
-            WhenYearIsFollowed.hearing, MailSetting.hearing,
+            WhenYearIsFollowed.hearing, MailSetting.hearing, ClosingPreview.hearing,
         ]
     }
 
@@ -120,6 +120,6 @@ import Web
     static let commands: [any AsyncParsableCommand.Type] = [
         FoundSchoolCommand.self, ImportRosterCommand.self, InviteCommand.self, SetPasswordCommand.self,
         ImportSnilsCommand.self, ResealSecretsCommand.self, WaitingTransfersCommand.self,
-        FoundMunicipalityCommand.self, PlaceSchoolCommand.self,
+        FoundMunicipalityCommand.self, PlaceSchoolCommand.self, SchoolCommand.self,
     ]
 }

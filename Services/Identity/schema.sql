@@ -39,11 +39,15 @@ create table school (
     -- Whether the school has chosen its rule for the second step; until then the list of its needs asks for that.
     -- Schools that are there already are not asked.
     has_chosen_second_step boolean not null default false,
+    -- The first day on which the school is closed. Unlike ended, it leaves the staff their access.
+    closed_on date,
     constraint school_code_once unique (code),
     constraint school_municipality_lies_in_none check (not is_municipality or municipality_id is null),
     constraint school_name_not_empty check (name <> '')
 );
 create index school_by_municipality on school (municipality_id) where municipality_id is not null;
+create trigger school_changes_name after update of name on school
+    for each row when (old.name <> new.name) execute function note_former_school_name();
 
 -- One row is a class of a school, named by its grade and letter.
 create table class (
@@ -1429,6 +1433,30 @@ create table data_policy (
     constraint data_policy_not_empty check (body <> '' or link is not null)
 );
 create index data_policy_of_school on data_policy (school_id, published_at);
+
+-- ---- Migrations/1630-closed-schools.sql -------------------------------------------------------------------------------------------------
+
+-- One row is a question to Ledger about a school's balances, for as long as the command that asks waits for the answer.
+create table closing_preview (
+    id uuid primary key,
+    -- The event SchoolBalancesReported; null until it has come.
+    balances jsonb
+);
+
+-- One row is a name that a school had until a moment. Documents of that time still bear it.
+create table former_school_name (
+    school_id uuid not null references school (id),
+    until timestamptz not null,
+    name text not null,
+    primary key (school_id, until)
+);
+
+create function note_former_school_name() returns trigger language plpgsql as $$
+begin
+    insert into former_school_name (school_id, until, name) values (old.id, clock_timestamp(), old.name);
+    return new;
+end
+$$;
 
 -- ---- Paperwork/AlphabeticalBook/enter_in_book.sql ---------------------------------------------------------------------------------------
 

@@ -9,7 +9,8 @@ enum LedgerHearings {
     static var all: [Hearing] {
         [
             directory, pupils, charges, WhenPupilIsTransferred.hearing, KnownTill.hearing, KnownBans.hearing, WhenProgrammeIsChosen.hearing,
-            ReportCharges.hearing, WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
+            ReportCharges.hearing, ReportSchoolBalances.hearing,
+            WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
             WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
             AutoDebit.hearing,
             WhenStaffChange.hearing, CashSales.hearing, WhenTripPlaceChanges.hearing,

@@ -34,7 +34,7 @@ extension Directory {
     /// A record that names a person (a substitute lesson, a course, a visitor) gives him access at these schools only,
     /// because the record outlasts his employment.
     public static func workplaces(of viewer: Viewer, _ permission: Permission, in tx: borrowing Transaction) throws -> Set<UUID> {
-        Set(try roles(of: viewer.personID, in: tx).filter { permission.roles[$0.role] != nil }.map(\.schoolID))
+        Set(try roles(of: viewer.personID, in: tx).filter { permission.roles[$0.role] != nil }.map(\.schoolID).filter(viewer.isAt))
     }
 
     /// The SQL condition that group teacher `t` still has a role at the group's school.

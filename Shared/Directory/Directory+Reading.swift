@@ -56,6 +56,12 @@ public struct SchoolRecord: Sendable, Hashable {
     public internal(set) var municipalityID: UUID?
     /// The buildings, with the main one first; empty for a school with one building.
     public internal(set) var buildings: [SchoolBuilding] = []
+    /// The first day on which the school is closed; nil for an open one.
+    public internal(set) var closedOn: Day?
+
+    public func isClosed(on day: Day) -> Bool { closedOn.map { $0 <= day } ?? false }
+
+    public func isClosed(at moment: Date) -> Bool { isClosed(on: zone.day(of: moment)) }
 
     /// Returns the building in which a class learns. The main building has the school's own identifier.
     public func buildingID(ofClass schoolClass: UUID) -> UUID { buildings.first { $0.classIDs.contains(schoolClass) }?.id ?? id }
@@ -354,7 +360,9 @@ extension Directory {
     public static func staff(
         ofSchool school: UUID, roles: Set<Role>, in tx: borrowing Transaction
     ) throws -> [PersonRecord] {
-        try personRows(
+        let recalled = tx.memory(Recalled.self)
+        if let known = recalled.staff[school]?[roles] { return known }
+        let found: [PersonRecord] = try personRows(
             """
             \(personColumns) where not ended and id = any(array(
                 select held.person_id from \(rolesHeld) held
@@ -362,6 +370,8 @@ extension Directory {
             order by \(SQL.nameOrder(of: "directory_person")), id
             """, in: tx
         ).labelled()
+        recalled.staff[school, default: [:]][roles] = found
+        return found
     }
 }
 

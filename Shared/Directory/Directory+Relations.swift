@@ -17,9 +17,9 @@ extension Directory {
         (select person_id, school_id, class_id, from_on, until_on, phase = 'coming' as is_coming from directory_stay)
         """
 
-    /// `person_id, school_id, time_zone`: pupils who have not left; the zone is null while their school is unknown.
+    /// `person_id, school_id, time_zone, closed_on`: pupils who have not left; the zone is null while their school is unknown.
     public static let pupilsWithZones: SQL = """
-        (select p.id as person_id, p.school_id, s.time_zone
+        (select p.id as person_id, p.school_id, s.time_zone, s.closed_on
         from directory_pupil p left join directory_school s on s.id = p.school_id where not p.ended)
         """
 
@@ -64,9 +64,9 @@ extension Directory {
         from directory_pupil p left join directory_school s on s.id = p.school_id where not p.ended)
         """
 
-    /// `guardian_id, child_id, until_on, time_zone`: children who have not left, with the last day of the grant and the school's zone.
+    /// `guardian_id, child_id, until_on, time_zone, closed_on`: children who have not left, with the grant's last day.
     public static let childrenOfGuardians: SQL = """
-        (select g.guardian_id, g.child_id, g.until_on, s.time_zone
+        (select g.guardian_id, g.child_id, g.until_on, s.time_zone, s.closed_on
         from directory_guardianship g join directory_pupil p on p.id = g.child_id join directory_school s on s.id = p.school_id
         where not p.ended)
         """
@@ -87,9 +87,9 @@ extension Directory {
         from directory_person)
         """
 
-    /// `person_id, school_id, role, class_id, time_zone`: every role that somebody holds. Ask by person, or by school.
+    /// `person_id, school_id, role, class_id, time_zone, closed_on`: every role that somebody holds. Ask by person, or by school.
     public static let rolesHeld: SQL = """
-        (select r.person_id, r.school_id, r.role, r.class_id, s.time_zone
+        (select r.person_id, r.school_id, r.role, r.class_id, s.time_zone, s.closed_on
         from directory_role r join directory_school s on s.id = r.school_id)
         """
 }

@@ -56,7 +56,7 @@ extension Directory {
     private static func schools(where condition: SQL, _ recalled: Recalled, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         try tx.records(
             """
-            select id, name, time_zone, modules, contacts, is_municipality, municipality_id, buildings, ended
+            select id, name, time_zone, modules, contacts, is_municipality, municipality_id, buildings, closed_on, ended
             from directory_school where \(condition) order by name, id
             """
         ) { row in
@@ -65,7 +65,8 @@ extension Directory {
             let record = try SchoolRecord(
                 id: id, name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
                 contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, isMunicipality: row["is_municipality"],
-                municipalityID: row["municipality_id"], buildings: row["buildings", as: JSON<[SchoolBuilding]>?.self]?.value ?? [])
+                municipalityID: row["municipality_id"], buildings: row["buildings", as: JSON<[SchoolBuilding]>?.self]?.value ?? [],
+                closedOn: row["closed_on"])
             recalled.schools.note((record, try row["ended"]), for: id)
             recalled.zones[id] = record.zone
             return record
@@ -89,6 +90,29 @@ extension Directory {
         if ids.count > 1 { return try schools(where: "id = any(\(ids)) and not ended", tx.memory(Recalled.self), in: tx) }
         guard let only = ids.first, let school = try anySchool(only, in: tx), !school.hasEnded else { return [] }
         return [school.record]
+    }
+
+    /// Returns the name that a school had at a moment, for a document that was issued then.
+    public static func name(ofSchool id: UUID, at moment: Date, in tx: borrowing Transaction) throws -> String? {
+        let names = try tx.first(
+            "select name, former_names from directory_school where id = \(id)", as: String.self, JSON<[FormerSchoolName]>?.self)
+        return names?.1?.value.first { moment < $0.until }?.name ?? names?.0
+    }
+
+    /// Returns the schools that are not closed at a moment, sorted by name.
+    public static func openSchools(at moment: Date, in tx: borrowing Transaction) throws -> [SchoolRecord] {
+        try schools(in: tx).filter { !$0.isClosed(at: moment) }
+    }
+
+    /// Returns those of some pupils whose school, or last school, is closed at a moment.
+    public static func pupilsOfClosedSchools(among pupils: [UUID], at moment: Date, in tx: borrowing Transaction) throws -> [UUID] {
+        let closed: SQL = isClosed(school: "p.school_id", at: "\(moment)")
+        return try tx.rows("select id from directory_pupil p where id = any(\(pupils)) and \(closed)", as: UUID.self)
+    }
+
+    /// Returns the SQL condition that a school is closed at a moment.
+    public static func isClosed(school: SQL, at moment: SQL = "now()") -> SQL {
+        "(\(school) = any(array(select id from directory_school where closed_on <= (\(moment) at time zone time_zone)::date)))"
     }
 
     /// The schools and organisations that lie in a municipality, by name.

@@ -24,10 +24,14 @@ public enum Directory {
         public let looks: [Entitlement.Look]
         /// The permission's topic, when a guardian asks about his children and nobody has opened it to him for any of them.
         public let closed: Topic?
-        /// When the time zone of any school last changed, for a caller that remembers zones; nil if that is not known.
+        /// When the time zone, name or closing day of any school last changed, for a caller that caches them; nil if that is not known.
         public let zonesChangedAt: Date?
         /// The version of the viewer's rights that this service has; it may be newer than his token's.
         public let rightsVersion: Int64
+        /// The viewer's roles at all his schools.
+        public let roles: [RoleHeld]
+        /// The school of the subject; nil for a subject without one.
+        public let schoolID: UUID?
     }
 
     /// The same decision with what the access log needs (BY-10), from the same statement.
@@ -65,7 +69,7 @@ public enum Directory {
         return Judgement(
             decision: decision, looks: decision == .allowed ? entitlement.looks(permission, about: subject) : [],
             closed: decision == .allowed ? entitlement.closedTopic(permission, about: subject) : nil, zonesChangedAt: known.zonesChangedAt,
-            rightsVersion: known.rights?.version ?? 0)
+            rightsVersion: known.rights?.version ?? 0, roles: known.rights?.roles ?? [], schoolID: known.place?.schoolID)
     }
 
     /// The children about whom the viewer, as their guardian, holds the permission at a moment: each grant ends by the clock of
@@ -103,7 +107,7 @@ public enum Directory {
     ) throws -> [RoleHeld] {
         guard let rights = try Known(of: viewer, about: .oneself, in: tx).rights else { return [] }
         return rights.roles.filter { held in
-            guard let reach = permission.roles[held.role] else { return false }
+            guard viewer.isAt(held.schoolID), let reach = permission.roles[held.role] else { return false }
             return held.classID != nil || reach == .wholeSchool
         }
     }

@@ -66,7 +66,7 @@ public struct Entitlement: Sendable {
         case .schoolClass, .group, .school: return aboutMany(subject, place, permission, family)
         case .oneself: return aboutOneself(permission) ? .allowed : .notFound
         case .anySchool:
-            return (rights?.roles ?? []).contains { reach(of: $0, permission) != nil } ? .allowed : .notFound
+            return (rights?.roles ?? []).contains { $0.holds(permission) } ? .allowed : .notFound
         }
     }
 
@@ -210,5 +210,12 @@ public struct Entitlement: Sendable {
         case .granted: true
         case .legalOnly: grant.answersByLaw
         }
+    }
+}
+
+extension RoleHeld {
+    /// Returns whether this role holds a permission over anything at its school.
+    public func holds(_ permission: Permission) -> Bool {
+        permission.roles[role].map { classID != nil || $0 != .ownClass } ?? false
     }
 }

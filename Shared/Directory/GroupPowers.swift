@@ -55,7 +55,7 @@ extension Directory {
     ) throws -> GroupPowers {
         let known = try Known(of: viewer, about: .oneself, in: tx)
         let entitlement = Entitlement(viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded, on: day)
-        let schools = (known.rights?.roles ?? []).map(\.schoolID).withoutRepeats
+        let schools = (known.rights?.roles ?? []).map(\.schoolID).filter(viewer.isAt).withoutRepeats
         guard !schools.isEmpty else { return GroupPowers(entitlement, []) }
         let groups: [GroupPowers.Group] = try tx.records(
             taughtGroups(where: "g.school_id \(schools.matched)", by: viewer, on: day), as: GroupPowers.Group.self)

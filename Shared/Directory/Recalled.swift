@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -29,6 +30,8 @@ final class Recalled: ReadMemory {
     /// The groups that Journal has published and that have not ended.
     var groups = Records<GroupRecord>()
     var schools = Records<(record: SchoolRecord, hasEnded: Bool)>()
+    /// By school, and by the roles that were asked for.
+    var staff: [UUID: [Set<Role>: [PersonRecord]]] = [:]
     var zones: [UUID: SchoolZone] = [:]
     var schoolDays: [UUID: SchoolDays] = [:]
     var comingYears: Records<ComingClasses> = Records()

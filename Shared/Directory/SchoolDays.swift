@@ -19,6 +19,8 @@ public struct SchoolDays: Sendable, Equatable {
     public private(set) var curricula: Curricula = Curricula()
     /// When Journal published this calendar; nil if it did not say.
     public private(set) var publishedAt: Date?
+    /// The first day on which the school is closed. No day from then on is a school day.
+    fileprivate var closedOn: Day?
 
     /// In days. A longer gap between two terms is not a holiday: the terms inside it have not been entered.
     private static let longestHolidays = 125
@@ -93,6 +95,7 @@ public struct SchoolDays: Sendable, Equatable {
     ///
     /// It covers its terms, the holidays between them, the summer after them, and every day that it names.
     public func byCalendar(_ day: Day, for schoolClass: UUID? = nil) -> Bool? {
+        if let closedOn, closedOn <= day { return false }
         if let schoolClass, homePeriods.contains(where: { $0.kind == .holidays && applies($0, on: day, to: schoolClass) }) { return false }
         if let classes = classesByDay[day], schoolClass.map(classes.contains) ?? true { return true }
         if workingDays.contains(day) { return true }
@@ -133,8 +136,12 @@ extension Directory {
         let recalled = tx.memory(Recalled.self)
         if let known = recalled.schoolDays[school] { return known }
         let told = try tx.first(
-            "select days from directory_school_days where id = \(school) and not ended", as: JSON<SchoolDaysChanged>.self)
-        let days = told.map { SchoolDays($0.value) } ?? SchoolDays()
+            """
+            select (select days from directory_school_days where id = \(school) and not ended),
+                (select closed_on from directory_school where id = \(school))
+            """, as: JSON<SchoolDaysChanged>?.self, Day?.self)
+        var days = told?.0.map { SchoolDays($0.value) } ?? SchoolDays()
+        days.closedOn = told?.1
         recalled.schoolDays[school] = days
         return days
     }

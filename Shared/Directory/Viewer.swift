@@ -27,6 +27,8 @@ public struct Viewer: Sendable, Hashable, Codable {
     /// `ru` or `en`.
     public let language: String
     public let isPupil: Bool
+    /// The school to which a request confines his roles; nil for all his schools. It narrows lists, and never a decision.
+    public private(set) var workplace: UUID?
 
     public init(
         personID: UUID, sessionID: UUID, rightsNumber: Int64, name: String, children: [ChildClaim] = [],
@@ -41,6 +43,16 @@ public struct Viewer: Sendable, Hashable, Codable {
         self.language = language
         self.isPupil = isPupil
     }
+
+    /// Returns this viewer with his roles confined to one school, or with all of them for nil.
+    public func at(_ school: UUID?) -> Viewer {
+        var viewer: Viewer = self
+        viewer.workplace = school
+        return viewer
+    }
+
+    /// Returns whether his roles at a school count in this request.
+    public func isAt(_ school: UUID) -> Bool { workplace ?? school == school }
 
     /// Returns the name and colour that the token carries for a child, at school or not.
     public func claim(about child: UUID) -> ChildClaim? { (children + leavers).first { $0.id == child } }

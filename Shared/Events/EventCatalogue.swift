@@ -22,7 +22,7 @@ public enum EventCatalogue {
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
                 PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
-                StudyCertificateReady.self, ParentRightsEnded.self,
+                StudyCertificateReady.self, ParentRightsEnded.self, SchoolClosingPreviewed.self,
             ]),
         Publisher(
             service: "ledger",
@@ -31,7 +31,7 @@ public enum EventCatalogue {
                 TopUpPosted.self, RefundPosted.self, BalanceLow.self, AllowanceChanged.self, AccountTransferred.self,
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self,
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
-                CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
+                CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self, SchoolBalancesReported.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
                 MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self, TripPaymentChanged.self,
                 UnpaidDuesChanged.self, AutoTopUpPauseChanged.self,
@@ -94,13 +94,14 @@ public enum EventCatalogue {
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
                 CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
                 AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, MealEntitlementChanged.self,
-                SupplyAccountChanged.self, MailSettingReported.self,
+                SupplyAccountChanged.self, MailSettingReported.self, SchoolBalancesReported.self,
             ]
         ),
         (
             "ledger",
             people.filter { $0 != PersonChanged.self } + [
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
+                SchoolClosingPreviewed.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
                 CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, DebitWarningQueued.self,
                 YearChangeChanged.self, TripPlaceChanged.self,

@@ -94,15 +94,22 @@ public struct SchoolChanged: VersionedEvent {
     public let letterhead: SchoolLetterhead?
     /// The buildings, with the main one first; nil for a school with one building, and from an older publisher.
     public let buildings: [SchoolBuilding]?
+    /// The first day on which the school is closed; nil for an open one. Its staff and families keep their access.
+    public let closedOn: Day?
+    /// The earlier names, the oldest first; nil for none.
+    public let formerNames: [FormerSchoolName]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
         contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
-        buildings: [SchoolBuilding]? = nil, code: String? = nil, ended: Bool = false
+        buildings: [SchoolBuilding]? = nil, code: String? = nil, closedOn: Day? = nil, formerNames: [FormerSchoolName]? = nil,
+        ended: Bool = false
     ) {
         self.code = code
+        self.formerNames = formerNames
+        self.closedOn = closedOn
         self.schoolID = schoolID
         self.version = version
         self.name = name
@@ -128,7 +135,7 @@ public struct SchoolChanged: VersionedEvent {
             buildings: [
                 SchoolBuilding(id: Example.school, name: "Основное здание"),
                 SchoolBuilding(id: Example.building, name: "Начальная школа", classIDs: [Example.otherClass]),
-            ], code: "g7", ended: false)
+            ], code: "g7", closedOn: Example.day, formerNames: [FormerSchoolName(name: "Школа № 7", until: Example.moment)], ended: false)
     }
 }
 

@@ -9,6 +9,8 @@ public enum SchoolExchange: String, Sendable {
     case commands = "school.commands"
     /// Hardware over AMQP and MQTT.
     case edge = "school.edge"
+    /// Whatever the others could route to no queue.
+    case unrouted = "school.unrouted"
 }
 
 /// A message that is no CloudEvent: what hardware sends.

@@ -21,6 +21,12 @@ struct Frame: Sendable {
         let policy: String
     }
 
+    struct Closing: Sendable {
+        let text: String
+        /// Whether the closing day has come.
+        let isClosed: Bool
+    }
+
     /// A terminal's cabinet: the pupil by his code (ID-33), and its large keys.
     struct Kiosk: Sendable {
         let code: String
@@ -40,6 +46,10 @@ struct Frame: Sendable {
     private(set) var menu: Signposts?
     /// Whether the menu's counters are filled in.
     private(set) var isCounted: Bool = false
+    /// The page's school, for a user who works at several.
+    let workplace: PageSchool?
+    /// The notices of the page's schools that have a closing day.
+    let closings: [Closing]
     let schools: [School]
     let hasSchools: Bool
     let now: String
@@ -57,7 +67,8 @@ struct Frame: Sendable {
     private static let selfContained: Set<String> = ["till", "roll-call"]
 
     init(for visit: Visit, title: String, section: String, shownChild: UUID? = nil) {
-        let entries = Navigation.entries(for: visit)
+        let atSchool: Visit = visit.withMenu(ofSection: section)
+        let entries = Navigation.entries(for: atSchool)
         pocket = Pocket.pages(of: visit.viewer, among: entries)?.joined(separator: " ")
         texts = visit.language
         language = visit.language.rawValue
@@ -65,10 +76,14 @@ struct Frame: Sendable {
         self.title = title
         name = visit.isSignedIn ? visit.viewer.name : nil
         let child: UUID? = visit.childOfMenu(showing: shownChild)
-        let menu = entries.isEmpty ? nil : Signposts(for: visit, entries: entries, section: section, child: child)
+        let menu = entries.isEmpty ? nil : Signposts(for: atSchool, entries: entries, section: section, child: child)
         self.menu = menu
         shortName = menu.map { Self.short(visit.viewer, on: $0.side) }
-        schools = visit.schools.map { school in
+        workplace = PageSchool(for: visit, section: section)
+        let shown: [SchoolRecord] = visit.school(ofSection: section).map { [$0] } ?? visit.schools
+        let isAtWork: Bool = menu?.side == .work
+        closings = menu == nil || isAtWork && shown.count > 1 ? [] : shown.compactMap { Self.closing(of: $0, isAtWork: isAtWork, visit) }
+        schools = shown.map { school in
             let contacts = school.contacts.map {
                 School.Contact(question: $0.question, name: $0.name, phone: $0.phone, telephone: Self.telephone($0.phone))
             }
@@ -101,6 +116,15 @@ struct Frame: Sendable {
             frame.menu?.counted[place].drawnCount = counts.first { $0.section == link.unread && $0.count >= 1 }
         }
         return frame
+    }
+
+    private static func closing(of school: SchoolRecord, isAtWork: Bool, _ visit: Visit) -> Closing? {
+        guard let day: Day = school.closedOn else { return nil }
+        let date: String = visit.format.date(day, thisYear: visit.today.year)
+        let isClosed: Bool = school.isClosed(at: visit.now)
+        let fact: String = isClosed ? visit.tr("The school has been closed since %@.", date) : visit.tr("The school closes on %@.", date)
+        guard isAtWork else { return Closing(text: "\(school.name). \(fact)", isClosed: isClosed) }
+        return Closing(text: "\(fact) \(visit.tr("Its records can still be read and exported."))", isClosed: isClosed)
     }
 
     /// Only a name of exactly three words is known to be surname, given name and patronymic.

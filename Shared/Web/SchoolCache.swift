@@ -11,9 +11,11 @@ final class SchoolCache: Sendable {
     private struct Kept<Value: Sendable>: Sendable {
         let value: Value
         let readAt: Date
+        /// The schools at which the reader had a role at that moment.
+        var workplaces: Set<UUID> = []
     }
 
-    /// How long a change of a school may go unseen on pages. A changed time zone is seen at once.
+    /// How long a change of a school may go unseen on pages. A changed name, time zone or closing day is seen at once.
     private static let seconds: TimeInterval = 300
     /// A bound, not a policy: a city's families fit many times over.
     private static let most = 50_000
@@ -22,7 +24,18 @@ final class SchoolCache: Sendable {
     private let homes = Mutex<[UUID: Kept<[SchoolRecord]>]>([:])
     private let zonesChangedAt: Mutex<Date?> = Mutex(nil)
 
-    /// Empties the cache if a school's time zone has changed since the last call, and returns whether it has.
+    /// Forgets what a decision shows to be outdated, and returns whether there was any.
+    func forgetIfOutdated(by judged: Directory.Judgement, of viewer: Viewer) -> Bool {
+        let workplaces: Set<UUID> = Set(judged.roles.map(\.schoolID))
+        let hasMoved: Bool = homes.withLock { homes in
+            guard let kept = homes[viewer.personID], kept.workplaces != workplaces else { return false }
+            homes[viewer.personID] = nil
+            return true
+        }
+        return forgetIfOutdated(zonesChangedAt: judged.zonesChangedAt) || hasMoved
+    }
+
+    /// Empties the cache if a school has changed since the last call, and returns whether one has.
     func forgetIfOutdated(zonesChangedAt moment: Date?) -> Bool {
         guard let moment else { return false }
         return zonesChangedAt.withLock { known in
@@ -84,7 +97,8 @@ final class SchoolCache: Sendable {
         if let kept = keptSchools(of: viewer, at: now) { return kept }
         let pupils = viewer.children.map(\.id) + (viewer.isPupil ? [viewer.personID] : [])
         var ids = try Directory.children(pupils, in: transaction).map(\.schoolID)
-        ids += try Directory.roles(of: viewer.personID, in: transaction).map(\.schoolID)
+        let workplaces: [UUID] = try Directory.roles(of: viewer.personID, in: transaction).map(\.schoolID)
+        ids += workplaces
         if ids.isEmpty {
             // The token names no child who has left.
             ids = try Directory.children(of: viewer.personID, on: SchoolZone.moscow.day(of: now), in: transaction).map(\.schoolID)
@@ -93,7 +107,7 @@ final class SchoolCache: Sendable {
         let schools = try Directory.schools(Array(Set(ids)), in: transaction)
         homes.withLock { homes in
             if homes.count > Self.most { homes.removeAll() }
-            homes[viewer.personID] = Kept(value: schools, readAt: now)
+            homes[viewer.personID] = Kept(value: schools, readAt: now, workplaces: Set(workplaces))
         }
         return schools
     }

@@ -40,7 +40,7 @@ extension Visit {
 }
 
 extension Answer {
-    /// Returns this response with cookies that remember the child and the menu side that its page shows.
+    /// Returns this response with cookies that remember the child, the menu side and the school that its page shows.
     func keepingChoices(of visit: Visit) -> Answer {
         guard case .page(let page) = body, status == .ok, !visit.wantsJSON, visit.isOpenedByReader else { return self }
         var choices: [(cookie: String, value: String)] = []
@@ -50,6 +50,10 @@ extension Answer {
         if Signposts.hasBothSides(visit) {
             choices.append((Signposts.Side.cookie, Signposts.side(for: visit, section: page.section).rawValue))
         }
-        return choices.filter { visit.cookie($0.cookie) != $0.value }.reduce(self) { $0.settingCookie($1.cookie, $1.value) }
+        var answer: Answer = choices.filter { visit.cookie($0.cookie) != $0.value }.reduce(self) { $0.settingCookie($1.cookie, $1.value) }
+        if let school: UUID = visit.school(ofSection: page.section)?.id, school != visit.workplaces.last {
+            answer = answer.settingCookie(Workplaces.cookie, school.text, seconds: 365 * 86_400)
+        }
+        return answer
     }
 }

@@ -7,14 +7,14 @@ public import Kernel
 /// One request and who makes it: everything a page or form is built from.
 public struct Visit: Sendable {
     /// Who asks; a nobody on pages that need no sign-in.
-    public let viewer: Viewer
+    public internal(set) var viewer: Viewer
     public let isSignedIn: Bool
     /// The staff's pages that the token names.
-    public let sections: [String]
+    public internal(set) var sections: [String]
     /// The topics of a family that nobody has opened to this guardian.
     public let closed: Set<Topic>
     /// The schools of the reader's children, or his own: their names and telephones stand below the page.
-    public let schools: [SchoolRecord]
+    public internal(set) var schools: [SchoolRecord]
     public let language: Language
     public let now: Date
     /// The zone of the school that the request is about.
@@ -35,6 +35,7 @@ public struct Visit: Sendable {
     /// The pupil at a terminal, on routes of the door `kiosk`.
     public var guest: KioskGuest? = nil
 
+    var workplaces: Workplaces = Workplaces()
     /// The first pages of the reader's roles, as the token names them.
     var starts: [String]? = nil
     /// The topics that are open to the user for only some of his children; nil if the token does not say.

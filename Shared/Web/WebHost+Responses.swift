@@ -9,7 +9,7 @@ import Postgres
 extension WebHost {
     /// An answer on the wire: the page in its frame, or the same value as JSON.
     func respond(to visit: Visit, _ answer: Answer) throws -> Response {
-        var headers = answer.keepingChoices(of: visit).fields
+        var headers = answer.keepingChoices(of: visit).keepingSchool(of: visit).fields
         let body: ResponseBody
         switch answer.body {
         case .none: body = .init()
@@ -26,7 +26,8 @@ extension WebHost {
             } else {
                 headers[.contentType] = "text/html; charset=utf-8"
                 let frame = Frame(for: visit, title: page.title, section: page.section, shownChild: page.shownChild)
-                body = .init(byteBuffer: ByteBuffer(string: pages.render(page, frame: frame)))
+                let html: String = visit.carryingSchool(in: pages.render(page, frame: frame), section: page.section)
+                body = .init(byteBuffer: ByteBuffer(string: html))
             }
         }
         if visit.guest != nil {

@@ -30,7 +30,7 @@ public struct WebHost: Sendable {
     let clock: @Sendable () -> Date
     private let heartbeat: Duration
     private let looks: (@Sendable (Look) -> Void)?
-    private let schools = SchoolCache()
+    let schools = SchoolCache()
     let turns: Turns
     let backgroundTurns: Turns
     let longLists: LongListQueue = LongListQueue()
@@ -207,7 +207,11 @@ public struct WebHost: Sendable {
                 }
                 if let refusal = try refusal(found.decision, outside, request) { return refusal }
                 // A program gets the empty list that it asked for; a person is told why it is empty.
-                if let topic = found.closed, !outside.wantsJSON, let refusal = try refusal(.notEntitled(topic), outside, request) { return refusal }
+                if let topic = found.judged?.closed, !outside.wantsJSON, let refusal = try refusal(.notEntitled(topic), outside, request) {
+                    return refusal
+                }
+                let places = try found.judged.map { try Workplaces(of: outside, at: route.path, permission, found.subject, $0) }
+                let workplace: SchoolRecord? = places?.record(of: places?.confined)
                 // Before a large body is read: who waits holds neither a connection nor his upload.
                 if route.isHeavy {
                     try await turns.begin(outside.viewer.personID)
@@ -218,12 +222,14 @@ public struct WebHost: Sendable {
                     sent = body
                 }
                 visit = outline(
-                    request, parameters, now, token: token, body: body, subject: found.subject, zone: found.zone,
-                    schools: found.schools)
+                    request, parameters, now, token: token, body: body, subject: found.subject, zone: workplace?.zone ?? found.zone,
+                    schools: found.schools
+                ).at(school: workplace?.id)
+                if let places { visit.workplaces = places }
                 visit.backgroundTurns = backgroundTurns
-                visit.rightsVersion = found.rightsVersion
+                visit.rightsVersion = found.judged?.rightsVersion
                 visit.noted = noting(permission, visit)
-                looked = { [visit] in for look in found.looks { note(look, permission, visit) } }
+                looked = { [visit] in for look in found.judged?.looks ?? [] { note(look, permission, visit) } }
                 // Whoever asks about one child has looked, whatever he is answered.
                 if case .child = found.subject {
                     looked?()
@@ -251,6 +257,9 @@ public struct WebHost: Sendable {
                     return try await deferred(visit, at: request.uri.description, route, act)
                 }
                 let answer = try await once(visit, route, act)
+                if let corrected = answer.correctingSchool(of: visit, at: request.uri.description) {
+                    return try respond(to: visit, corrected)
+                }
                 if !route.repeatsResponse { try await FileRoute.release(answer, of: route, to: visit, database) }
                 // A family's page shows its children; a redirection shows nobody.
                 if answer.status.kind == .successful { looked?() }
@@ -367,72 +376,6 @@ public struct WebHost: Sendable {
             throw Problem(.forbidden, "This form came from another site")
         }
         guard origin == publicAddress else { throw Problem(.forbidden, "This form came from another site") }
-    }
-
-    private struct Found: Sendable {
-        let decision: Decision
-        let subject: Subject
-        let zone: SchoolZone
-        /// The reader's own.
-        let schools: [SchoolRecord]
-        var looks: [Entitlement.Look] = []
-        /// The topic that is closed to a guardian about every child, where he asked about his children.
-        var closed: Topic?
-        var zonesChangedAt: Date?
-        var rightsVersion: Int64?
-    }
-
-    /// The one decision. It is made again if it shows that the time zone on which it rests may be outdated.
-    private func decide(_ permission: Permission, _ about: RouteSubject, _ visit: Visit) async throws -> Found {
-        let found: Found = try await decideWithCache(permission, about, visit)
-        return schools.forgetIfOutdated(zonesChangedAt: found.zonesChangedAt) ? try await decideWithCache(permission, about, visit) : found
-    }
-
-    /// A decision with what the page's frame needs, in one read; in one statement when the frame is remembered.
-    private func decideWithCache(_ permission: Permission, _ about: RouteSubject, _ visit: Visit) async throws -> Found {
-        if let subject = try? Self.subject(about, visit),
-            let (own, zone) = schools.kept(for: visit.viewer, about: subject, at: visit.now)
-        {
-            let judged = try await Directory.judge(
-                visit.viewer, permission, about: subject, on: zone.day(of: visit.now), in: database)
-            return Found(
-                decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed,
-                zonesChangedAt: judged.zonesChangedAt, rightsVersion: judged.rightsVersion)
-        }
-        let schools = schools
-        return try await database.read { transaction in
-            let own = try schools.schools(of: visit.viewer, at: visit.now, in: transaction)
-            let subject: Subject
-            do {
-                if let named = try Self.subject(about, visit) {
-                    subject = named
-                } else {
-                    guard case .resolved(let find) = about, let found = try find(visit, transaction) else { throw Problem.notFound }
-                    subject = found
-                }
-            } catch let problem as Problem where problem.status == .notFound {
-                return Found(decision: .notFound, subject: .oneself, zone: .moscow, schools: own)
-            }
-            let zone = try schools.zone(of: subject, for: visit.viewer, at: visit.now, in: transaction)
-            let judged = try Directory.judge(
-                visit.viewer, permission, about: subject, on: zone.day(of: visit.now), in: transaction)
-            return Found(
-                decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed,
-                zonesChangedAt: judged.zonesChangedAt, rightsVersion: judged.rightsVersion)
-        }
-    }
-
-    /// Whom a route is about, as far as its address says; nil where only the service knows.
-    private static func subject(_ about: RouteSubject, _ visit: Visit) throws -> Subject? {
-        switch about {
-        case .child(let parameter): .child(try visit.uuid(parameter))
-        case .schoolClass(let parameter): .schoolClass(try visit.uuid(parameter))
-        case .group(let parameter): .group(try visit.uuid(parameter))
-        case .school(let parameter): .school(try visit.uuid(parameter))
-        case .oneself: .oneself
-        case .anySchool: .anySchool
-        case .resolved: nil
-        }
     }
 
     /// The reader's schools, for pages that are not about anybody; none while the database is away.

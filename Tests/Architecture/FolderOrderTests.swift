@@ -24,7 +24,7 @@ import Testing
             "Commands": [],
         ],
         "Identity": [
-            "Records": ["Secrets", "Fields", "People", "Audit", "Classes"],
+            "Records": ["Secrets", "Fields", "People", "Audit", "Classes", "Schools"],
             "Accounts": ["SecondFactor", "Roles", "Sessions", "Passwords", "Contact", "Gosuslugi", "PageParts"],
             "Administration": ["Versions", "Modules", "Warnings"],
             "Onboarding": ["Consents", "Grants", "Invitations", "Registration"],
@@ -62,7 +62,7 @@ import Testing
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange"],
             "Certificates": [],
             "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "Settlement"],
-            "Overviews": ["SchoolToday", "Waiting", "Export"],
+            "Overviews": ["SchoolToday", "Waiting", "Export", "Closing"],
             "Commands": [],
         ],
         "Notifier": [

@@ -91,5 +91,5 @@ def test_two_tabs_and_an_aborted_load_keep_the_session_and_a_late_reuse_ends_it(
     lose_token(page)
     copy.context.clear_cookies(name=SESSION)
     for one in (copy, phone):
-        assert "why=ended" in one.go("/ledger/money").url and RENEWAL not in cookies(one.page)
+        assert "why=over" in one.go("/ledger/money").url and RENEWAL not in cookies(one.page)
     forgive(phone)

@@ -145,6 +145,7 @@ CASES = [
         gate("a", BUSY) | gate("back", "0x700") | gate("retired", BUSY_LAST_WEEK, "1x30 0x670")
         | gate("c", BUSY_LAST_WEEK, school="closed") | gate("d", BUSY_LAST_WEEK, school="closed"),
         {NEXT_WEEK: []}, step=15),
+    Case("a whole school goes dark", {'access_school_silent{school="a"}': "0x5 1x30"}, {5: [], 15: ["SchoolSilent"]}),
     Case("tills sell and no gate speaks", gate("a", "7x60") | sales(completed="0x30 5+5x30"), {30: [], 50: ["AllGatesSilent"]}),
     Case("tills sell after the morning's readings", gate("a", "0 500x400") | sales(completed="0+5x400"), {400: []}),
     Case("tills sell at a school without gates", gate("a", "0x60", "0x60") | sales(completed="0+5x60"), {50: []}),

@@ -66,8 +66,8 @@ struct SixPortal: Sendable {
         return Dictionary(uniqueKeysWithValues: named)
     }
 
-    func browser(of person: UUID, kids: [UUID] = []) async throws -> Browser {
-        Browser(client, cookies: [SessionToken.cookie: try await world.token(person, kids: kids, rights: 0)])
+    func browser(of person: UUID, kids: [UUID] = [], sections: [String] = ["gradebook"]) async throws -> Browser {
+        Browser(client, cookies: [SessionToken.cookie: try await world.token(person, kids: kids, rights: 0, sections: sections)])
     }
 
     func at(_ service: String, _ work: @escaping @Sendable (borrowing Transaction, Outbox) throws -> Void) async throws {

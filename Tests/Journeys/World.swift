@@ -186,12 +186,14 @@ struct World: Sendable {
     }
 
     /// A token as Identity signs it.
-    func token(_ person: UUID, isPupil: Bool = false, kids: [UUID] = [], rights: Int64 = 1) async throws -> String {
+    func token(_ person: UUID, isPupil: Bool = false, kids: [UUID] = [], rights: Int64 = 1, sections: [String] = ["gradebook"])
+        async throws -> String
+    {
         let keys = JWTKeyCollection()
         await keys.add(ecdsa: key, kid: JWKIdentifier(string: keyID.text))
         return try await keys.sign(
             SessionToken(
                 person: person, session: .v7(), rights: isPupil ? 0 : rights, name: "Кто-то", kids: kids.map { .init(id: $0, name: "Маша", accent: "sea") },
-                isPupil: isPupil, sections: ["gradebook"]), kid: JWKIdentifier(string: keyID.text))
+                isPupil: isPupil, sections: sections), kid: JWKIdentifier(string: keyID.text))
     }
 }

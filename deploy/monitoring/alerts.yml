@@ -335,6 +335,14 @@ groups:
           summary: "The device {{ $labels.device }} has sent nothing for an hour in which it is usually busy."
           manual: watching.md#a-gate-is-silent
 
+      - alert: SchoolSilent
+        expr: min by (school) (access_school_silent) == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "All entrances of the school {{ $labels.school }} are silent on a school day."
+          manual: watching.md#a-gate-is-silent
+
       # Whoever buys lunch has come in before.
       - alert: AllGatesSilent
         expr: |

@@ -29,17 +29,23 @@ from .system import ERRORS, Failed, say, write_file
 FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
 #: What people have to do about the time that a service has forgotten.
 AFTERMATH = {
-    "identity": "Repeat the erasures and the withdrawn consents of that time.",
-    "access": "Cards that were blocked in that time open and pay again: let the school and the families block them anew.",
+    "identity": "Repeat the erasures and the withdrawn consents of that time, and register its terminals again.",
+    "access": (
+        "Cards that were blocked in that time open and pay again: let the school and the families block them anew. "
+        "Register the devices of that time again, and type their new passwords into them."),
     "ledger": (
         "Tell the accountant: she enters the payments and refunds of that time again. "
         "Its sales are charged again automatically, and listed on /canteen/sales/differences."),
-    "canteen": "Tell the accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences.",
+    "canteen": (
+        "Tell the accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences. "
+        "Add the tills of that time again."),
 }
 #: When both go back, neither remembers the sales for the other.
 AFTERMATH_OF_BOTH = {
     "ledger": "Tell the accountant: she enters the payments and refunds of that time again.",
-    "canteen": "Tell the accountant and the canteen: sales that Ledger has lost too are neither charged nor listed anywhere.",
+    "canteen": (
+        "Tell the accountant and the canteen: sales that Ledger has lost too are neither charged nor listed anywhere. "
+        "Add the tills of that time again."),
 }
 
 

@@ -37,8 +37,7 @@ struct CardRoutes {
 
     private func school(_ book: inout RouteBook, _ database: Database) {
         book.get("/access/cards", .manageCards, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageCards, in: $0) }
-            guard let school = schools.first else { throw Problem.notFound }
+            let school: SchoolRecord = try await database.read { try visit.school(.manageCards, in: $0) }
             return .seeOther(Routes.address("/access/schools/{school}/cards", school.id))
         }
         book.page("/access/schools/{school}/cards", .manageCards, about: .school(parameter: "school"), inputs: SchoolCardsPage.query) {

@@ -69,8 +69,7 @@ struct LibraryRoutes {
         let rules = RulesForm(database: database)
         let ofLoan = RouteSubject.resolved { visit, tx in try Loan.school(of: visit.uuid("loan"), in: tx).map(Subject.school) }
         book.get("/access/library-counter", .keepLibrary, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .keepLibrary, in: $0) }
-            guard let school = schools.first else { throw Problem.notFound }
+            let school: SchoolRecord = try await database.read { try visit.school(.keepLibrary, in: $0) }
             return .seeOther(Routes.address("/access/schools/{school}/library", school.id))
         }
         book.page("/access/schools/{school}/library", .keepLibrary, about: school, inputs: CounterPage.query) {

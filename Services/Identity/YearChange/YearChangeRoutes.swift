@@ -23,11 +23,8 @@ struct YearChangeRoutes: Sendable {
         let database = cabinet.database
         let forms = YearChangeForms(database: cabinet.database, outbox: cabinet.outbox)
         book.get("/identity/year-change", .changeYear, about: .anySchool) { visit in
-            let viewer = visit.viewer
-            guard let first = try await database.read({ try Directory.schools(of: viewer, .changeYear, in: $0) }).first else {
-                throw Problem.notFound
-            }
-            return .seeOther(Routes.address("/identity/schools/{school}/year-change", first.id))
+            let school: SchoolRecord = try await database.read { try visit.school(.changeYear, in: $0) }
+            return .seeOther(Routes.address("/identity/schools/{school}/year-change", school.id))
         }
         let root = "/identity/schools/{school}/year-change"
         book.page(root, .changeYear, about: school, inputs: Self.kept.and(Input.saved)) { try await YearChangePage(for: $0, database) }

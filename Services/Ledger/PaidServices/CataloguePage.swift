@@ -51,10 +51,10 @@ extension CataloguePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: wrong)
         let inputs = CatalogueInputs()
-        let asked = (try? visit.uuid("school")) ?? visit.query(CatalogueInputs.school)
+        let inPath: UUID? = try? visit.uuid("school")
         let read = try await database.read { tx -> (school: SchoolRecord?, schools: [SchoolRecord], services: [PaidService], names: [UUID: ClassName]) in
-            let schools = try Directory.schools(of: visit.viewer, .manageServices, in: tx)
-            let school = asked.map { id in schools.first { $0.id == id } } ?? schools.first
+            let schools = try Directory.schools(of: visit.viewer.at(nil), .manageServices, in: tx)
+            let school: SchoolRecord? = try schools.first { $0.id == inPath } ?? visit.school(among: schools)
             guard let school else { return (nil, schools, [], [:]) }
             return (
                 school, schools, try tx.paidServices(.schools([school.id]), on: school.zone.day(of: visit.now)),

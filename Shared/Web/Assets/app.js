@@ -413,8 +413,8 @@ function askInDialog(details) {
 }
 for (const details of document.querySelectorAll("details.confirm")) askInDialog(details);
 
-// The menu of the round «?»: Esc and a press elsewhere close it.
-for (const menu of document.querySelectorAll(".help")) {
+// The menu of the round «?» and the list of one's schools: Esc and a press elsewhere close them.
+for (const menu of document.querySelectorAll(".help, .workplace")) {
   addEventListener("keydown", (event) => {
     if (event.key !== "Escape" || !menu.open) return;
     menu.open = false;

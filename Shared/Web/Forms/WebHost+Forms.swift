@@ -13,7 +13,8 @@ extension WebHost {
         guard visit.method == .post, visit.isNavigation, !visit.wantsJSON, answer.status.kind == .clientError,
             case .page(let page) = answer.body, answer.fields[.cacheControl] == nil
         else { return try respond(to: visit, answer) }
-        let text = pages.render(page, frame: Frame(for: visit, title: page.title, section: page.section))
+        let frame: Frame = Frame(for: visit, title: page.title, section: page.section)
+        let text = visit.carryingSchool(in: pages.render(page, frame: frame), section: page.section)
         let known = Self.reader(of: route, visit)
         let reader = known ?? UUID().text
         do {

@@ -82,6 +82,12 @@ private struct Writer {
         var parameters: [JSONText] = inputs.query.filter { !$0.isOfRows }.map {
             ["name": .text($0.name), "in": "query", "schema": Self.schema(of: $0, isRequired: false)]
         }
+        if case .permitted(_, .anySchool) = route.door, !inputs.query.contains(where: { $0.name == SchoolLinks.parameter }) {
+            parameters.append([
+                "name": .text(SchoolLinks.parameter), "in": "query", "schema": ["type": "string", "format": "uuid"],
+                "description": "The school that the request is about, for a user who works at several.",
+            ])
+        }
         if route.method != .get {
             if case .device = route.door {
             } else {

@@ -115,22 +115,22 @@ struct NeighbourSchools: Sendable {
         }
     }
 
-    /// Whoever had every role at the own school has them at the other one from now on.
-    func moveStaff(in database: Database, isIdentity: Bool) async throws {
+    /// Whoever had every role at the own school has them at these schools from now on.
+    func employStaff(at schools: [EdgeSchool], version: Int64, in database: Database, isIdentity: Bool) async throws {
         let staff = own.staff
-        let there = other.world
         try await database.transaction { tx in
-            let roles = Role.ofSchools.map {
-                RoleHeld(schoolID: there.school, role: $0, classID: $0 == .classTeacher ? there.ownClass : nil)
+            let roles = schools.map(\.world).flatMap { there in
+                Role.ofSchools.map { RoleHeld(schoolID: there.school, role: $0, classID: $0 == .classTeacher ? there.ownClass : nil) }
             }
-            try Directory.apply([Told(RightsChanged(personID: staff, version: 1000, roles: roles, children: []))], in: tx)
+            try Directory.apply([Told(RightsChanged(personID: staff, version: version, roles: roles, children: []))], in: tx)
             guard isIdentity else { return }
             try tx.execute("update role_held set ended = true where person_id = \(staff)")
             for held in roles {
                 try tx.execute(
                     """
                     insert into role_held (id, person_id, school_id, role, class_id)
-                    values (\(UUID.v7()), \(staff), \(there.school), \(held.role.rawValue), \(held.classID))
+                    values (\(UUID.v7()), \(staff), \(held.schoolID), \(held.role.rawValue), \(held.classID))
+                    on conflict on constraint role_held_once do update set ended = false
                     """)
             }
         }

@@ -16,7 +16,7 @@ import Testing
 
 /// BY-10: the walk of strangers with a second school. Whoever may use a route sends it what its page offers, with each identifier of path,
 /// query and body replaced by the other school's and by one that has ended: nothing of that school is read or changed. Then the staff
-/// leave for the other school, and send everything again.
+/// work at both schools, and at last leave for the other one, and each time send everything again.
 @Suite struct NeighbourTests {
     @Test("BY-10: another school at Identity", .database(IdentityService.migrations)) func identity() async throws {
         let apart = [
@@ -131,7 +131,12 @@ import Testing
             try await walk.expectUnchanged("something that was refused is sent")
             for (route, name) in reaches { expectEqual(walk.replaced[route]?.contains(name), true, "\(name) is not replaced at \(route)") }
 
-            try await schools.moveStaff(in: database, isIdentity: isIdentity)
+            try await schools.employStaff(at: [schools.own, schools.other], version: 999, in: database, isIdentity: isIdentity)
+            var shared = SharedStaffWalk(client, schools, kept, book)
+            try await shared.walk(ofStaff)
+            expect(shared.headed > 10, "\(S.name) has \(shared.headed) pages that name their school")
+
+            try await schools.employStaff(at: [schools.other], version: 1000, in: database, isIdentity: isIdentity)
             try await walk.watch(schools.domestic)
             for request in ofStaff { try await walk.repeatAfterLeaving(request) }
             print(

@@ -28,3 +28,8 @@ Deno.test("a long queue goes fifty at a time", () => {
   const waiting = Array.from({ length: 101 }, (_, place) => sale(String(place), { place }));
   assert.deepEqual(batches(waiting).map((batch) => batch.length), [50, 50, 1]);
 });
+
+Deno.test("a batch has the entries of one school", () => {
+  const waiting = [sale("a", { place: 1, school: "one" }), sale("b", { place: 2, school: "two" }), sale("c", { place: 3, school: "two" })];
+  assert.deepEqual(batches(waiting), [["a"], ["b", "c"]]);
+});

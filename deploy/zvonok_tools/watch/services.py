@@ -13,7 +13,7 @@ from ..installation import Installation
 from ..schema import Schema
 from ..setup import upgrade
 from ..system import Failed
-from . import history
+from . import history, schools
 from .machine import BACKUP_AGE_SECONDS, Finding, moment, status_through_proxy
 
 OLDEST_SECONDS = {"backup": BACKUP_AGE_SECONDS, "drill": 8 * 86400}
@@ -72,7 +72,7 @@ def faults_of(installation: Installation, service: str) -> list[str]:
 
 
 def findings(installation: Installation, services: list[str]) -> dict[str, Finding]:
-    """One for each service, and `history` for all whose database went back in time."""
+    """One for each service, `schools` for the silent ones, and `history` for all whose database went back in time."""
     found, went_back = {}, {}
     for service in services:
         faults = []
@@ -82,6 +82,10 @@ def findings(installation: Installation, services: list[str]) -> dict[str, Findi
             else:
                 faults.append(fault)
         found[service] = Finding(not faults, "; ".join(faults) or "runs")
+    if "access" in services:
+        # A database that cannot be read is among the faults of Access already.
+        with contextlib.suppress(Failed, psycopg2.Error):
+            found |= schools.findings(installation)
     if went_back:
         found["history"] = Finding(False, history.summary(went_back))
     return found

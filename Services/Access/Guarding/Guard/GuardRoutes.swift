@@ -32,9 +32,8 @@ struct GuardRoutes {
     private func lead(_ path: String, _ permission: Permission, in book: inout RouteBook, to page: @escaping @Sendable (UUID) -> String) {
         let database = parts.database
         book.get(path, permission, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, permission, in: $0) }
-            guard let first = schools.first else { throw Problem.notFound }
-            return .seeOther(page(first.id))
+            let school: SchoolRecord = try await database.read { try visit.school(permission, in: $0) }
+            return .seeOther(page(school.id))
         }
     }
 }

@@ -77,8 +77,9 @@ extension ChildToday {
             let time: String = visit.format.time(since)
             state = gap.map { visit.tr("entered at %@, %@", time, missing(since: max($0, since))) } ?? visit.tr("at school since %@", time)
         case .left:
-            let time = visit.format.time(last?.occurredAt ?? visit.now)
-            state = isGirl ? visit.tr("she left at %@", time) : visit.tr("he left at %@", time)
+            let at: Date = last?.occurredAt ?? visit.now
+            let left: String = isGirl ? visit.tr("she left at %@", visit.format.time(at)) : visit.tr("he left at %@", visit.format.time(at))
+            state = gap.map { "\(left), \(missing(since: max($0, at)))" } ?? left
         case nil:
             if let reason = learning.flatMap(visit.reasonToStayHome(on:)) {
                 state = visit.tr("today: %@", reason)

@@ -16,7 +16,7 @@ struct ExpectedByLessons: Sendable {
         func words(for visit: Visit) -> String {
             switch self {
             case .noGate: visit.tr("by the timetable")
-            case .silentGate: visit.tr("by the timetable: the turnstile is silent")
+            case .silentGate: visit.tr("by the timetable: no turnstile data")
             case .noCard: visit.tr("by the timetable: has no card")
             }
         }
@@ -51,7 +51,7 @@ struct ExpectedByLessons: Sendable {
             return moves[pupil.id]?.finishing(at: school.id)?.move != .earlierDeparture
                 && !calendar.learningDay(day, of: home, pupil: pupil.id).isAtHome
         }
-        let staff: [PersonRecord] = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools), in: tx)
+        let staff: [PersonRecord] = try Directory.staff(ofSchool: school.id, roles: Roll.staffRoles, in: tx)
         let holders: Set<UUID> = Set(pupils.map(\.id) + staff.map(\.id)).union(moves.keys)
         let cards: [UUID: [Card]] = try Card.open(of: Array(holders), in: tx)
         let unwatched: [UUID: Reason] = try Self.unwatchedBuildings(of: school, at: moment, in: tx)

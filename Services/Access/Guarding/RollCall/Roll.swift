@@ -50,6 +50,9 @@ struct Roll: Sendable {
         let people: [Somebody]
     }
 
+    /// The roles of the staff whom a roll lists. An operator does not work in the building.
+    static let staffRoles: Set<Role> = Set(Role.ofSchools).subtracting([.operatorOfSystem])
+
     let groups: [Group]
 
     /// - Parameters:
@@ -76,7 +79,7 @@ struct Roll: Sendable {
         pupils.removeAll { away.contains($0.id) && !seen.contains($0.id) && !ticked.contains($0.id) && byLessons[$0.id] == nil }
         let ofOtherBuildings: Set<UUID> = Set(pupils.filter { building != nil && school.buildingID(of: $0) != building }.map(\.id))
         pupils.removeAll { ofOtherBuildings.contains($0.id) && !named.contains($0.id) }
-        var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools).subtracting([.operatorOfSystem]), in: tx)
+        var adults = try Directory.staff(ofSchool: school.id, roles: Self.staffRoles, in: tx)
         let others = named.subtracting(pupils.map(\.id) + adults.map(\.id)).subtracting(away)
         let formerPupils = try Directory.children(Array(others), in: tx)
         pupils += formerPupils

@@ -123,7 +123,7 @@ extension RollCallList {
         let sight = try RollSight(of: visit.viewer, at: school.id, on: school.zone.day(of: visit.now), isAlarm: isAlarm, in: tx)
         let unwatched: [UUID: ExpectedByLessons.Reason] = try ExpectedByLessons.unwatchedBuildings(of: school, at: visit.now, in: tx)
         let usual: UUID = try RollCallSchool.usualBuilding(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
-        let taughtToday: [TaughtGroup] = try TaughtGroup.today(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
+        var taughtToday: [TaughtGroup]?
         var today: ExpectedByLessons?
         var seenToday: ExpectedBySightings?
         var parts: [Building] = []
@@ -143,8 +143,10 @@ extension RollCallList {
             var part: Building = Building(
                 building: id.text, buildingName: school.nameOfBuilding(id), groups: Self.groups(of: roll, sight, school.zone, for: visit))
             if unwatched[id] != nil || byLessons.values.contains(where: { $0.reason != .noCard }) { part.isByLessons = true }
+            // The roll has read the staff by now, and the teacher among them.
+            taughtToday = try taughtToday ?? TaughtGroup.today(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
             // Where a working gate would have shown her entry, the timetable does not lead her phone into another building.
-            if id == usual || unwatched[id] != nil { part.taught = Self.taught(taughtToday.filter { $0.building == id }) }
+            if id == usual || unwatched[id] != nil { part.taught = Self.taught(taughtToday?.filter { $0.building == id } ?? []) }
             if let last {
                 let address: String = Routes.address("/access/roll-calls/{call}", last.id)
                 if let endedAt = last.endedAt {

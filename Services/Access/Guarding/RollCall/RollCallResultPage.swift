@@ -119,6 +119,7 @@ extension RollCallResultPage {
         let own = try Directory.workplaces(of: visit.viewer, .callRoll, in: tx)
         guard let (id, call) = try RollCall.find(try visit.uuid("call"), at: own, in: tx), let school = try Directory.school(id, in: tx)
         else { throw Problem.notFound }
+        visit.shows(school: id)
         let ticks = try call.ticks(at: id, in: tx)
         let named = Set(ticks.filter { $0.typedName == nil }.map(\.person))
         let byLessons: [UUID: ExpectedByLessons.Entry] = try call.expected(at: id, in: tx)

@@ -21,12 +21,10 @@ struct RollCallSchool: Sendable {
     /// The schools to switch between; empty for a viewer who works at one.
     let choices: [Choice]
 
-    /// Picks the school that the URL names, or else the viewer's first;
-    /// throws `notFound` if the viewer does not work there.
+    /// Takes the request's school; throws `notFound` if the viewer does not work there.
     init(for visit: Visit, in tx: borrowing Transaction) throws {
-        let own = try Directory.schools(Array(try Directory.workplaces(of: visit.viewer, .callRoll, in: tx)), in: tx)
-        let asked = visit.query(Self.input)
-        guard let found = own.first(where: { $0.id == asked ?? $0.id }) else { throw Problem.notFound }
+        let own = try Directory.schools(Array(try Directory.workplaces(of: visit.viewer.at(nil), .callRoll, in: tx)), in: tx)
+        let found: SchoolRecord = try visit.school(among: own)
         record = found
         choices = own.count < 2 ? [] : own.map { Choice(id: $0.id.text, name: $0.name, isCurrent: $0.id == found.id) }
     }

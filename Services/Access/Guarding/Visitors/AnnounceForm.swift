@@ -26,7 +26,7 @@ struct AnnounceForm {
         let chosen: UUID? = reader[Self.school]
         let school = try await database.transaction { tx -> UUID in
             let schools = try Self.schools(of: viewer, in: tx)
-            guard let school = schools.first(where: { $0.id == chosen }) ?? schools.first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(among: schools.filter { $0.id == chosen ?? $0.id })
             let facts = try Self.inputs.facts(in: reader, own: viewer.personID, among: Hosts(at: school.id, in: tx))
             try AnnounceVisitor(school: school.id, facts: facts, by: viewer.personID).run(id, at: now, in: tx)
             return school.id

@@ -28,6 +28,7 @@ extension PassPage {
         let read = try await database.read { tx -> (visitor: Visitor, school: String, host: PersonName?) in
             guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx), !visitor.isCancelled
             else { throw Problem.notFound }
+            visit.shows(school: visitor.schoolID)
             let host = try visitor.facts.host.flatMap { try Directory.person($0, in: tx)?.name }
             return (visitor, try Directory.school(visitor.schoolID, in: tx)?.name ?? "", host)
         }

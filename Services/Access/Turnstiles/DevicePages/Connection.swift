@@ -13,6 +13,8 @@ struct Connection: Encodable, Sendable, Equatable {
     /// Shell commands, each of which sends one test reading of an unassigned card.
     var commands: [String] = []
     var notes: [String] = []
+    /// The shell command that prints the card list of a device that keeps one.
+    var listCommand: String?
     /// The device's lines for the configuration file of a standalone bridge.
     var bridgeLines: String?
 
@@ -49,6 +51,20 @@ struct Connection: Encodable, Sendable, Equatable {
         return [first, second].map { $0.compactMap(\.self).joined(separator: " ") }
     }
 
+    /// Returns the command that subscribes as the device, asks for its whole card list and prints what comes within 20 seconds.
+    static func listCommand(for device: Device, password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace) -> String {
+        let mqtt: DeviceAddresses.Listener = addresses.mqtt
+        let listener: GateListener = GateListener(of: device.name, at: broker)
+        func signIn(as user: String) -> String {
+            "-h \(quoted(mqtt.host)) -p \(mqtt.port)\(mqtt.usesTLS ? " --capath /etc/ssl/certs" : "") -u \(quoted(user)) -P "
+                + (password ?? #""$PASSWORD""#) + " -q 1"
+        }
+        let own: String = broker.mqttUser(device.brokerUser) ?? device.brokerUser
+        return "(sleep 1; mosquitto_pub \(signIn(as: own)) -t device/\(device.name)/status -m '{\"list\":0}') & "
+            + "mosquitto_sub \(signIn(as: listener.mqttUser ?? listener.user)) -i \(quoted(listener.user))"
+            + " -t gate/\(device.name)/list -W 20"
+    }
+
     private static func encoded(_ part: String) -> String {
         part.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union(["-", ".", "_"])) ?? ""
     }
@@ -83,6 +99,7 @@ struct Connection: Encodable, Sendable, Equatable {
             add(visit.tr("Its topic or binding key"), "\(listener.mqttTopic), \(listener.bindingKey)")
         }
         commands = Self.commands(for: device, password: password, addresses, broker)
+        if device.settings.keepsList { listCommand = Self.listCommand(for: device, password: password, addresses, broker) }
         notes = [visit.tr("Each of these commands sends a card that is nobody's. It appears among the device's last messages.")]
         if password == nil { notes.append(visit.tr("First put the device's password into the variable PASSWORD.")) }
     }

@@ -22,8 +22,7 @@ struct DeviceDesk {
         let school = RouteSubject.school(parameter: "school")
         let device = RouteSubject.resolved { visit, tx in try Device.school(of: visit.uuid("device"), in: tx).map(Subject.school) }
         book.get("/access/devices", .manageDevices, about: .anySchool) { visit in
-            let schools = try await desk.database.read { try Directory.schools(of: visit.viewer, .manageDevices, in: $0) }
-            guard let school = schools.first else { throw Problem.notFound }
+            let school: SchoolRecord = try await desk.database.read { try visit.school(.manageDevices, in: $0) }
             return .seeOther(Routes.address("/access/schools/{school}/devices", school.id))
         }
         book.page("/access/schools/{school}/devices", .manageDevices, about: school, inputs: Self.inputs.make) {

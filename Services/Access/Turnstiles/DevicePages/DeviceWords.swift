@@ -18,6 +18,7 @@ extension Visit {
         case .status: tr("status of the device")
         case .question: tr("question about a card")
         case .call: tr("call to the bridge")
+        case .other: tr("message to a wrong topic")
         }
     }
 
@@ -39,6 +40,7 @@ extension Visit {
         case .wrongClock: tr("The device's clock is wrong; the time was put right.")
         case .unknownResult: tr("The field «result» is none of passed, refused and abandoned.")
         case .unknownDirection: tr("The field «direction» is neither in nor out, so it does not count.")
+        case .wrongTopic: tr("Nobody reads this topic, so the message does not count. A topic ends in reading, status or question.")
         case .noRepeatKey: tr("Send «at», «key», or «boot» with «seq». Without them only the first reading of each card counts.")
         case .reportsProblem: tr("The device reports a problem.")
         case .wrongPassword: tr("The password is wrong.")

@@ -8,6 +8,8 @@ struct DeviceMessage: Sendable, Equatable {
         case reading, status, question
         /// A controller's request to the bridge.
         case call
+        /// A message to a topic that Access does not read.
+        case other
     }
 
     /// What was wrong with a message.
@@ -26,6 +28,7 @@ struct DeviceMessage: Sendable, Equatable {
         case wrongPassword, wrongAddress, noPassword, unknownCaller
         /// A reading made with a reset clock came among readings of earlier days.
         case oldWithoutTime
+        case wrongTopic
     }
 
     /// The device's name. A message of an unknown device is not kept.

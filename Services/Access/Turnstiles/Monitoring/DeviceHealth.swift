@@ -17,9 +17,10 @@ struct DeviceHealth: Sendable, Equatable {
     /// Whether good cards are left out of the device's list.
     var lacksCards = false
 
-    private static let refusals: [String] = RefusedCall.Reason.allCases.map(\.rawValue)
+    private static let refusals: [String] = RefusedCall.Reason.allCases.map(\.rawValue) + [DeviceMessage.Fault.wrongTopic.rawValue]
 
     /// SQL for when the row `device` last sent a message. Refused calls do not count, as they may be anybody's.
+    /// Neither does a wrong topic: the device's passages do not arrive.
     static let heard: SQL = """
         greatest(device.last_seen_at, (
             select max(received_at) from device_message m

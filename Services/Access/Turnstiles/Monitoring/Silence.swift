@@ -31,7 +31,7 @@ enum Silence {
             """
             select id, school_id, settings, since from (select *, \(DeviceHealth.heard) as since from device where not ended) d
             where since < \(now - withoutSigns) and not exists (select from device_silence s where s.device_id = d.id and not s.ended)
-                and \(devices.allows("d.id"))
+                and \(devices.allows("d.id")) and not \(Directory.isClosed(school: "d.school_id", at: "\(now)"))
             """
         ) { row in
             try Quiet(

@@ -114,7 +114,6 @@ struct DraftForm {
 extension Visit {
     /// Returns the school in whose kitchen the user works.
     func kitchen(in tx: borrowing Transaction) throws -> SchoolRecord {
-        guard let school = try Directory.schools(of: viewer, .editMenu, in: tx).first else { throw Problem.notFound }
-        return school
+        try school(.editMenu, in: tx)
     }
 }

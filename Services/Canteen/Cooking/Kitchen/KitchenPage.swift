@@ -71,7 +71,7 @@ extension KitchenPage {
         let form = try await FormRenderer(for: visit, errors: errors)
         let changed = visit.query(Self.changed)
         let read = try await database.read { tx -> Reading in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let day = visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now)
             return Reading(
                 school: school.id, day: day, served: try MenuOfDay.served(school: school.id, day: day, in: tx),
@@ -145,7 +145,7 @@ struct KitchenForm {
         let (name, group, price, allergens) = try await visit.formReader()
             .read(KitchenInputs.name, KitchenInputs.group, KitchenInputs.price, KitchenInputs.allergens)
         let product = try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             _ = try Product.put(name, group: group, price: price, allergens: allergens, school: school.id, in: tx)
             return try Product.all(of: school.id, in: tx).first { $0.name.foldedLine == name.foldedLine }?.id
         }
@@ -156,7 +156,7 @@ struct KitchenForm {
     func lend(_ visit: Visit) async throws -> Answer {
         let sum = try await visit.formReader().read(KitchenInputs.lend)
         try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             try OfflineRules(lend: sum).save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
         }
         return .seeOther(Routes.address("/canteen/kitchen", query: ["saved": 1], fragment: "trust"))
@@ -166,7 +166,7 @@ struct KitchenForm {
     func set(isEnded: Bool, _ visit: Visit) async throws -> Answer {
         let product = try visit.uuid("product")
         try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             if isEnded {
                 try Product.end(product, school: school.id, in: tx)
             } else if let known = try Product.all(of: school.id, and: product, in: tx).first(where: { $0.id == product }) {

@@ -42,7 +42,7 @@ struct MenuFileForms {
     }
 
     private static func school(_ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
-        guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+        let school: SchoolRecord = try visit.school(.editMenu, in: tx)
         return school.id
     }
 

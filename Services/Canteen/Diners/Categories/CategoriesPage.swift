@@ -50,12 +50,12 @@ extension CategoriesPage {
         let mayGive: Bool
     }
 
-    /// - Parameter school: nil for the first of the user's schools.
+    /// - Parameter school: nil for the request's school.
     init(for visit: Visit, school: UUID?, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
-            let schools = try Directory.schools(of: visit.viewer, .keepMealCategories, in: tx)
-            guard let chosen = schools.first(where: { school == nil || $0.id == school }) else { throw Problem.notFound }
+            let schools = try Directory.schools(of: visit.viewer.at(nil), .keepMealCategories, in: tx)
+            let chosen: SchoolRecord = try schools.first { $0.id == school } ?? visit.school(among: schools)
             let today = chosen.zone.day(of: visit.now)
             let counts = try tx.rows(
                 """

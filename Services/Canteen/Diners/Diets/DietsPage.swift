@@ -38,6 +38,8 @@ struct DietsPage: Page {
     let confirmed: Row?
     /// The address of all of them as a file; nil where there are none.
     let export: String?
+    let school: UUID
+    let elsewhere: [DietsElsewhere]
 }
 
 extension DietsPage {
@@ -63,10 +65,13 @@ extension DietsPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let (schoolID, children, diets) = try await database.read { tx -> (UUID, [ChildRecord], [UUID: [Diet]]) in
-            guard let school = try Directory.schools(of: visit.viewer, .confirmDiets, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.confirmDiets, in: tx)
             let children = try Directory.pupils(ofSchool: school.id, in: tx)
             return (school.id, children, try Diet.of(children.map(\.id), on: school.zone.day(of: visit.now), in: tx))
         }
+        school = schoolID
+        let isShared: Bool = !visit.severalWorkplaces.isEmpty
+        elsewhere = try await isShared ? database.read { try DietsElsewhere.all(besides: schoolID, for: visit, in: $0) } : []
         title = visit.tr("Diets and allergies")
         var errors = FieldErrors()
         let typed = visit.queryReader.read(Self.who, noting: &errors) ?? ""
@@ -105,9 +110,13 @@ struct DietsWaitingPage: Page {
     let section = "diets"
     /// The sentence with the count; nil when no diet is waiting.
     let waiting: String?
+    let address: String
+    let elsewhere: [DietsElsewhere]
 
     init(for visit: Visit, _ database: Database) async throws {
         let all = try await DietsPage(for: visit, database)
+        address = visit.severalWorkplaces.isEmpty ? "/canteen/diets" : SchoolLinks(all.school).address("/canteen/diets")
+        elsewhere = all.elsewhere
         title = all.title
         let count = all.waiting.count
         waiting =

@@ -67,7 +67,7 @@ struct FederalForm {
     }
 
     private func school(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord {
-        guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+        let school: SchoolRecord = try visit.school(.editMenu, in: tx)
         return school
     }
 }

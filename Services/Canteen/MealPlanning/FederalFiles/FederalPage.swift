@@ -101,7 +101,7 @@ extension FederalPage {
         let files: [String]
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let today = school.zone.day(of: visit.now)
             (self.school, self.today) = (school, today)
             days = try FederalDays.all(from: today - back, through: today + ahead, for: school, in: tx)

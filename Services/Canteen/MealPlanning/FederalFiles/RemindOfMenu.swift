@@ -19,7 +19,7 @@ struct RemindOfMenu: ScheduledJob {
     func round(at now: Date) async throws -> Int {
         // Whoever has written no menu for a month does not work with them.
         let schools = try await database.read { tx in
-            let all = try Directory.schools(in: tx)
+            let all = try Directory.openSchools(at: now, in: tx)
             let active = try tx.rows(
                 """
                 select school.id from unnest(\(all.map(\.id))) as school (id)

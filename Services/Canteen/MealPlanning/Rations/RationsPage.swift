@@ -28,7 +28,7 @@ extension RationsPage {
     init(for visit: Visit, _ database: Database) async throws {
         typealias Read = (classes: [(ClassRecord, ServedRation?, Int)], rations: [String], subsidies: [SubsidyRation])
         let read = try await database.read { tx -> Read in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let today = school.zone.day(of: visit.now)
             let day: Day? =
                 try tx.first(

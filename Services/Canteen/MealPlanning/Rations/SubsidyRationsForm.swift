@@ -25,7 +25,7 @@ struct SubsidyRationsForm {
     func save(_ visit: Visit) async throws -> Answer {
         let pairs = try Self.inputs.pairs(in: await visit.formReader())
         try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let known = try Set(SubsidyRation.all(of: school.id, on: school.zone.day(of: visit.now), in: tx).map(\.title))
             for (title, ration) in pairs where known.contains(title) {
                 try SubsidyRation(title: title, ration: ration.isEmpty ? nil : ration)

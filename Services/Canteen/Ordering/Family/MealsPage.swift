@@ -237,7 +237,10 @@ extension MealsPage {
             mayOrder = viewer.isPupil ? [viewer.personID] : Set(allowed[2].map(\.id))
             // Whoever works at a school and has no child there reads what his school serves.
             var usual: [UUID] = Self.schools(of: present)
-            if usual.isEmpty, let first = try chosen ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID { usual = [first] }
+            if usual.isEmpty {
+                let own: [UUID] = try chosen.map { [$0] } ?? Directory.places(of: viewer, .seeMenu, in: tx).map(\.schoolID)
+                if !own.isEmpty { usual = [try visit.school(among: own, in: tx)] }
+            }
             let start: Day = askedDay ?? visit.today
             var kitchens = try KitchenWeek.of(usual, around: start, for: own.map(\.id), reader: viewer.personID, in: tx)
             let ordering: [ChildRecord] = own.filter { [mayOrder] in mayOrder.contains($0.id) && !$0.hasLeft }

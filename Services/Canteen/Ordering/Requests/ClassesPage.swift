@@ -97,7 +97,7 @@ extension ClassesPage {
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let held = try Directory.places(of: visit.viewer, .requestClassMeals, in: tx)
-            guard let school = held.first?.schoolID else { throw Problem.notFound }
+            let school: UUID = try visit.school(among: held.map(\.schoolID), in: tx)
             let own = Set(held.filter { $0.schoolID == school }.map(\.classID))
             zone = try Directory.zone(of: school, in: tx)
             let today = zone.day(of: visit.now)

@@ -17,7 +17,7 @@ import Web
 /// meal that a category covers: the budget pays only for what was eaten (SM-5), and the family does not owe its part.
 struct ConfirmMeal {
     enum Refused: Error, Equatable {
-        /// The day has not come, or is too long ago.
+        /// The day has not come, is too long ago, or is after the school's closing.
         case notNow
         /// The ticks add up to this sum, which differs from the one that the tutor was shown.
         case otherSum(Money)
@@ -46,8 +46,9 @@ struct ConfirmMeal {
     @discardableResult
     func run(in transaction: borrowing Transaction, outbox: Outbox, at now: Date) throws -> Int {
         guard let record = try Directory.schoolClass(schoolClass, in: transaction) else { return 0 }
-        let today = try Directory.zone(of: record.schoolID, in: transaction).day(of: now)
-        guard day <= today, day > today - Self.daysToConfirm else { throw Refused.notNow }
+        let school: SchoolRecord? = try Directory.school(record.schoolID, in: transaction)
+        let today = (school?.zone ?? .moscow).day(of: now)
+        guard day <= today, day > today - Self.daysToConfirm, school?.isClosed(on: day) != true else { throw Refused.notNow }
         let roll: MealRoll = try MealRoll(of: [record], at: record.schoolID, on: day, in: transaction)
         try Serving.lock(roll.pupils.map(\.id), in: transaction)
         let places = try Places(of: roll, in: transaction).of(meal)

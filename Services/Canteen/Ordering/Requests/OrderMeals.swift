@@ -35,7 +35,9 @@ struct OrderMeals {
         guard !choices.isEmpty else { return }
         let children = choices.map(\.child)
         let meals = choices.map(\.meal.rawValue)
-        let zone = try Directory.zone(of: school, in: transaction)
+        let record: SchoolRecord? = try Directory.school(school, in: transaction)
+        guard record?.isClosed(on: day) != true else { throw Refused.closed }
+        let zone: SchoolZone = record?.zone ?? .moscow
         let rules: OrderRules = try OrderRules.of(school, in: transaction)
         let days: SchoolDays = try Directory.schoolDays(of: school, in: transaction)
         let places: [UUID: [Day: DiningPlace]] = try DiningPlace.of(Array(Set(children)), on: [day], in: transaction)

@@ -38,7 +38,7 @@ struct OrderRulesForm {
             secondShift: secondClosesAt.map { .init(closesAt: $0, isDayBefore: reader[inputs.isSecondDayBefore] ?? false) })
         let namesSecondShift: Bool = reader.has(inputs.secondClosesAt)
         try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let before = try OrderRules.of(school.id, in: tx)
             var rules: OrderRules = sent
             if !namesSecondShift { rules.secondShift = before.secondShift }

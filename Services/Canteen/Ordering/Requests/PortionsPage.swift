@@ -187,7 +187,7 @@ extension PortionsPage {
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = OrderRulesForm.inputs
         let (day, neighbours, rules, portions, waiting, unchecked, shifts) = try await database.read { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let today = school.zone.day(of: visit.now)
             let day = try visit.query(CanteenInputs.day) ?? MealCalendar.nextDay(at: school.id, from: today, in: tx) ?? today
             let unchecked: UUID? = try ChangedYear.of(school.id, in: tx)?.isChecked == false ? school.id : nil
@@ -219,8 +219,8 @@ extension PortionsPage {
 
     /// Streams the re-rendered portions to the open page whenever the school's orders change.
     static func live(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> AsyncStream<ServerEvent> {
-        let school = try await database.read { try Directory.schools(of: visit.viewer, .editMenu, in: $0).first }
-        guard let school, let day = visit.query(CanteenInputs.day) else { throw Problem.notFound }
+        let school: SchoolRecord = try await database.read { try visit.school(.editMenu, in: $0) }
+        guard let day = visit.query(CanteenInputs.day) else { throw Problem.notFound }
         let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self, bufferingPolicy: .bufferingNewest(1))
         let task = Task {
             for await _ in CanteenNews.ordersChanged.changes(of: school.id, beginsNow: true) {

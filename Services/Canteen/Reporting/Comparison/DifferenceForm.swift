@@ -8,7 +8,7 @@ enum DifferenceForm {
     static func markChecked(_ visit: Visit, _ database: Database) async throws -> Answer {
         let sale = try visit.uuid("sale")
         try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .topUpAtDesk, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.topUpAtDesk, in: tx)
             try SaleDifference.markChecked(sale: sale, school: school.id, by: visit.viewer.personID, in: tx)
         }
         return .seeOther(DifferencesPage.path)

@@ -37,7 +37,7 @@ struct DifferencesPage: Page {
 extension DifferencesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (listed, numbers, comparedAt, zone) = try await database.read { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .seePurchases, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.seePurchases, in: tx)
             let listed = try SaleDifference.list(of: school.id, limit: Self.maximumRows + 1, in: tx)
             let people: [UUID] = Array(Set(listed.map(\.difference.personID)))
             let numbers: [(UUID, String)] =

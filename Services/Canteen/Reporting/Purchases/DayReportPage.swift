@@ -275,9 +275,7 @@ private struct Reading: Sendable {
     let seesPurchases: Bool
 
     init(for visit: Visit, _ permission: Permission, in tx: borrowing Transaction) throws {
-        let schools = try Directory.schools(of: visit.viewer, permission, in: tx)
-        let chosen: UUID? = visit.query(DayReportPage.school)
-        guard let school = schools.first(where: { chosen == nil || $0.id == chosen }) else { throw Problem.notFound }
+        let school: SchoolRecord = try permission == .sellAtTill ? TillForm.school(of: visit, in: tx) : visit.school(permission, in: tx)
         let day = min(visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now), school.zone.day(of: visit.now))
         let report = try DayReport(school: school.id, day: day, in: tx)
         let repeated = try RepeatedMeal.waiting(at: school.id, on: day, in: tx)

@@ -50,7 +50,7 @@ struct ShiftGoods: Sendable {
     }
 
     private init(for visit: Visit, in tx: borrowing Transaction) throws {
-        guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
+        let school: SchoolRecord = try TillForm.school(of: visit, in: tx)
         let today = school.zone.day(of: visit.now)
         let isOfAllTills = visit.isAsked(Self.query.all)
         let day = min(visit.query(Self.query.day) ?? today, today)

@@ -50,9 +50,13 @@ struct ComplaintForm {
         let words = reader[Self.answer.state] == Complaint.State.taken ? nil : try reader.read(Self.answer.text)
         if words == "" { throw FieldErrors(Self.answer.text, visit.tr("Write at least a word.")) }
         let isDone = try await database.transaction { tx -> Bool in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { return false }
-            return try AnswerComplaint(id: id, school: school.id, answer: words, by: visit.viewer.personID).run(
-                in: tx, outbox: outbox, at: visit.now)
+            for school in try Directory.schools(of: visit.viewer, .editMenu, in: tx) {
+                let answer = AnswerComplaint(id: id, school: school.id, answer: words, by: visit.viewer.personID)
+                guard try answer.run(in: tx, outbox: outbox, at: visit.now) else { continue }
+                visit.shows(school: school.id)
+                return true
+            }
+            return false
         }
         guard isDone else { throw Problem.notFound }
         return .seeOther("/canteen/complaints")

@@ -40,7 +40,7 @@ extension ComplaintsPage {
         // Whose answer is shown again.
         let refused = try? visit.uuid("complaint")
         let (complaints, children, sales) = try await database.read { tx -> ([Complaint], [UUID: ChildRecord], [UUID: Sale]) in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let complaints = try Complaint.told(to: school.id, since: visit.now - 60 * 86_400, in: tx)
             let children = try Directory.children(Array(Set(complaints.map(\.personID))), in: tx)
             let sales = try Sale.found("\(Sale.columns) where id = any(\(complaints.map(\.saleID)))", in: tx)

@@ -54,7 +54,7 @@ struct ShiftPage: Page {
 extension ShiftPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (day, sums, own) = try await database.read { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
+            let school: SchoolRecord = try TillForm.school(of: visit, in: tx)
             let day = school.zone.day(of: visit.now)
             let sums = try tx.records(
                 """

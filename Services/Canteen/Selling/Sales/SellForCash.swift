@@ -40,6 +40,7 @@ struct SellForCash {
         if let person { try Serving.lock([person], in: tx) }
         if let known = try repeated(in: tx) { return known }
         let day: Day = school.zone.day(of: now)
+        guard !school.isClosed(on: day) else { throw SellGoods.Refused.schoolClosed }
         let priced: Basket.Priced
         do {
             priced = try basket.priced(school: school.id, day: day, titles: SellGoods.russianTitle, in: tx)

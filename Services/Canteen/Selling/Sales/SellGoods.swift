@@ -43,15 +43,21 @@ struct SellGoods {
         case differs
         /// Sold without the network by prices that no till of this school was given.
         case unknownPrices
+        case schoolClosed
     }
 
     /// Gives the sale as it stands now: pending when it is new, ended when it has been repeated.
     func run(now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Sale {
         let usual: UsualBuyer? = try UsualBuyer.find(buyer, school: school, in: transaction)
         let person = try usual?.person ?? buyerID(at: now, in: transaction)
-        let zone = try usual?.zone ?? Directory.zone(of: school, in: transaction)
+        let record: SchoolRecord? = try usual == nil ? Directory.school(school, in: transaction) : nil
+        let zone: SchoolZone = usual?.zone ?? record?.zone ?? .moscow
         let time = soldAt.map { $0 <= now && $0 > now.addingTimeInterval(-86_400) ? $0 : now } ?? now
         let day = zone.day(of: time)
+        if let closedOn: Day = usual?.closedOn ?? record?.closedOn, closedOn <= day {
+            if let known = try Sale.locked(saleID, in: transaction) { return try same(known, person, in: transaction) }
+            throw Refused.schoolClosed
+        }
         let priced: Basket.Priced
         do {
             priced = try basket.priced(school: school, day: day, titles: Self.russianTitle, in: transaction)

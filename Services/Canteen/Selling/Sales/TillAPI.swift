@@ -260,6 +260,7 @@ struct TillAPI {
         case .basket(.empty): Problem(.unprocessableContent, "Nothing is being bought")
         case .basket(.quantity): Problem(.unprocessableContent, "Too many of one thing")
         case .basket(.unknownItem): Problem(.unprocessableContent, "One of the goods is not on sale today")
+        case .schoolClosed: Problem(.conflict, "The school is closed, and sells nothing")
         case .differs: Problem(.conflict, "This sale was sent before with other contents")
         case .unknownPrices: Problem(.unprocessableContent, "No till of this school was given these prices")
         }

@@ -180,10 +180,18 @@ struct TillForm {
 
     /// Returns the cashier's school, and the till that her browser is.
     static func place(of visit: Visit, in tx: borrowing Transaction) throws -> (school: SchoolRecord, till: Till?) {
-        guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else {
-            throw Problem.notFound
-        }
+        let school: SchoolRecord = try school(of: visit, in: tx)
         return (school, try TillPage.till(for: visit, school: school.id, in: tx))
+    }
+
+    /// Returns the school at which the cashier sells. A request that names none is about the school of her browser's till.
+    static func school(of visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord {
+        let own: [SchoolRecord] = try Directory.schools(of: visit.viewer.at(nil), .sellAtTill, in: tx)
+        var ofTill: UUID?
+        if own.count > 1, visit.namedSchool == nil, let said = visit.cookie(TillPage.cookie).flatMap(UUID.init(uuidString:)) {
+            ofTill = try tx.first("select school_id from till where id = \(said) and not ended", as: UUID.self)
+        }
+        return try (own.contains { $0.id == ofTill } ? visit.at(school: ofTill) : visit).school(among: own)
     }
 
     private static func basket(in form: FormReader) -> Basket {

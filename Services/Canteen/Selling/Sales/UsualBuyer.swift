@@ -7,6 +7,8 @@ import Postgres
 struct UsualBuyer: Sendable {
     let person: UUID
     let zone: SchoolZone
+    /// The first day on which his school is closed.
+    let closedOn: Day?
     /// Whether a ban was ever set for him; if not, there is no row that a sale could lock.
     let mayHaveBans: Bool
 
@@ -37,7 +39,7 @@ struct UsualBuyer: Sendable {
 
     private static func facts(of person: SQL, school: UUID) -> SQL {
         """
-        select p.person_id as pupil_id, p.time_zone,
+        select p.person_id as pupil_id, p.time_zone, p.closed_on,
             (select true from child_bans b where b.person_id = p.person_id) is not null as may_have_bans
         from \(Directory.pupilsWithZones) p where p.person_id = \(person) and p.school_id = \(school)
         """
@@ -48,6 +50,7 @@ extension UsualBuyer: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             person: row["pupil_id"], zone: row["time_zone", as: String?.self].flatMap(SchoolZone.init) ?? .moscow,
+            closedOn: row["closed_on"],
             mayHaveBans: row["may_have_bans"])
     }
 }

@@ -21,8 +21,29 @@ struct Till: Sendable, Equatable {
 
     /// The till that presents a key, nil for a stranger.
     static func presenting(_ key: String, _ database: Database) async throws -> Till? {
-        let found: SQL = "select id, school_id, name from till where key_hash = \(hash(key)) and not ended"
+        let own: SQL = "key_hash = \(hash(key)) and not ended"
+        let found: SQL = "with heard as (\(noting(own))) select id, school_id, name from till where \(own)"
         return try await database.records(found, as: Till.self).first
+    }
+
+    /// Returns the statement that notes a till as heard. It writes once a minute at most, and waits for no lock.
+    static func noting(_ condition: SQL) -> SQL {
+        """
+        update till set heard_at = now() where id in (
+            select id from till where \(condition) and coalesce(heard_at < now() - interval '1 minute', true) for no key update skip locked)
+        """
+    }
+
+    /// Returns when each of a school's tills was last heard, by a request or by a sale of the day.
+    static func lastHeard(at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [UUID: Date] {
+        let rows: [(UUID, Date)] = try tx.rows(
+            """
+            select id, max(at) from (
+                select id, heard_at as at from till where school_id = \(school) and heard_at is not null
+                union all select till_id, received_at from sale where school_id = \(school) and day = \(day) and till_id is not null) heard
+            group by id
+            """, as: UUID.self, Date.self)
+        return Dictionary(rows) { $1 }
     }
 
     /// Lets tills in to the routes for devices.

@@ -8,6 +8,8 @@ import Web
 struct TillsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
+        /// When the till was last heard, in words.
+        let heard: String
         let address: String
         let field: Field
         let isRefused: Bool
@@ -30,19 +32,18 @@ struct TillsPage: Page {
 }
 
 extension TillsPage {
-    /// - Parameter school: nil for the reader's first.
+    /// - Parameter school: nil for the request's school.
     init(for visit: Visit, school: UUID?, _ database: Database, key: String? = nil, errors: FieldErrors? = nil)
         async throws
     {
         let form = try await FormRenderer(for: visit, errors: errors)
         let fresh = FormRenderer(for: visit, typed: nil)
         let refused: UUID? = errors == nil ? nil : try? visit.uuid("till")
-        let (all, chosen, tills) = try await database.read { tx in
-            let all: [SchoolRecord] = try Directory.schools(of: visit.viewer, .manageDevices, in: tx)
-            guard let chosen = try school.flatMap({ try Directory.school($0, in: tx) }) ?? all.first else {
-                throw Problem.notFound
-            }
-            return (all, chosen, try Till.all(of: chosen.id, in: tx))
+        let (all, chosen, tills, heard) = try await database.read { tx in
+            let all: [SchoolRecord] = try Directory.schools(of: visit.viewer.at(nil), .manageDevices, in: tx)
+            let chosen: SchoolRecord = try school.flatMap { try Directory.school($0, in: tx) } ?? visit.school(among: all)
+            let heard: [UUID: Date] = try Till.lastHeard(at: chosen.id, on: chosen.zone.day(of: visit.now), in: tx)
+            return (all, chosen, try Till.all(of: chosen.id, in: tx), heard)
         }
         title = visit.tr("Tills")
         self.school = chosen.name
@@ -58,7 +59,10 @@ extension TillsPage {
                 })
         rows = tills.map { till in
             Row(
-                name: till.name, address: Routes.address("/canteen/schools/{school}/tills/{till}", chosen.id, till.id),
+                name: till.name,
+                heard: heard[till.id].map { visit.tr("last heard %@", visit.format.moment($0, now: visit.now)) }
+                    ?? visit.tr("not heard yet"),
+                address: Routes.address("/canteen/schools/{school}/tills/{till}", chosen.id, till.id),
                 field: (till.id == refused ? form : fresh).field(TillsForm.name, till.name, id: "name-\(till.id.text)"),
                 isRefused: till.id == refused,
                 end: Confirmation(

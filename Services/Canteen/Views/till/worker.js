@@ -27,7 +27,7 @@ async function tillPage(request) {
   const copy = request.clone();
   const answer = await Promise.race([fetch(request), silence()]).catch(() => null);
   if (answer && ![502, 503, 504].includes(answer.status)) return answer;
-  return copy.method === "POST" ? handBack(copy) : storedTill(answer);
+  return copy.method === "POST" ? handBack(copy) : storedTill(answer, new URL(request.url).searchParams.get("school"));
 }
 
 /**
@@ -36,15 +36,21 @@ async function tillPage(request) {
  */
 async function handBack(request) {
   const form = new URLSearchParams(await request.text());
-  const [, , , kind, undone] = new URL(request.url).pathname.split("/");
+  const { pathname, search } = new URL(request.url);
+  const [, , , kind, undone] = pathname.split("/");
   if (undone) form.set("undo", undone);
   else form.set("tried", kind === "cash-sales" ? "cash" : "account");
-  return Response.redirect(`/canteen/till#${form}`);
+  return Response.redirect(`/canteen/till${search}#${form}`);
 }
 
-/** @param {Response | null} outage The page of the outage, for a browser that has stored no till. */
-async function storedTill(outage) {
+/**
+ * @param {Response | null} outage The page of the outage, for a browser that has stored no till of the school.
+ * @param {string | null} school
+ */
+async function storedTill(outage, school) {
   const page = await cached("/canteen/till");
-  if (!page) return outage ?? Response.error();
-  return new Response((await page.text()).replace("data-away hidden", "data-away"), { headers: page.headers });
+  const html = await page?.text();
+  const stored = html?.match(/ data-school="(.*?)"/)?.[1];
+  if (!page || !html || (school && stored && stored !== school)) return outage ?? Response.error();
+  return new Response(html.replace("data-away hidden", "data-away"), { headers: page.headers });
 }

@@ -82,6 +82,15 @@ struct RenewSession: Sendable {
         let isOver: Bool
     }
 
+    /// Returns whether a new password or a sign-out has ended the token's session. A restore forgets tokens without either.
+    func wasEndedByOwner(in transaction: borrowing Transaction) throws -> Bool {
+        try transaction.first(
+            """
+            select (s.end_reason in ('password', 'recovery', 'out')) is true from renewal r join session s on s.id = r.session_id
+            where r.token_hash = \(RandomToken.hash(token))
+            """, as: Bool.self) ?? false
+    }
+
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
         let found = try transaction.record(
             """

@@ -51,49 +51,18 @@ actor TokenSigner {
 
 /// The pages that a role opens, as the navigation names them; they follow from the list of permissions.
 enum StaffSections {
-    private static let all: [(section: String, permission: Permission)] = [
-        ("gradebook", .enterLessons), ("timetable", .seeTimetable), ("substitutions", .manageTimetable), ("class", .seeClassPresence),
-        ("groups", .seeGroups), ("till", .sellAtTill), ("menu", .editMenu),
-        ("class-meals", .requestClassMeals), ("diets", .confirmDiets), ("gate", .seeWhoIsInside), ("desk", .topUpAtDesk),
-        ("cards", .manageCards), ("library-desk", .keepLibrary), ("class-books", .seeClassBooks),
-        ("refunds", .seeRefunds), ("subsidies", .manageSubsidies), ("catalogue", .manageServices), ("class-services", .chargeServices),
-        ("people", .managePeople), ("invitations", .issueInvitations), ("transfers", .confirmTransfers), ("arrivals", .seeArrivals),
-        ("devices", .manageDevices), ("tills", .manageDevices),
-        ("staff", .administer), ("meals", .seeMenu), ("consents", .seeConsents),
-        ("categories", .keepMealCategories),
-        // Everybody of a school borrows there.
-        ("my-books", .searchLibrary), ("my-account", .seeOwnAccount),
-        ("visitors", .announceVisitors), ("roll-call", .callRoll), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),
-        ("municipal-staff", .keepMunicipalStaff), ("month", .seeMealMonth), ("orders", .keepOrders),
-        ("school", .seeSchoolToday), ("periods", .closePeriods), ("reports", .enterLessons), ("portions", .editMenu),
-        ("settlement", .topUpAtDesk), ("desk-visitors", .watchGate), ("by-hand", .watchGate), ("wardrobe", .watchGate),
-        ("year-change", .changeYear),
-        ("export", .exportSchool),
-        ("leavers", .keepOrders), ("movement", .keepOrders), ("study", .keepOrders),
-    ]
-    private static let ofRegisters: [(section: String, permission: Permission)] = [
-        ("certificate-desk", .keepCertificates), ("certificate-money", .seeCertificateMoney), ("certificate-terms", .setCertificateTerms),
-    ]
-    private static let ofOrganisations: [(section: String, permission: Permission)] = [("applications", .manageGroups)]
-    /// The section at which each role begins. Of several roles the first one here counts.
-    private static let firstPages: KeyValuePairs<Role, String> = [
-        .director: "school", .deputyHead: "school", .subjectTeacher: "gradebook", .classTeacher: "class", .socialPedagogue: "class",
-        .psychologist: "class", .tutor: "class-meals", .kitchen: "portions", .cashier: "till", .nurse: "diets", .accountant: "desk",
-        .gateGuard: "gate", .librarian: "library-desk", .secretary: "people", .curator: "people", .operatorOfSystem: "devices",
-    ]
-
     /// What these roles open wherever they are held.
-    static func of(_ roles: [Role]) -> [String] { opened(all, by: roles) }
+    static func of(_ roles: [Role]) -> [String] { opened(RoleSections.ofSchools, by: roles) }
 
     static func of(_ person: SignedInPerson) -> [String] {
-        let kept = opened(ofRegisters, by: person.rolesAtRegisters)
+        let kept = opened(RoleSections.ofRegisters, by: person.rolesAtRegisters)
         // Where a municipality keeps the certificates, this page still leads an accountant to what they owe his organisation.
         let owed = kept.isEmpty && person.roles.contains(.accountant) ? ["certificate-money"] : []
         let usable: [String] = of(person.roles).filter { isUsable($0, by: person) }
         let coming: [String] = person.willLeadClass && !usable.contains("invitations") ? ["invitations"] : []
         // The family's menu has gone with the last child, and this is the way to what it has left behind.
         let family: [String] = person.hasOnlyLeavers ? ["my-children"] : []
-        return usable + coming + kept + owed + family + opened(ofOrganisations, by: person.rolesAtOrganisations)
+        return usable + coming + kept + owed + family + opened(RoleSections.ofOrganisations, by: person.rolesAtOrganisations)
     }
 
     /// Whether his schools have what a section needs. Its pages open by their addresses in any case.
@@ -114,7 +83,7 @@ enum StaffSections {
 
     /// The sections at which somebody's roles begin. Whoever runs the groups of an organisation begins at its applications.
     static func starts(of person: SignedInPerson) -> [String] {
-        opened(ofOrganisations, by: person.rolesAtOrganisations) + firstPages.filter { person.roles.contains($0.key) }.map(\.value)
+        opened(RoleSections.ofOrganisations, by: person.rolesAtOrganisations) + RoleSections.starts(of: person.roles)
     }
 
     /// Where somebody begins: at his work, and without any at the family's home.

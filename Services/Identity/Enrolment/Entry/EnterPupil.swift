@@ -27,6 +27,7 @@ struct EnterPupil: Sendable {
             where c.id = \(classID) and s.id = \(schoolID) and not c.ended and not s.ended
             """, as: String.self, Int.self, String.self)
         guard let (school, grade, letter) = place else { throw EntryRefused.noSuchClass }
+        guard try !ChangeSchool.isClosed(schoolID, now: now, in: transaction) else { throw EntryRefused.schoolClosed }
         let returning = try whoReturns(in: transaction)
         let number = try returning ?? number ?? MadeNumber.next(in: transaction)
         if returning == nil {

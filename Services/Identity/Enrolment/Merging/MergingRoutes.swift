@@ -102,7 +102,7 @@ struct MergingRoutes: Sendable {
     }
 
     private func list(_ visit: Visit, done: String? = nil, wrong: MergingRefused? = nil) async throws -> MergingsPage {
-        let viewer = visit.viewer.personID
+        let viewer = visit.viewer
         let mergings = try await cabinet.database.read { transaction -> [Merging] in
             try Merging.list(of: try SchoolsOf.keeper(viewer, [.curator], in: transaction), in: transaction)
         }

@@ -24,9 +24,15 @@ struct AskTransfer: Sendable {
             schoolClass == nil ? nil : TransferRule.Place(schoolID: school, classID: hasLeft ? nil : schoolClass)
         }
         let target = try transaction.first(
-            "select c.school_id, c.id from class c join school s on s.id = c.school_id where c.id = \(classID) and not c.ended and not s.ended",
-            as: UUID.self, UUID.self
-        ).map { school, schoolClass in TransferRule.Place(schoolID: school, classID: schoolClass) }
+            """
+            select c.school_id, c.id, s.closed_on is not null from class c join school s on s.id = c.school_id
+            where c.id = \(classID) and not c.ended and not s.ended
+            """,
+            as: UUID.self, UUID.self, Bool.self
+        ).map { school, schoolClass, isClosing in
+            guard !isClosing else { throw TransferRefused.schoolClosed }
+            return TransferRule.Place(schoolID: school, classID: schoolClass)
+        }
         let isUndecided = try transaction.first(
             "select exists (select from transfer where child_id = \(childID) and state = 'asked')", as: Bool.self)
         if let refused = TransferRule.refusal(from: from, to: target, hasOpen: isUndecided ?? false) { throw refused }

@@ -27,7 +27,7 @@ struct ConfirmTransfer: Sendable {
         guard place.schoolID == open.from.schoolID, isFromAnyClass || place.classID == open.from.classID else {
             throw TransferRefused.placeChanged
         }
-        guard open.hasRoom else { throw TransferRefused.noSuchClass }
+        guard open.hasRoom else { throw open.isClosing ? TransferRefused.schoolClosed : .noSuchClass }
         let today = open.zone.day(of: now)
         let day = firstDay ?? today
         if let refused = TransferRule.refusal(ofFirstDay: day, today: today) { throw refused }

@@ -13,6 +13,8 @@ struct OpenTransfer: Record {
     let toClass: UUID
     /// Whether the class and its school are still open.
     let hasRoom: Bool
+    /// Whether the school has a closing day.
+    let isClosing: Bool
     /// The zone of the receiving school, by whose clock the first day begins.
     let zone: SchoolZone
     let acceptedFrom: Day?
@@ -25,6 +27,7 @@ struct OpenTransfer: Record {
         toSchool = try row["to_school_id"]
         toClass = try row["to_class_id"]
         hasRoom = try row["has_room"]
+        isClosing = try row["is_closing"]
         zone = try row.zone()
         acceptedFrom = try row["accepted_from"]
         acceptedBy = try row["accepted_by"]
@@ -35,7 +38,8 @@ struct OpenTransfer: Record {
         try tx.record(
             """
             select t.id, t.child_id, t.from_school_id, t.from_class_id, t.to_school_id, t.to_class_id, t.accepted_from,
-                t.accepted_by, s.time_zone, not c.ended and not s.ended as has_room
+                t.accepted_by, s.time_zone, not c.ended and not s.ended and s.closed_on is null as has_room,
+                s.closed_on is not null as is_closing
             from transfer t join school s on s.id = t.to_school_id join class c on c.id = t.to_class_id
             where t.state = 'asked' and \(condition) for update of t
             """, as: OpenTransfer.self)

@@ -86,12 +86,14 @@ struct ChildTransferPage: Page {
             _ child: UUID, school: UUID?, for viewer: Viewer, on day: Day, in transaction: borrowing Transaction
         ) throws -> Reading? {
             guard let record = try Directory.child(child, in: transaction), let name = record.name else { return nil }
-            let schools = try Directory.schools(in: transaction)
+            let all: [SchoolRecord] = try Directory.schools(in: transaction)
+            // A school that is about to close takes nobody either.
+            let schools: [SchoolRecord] = all.filter { $0.closedOn == nil }
             let chosen = schools.contains { $0.id == school } ? school ?? record.schoolID : record.schoolID
             return Reading(
                 child: child, name: name.full, accent: record.accent.rawValue,
                 place: .init(
-                    schoolID: record.schoolID, school: schools.first { $0.id == record.schoolID }?.name ?? "",
+                    schoolID: record.schoolID, school: all.first { $0.id == record.schoolID }?.name ?? "",
                     className: record.hasLeft ? nil : record.className),
                 hasLeft: record.hasLeft,
                 transfers: try TransferRecord.of(child: child, in: transaction),

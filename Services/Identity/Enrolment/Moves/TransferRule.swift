@@ -77,6 +77,7 @@ enum TransferRule {
 /// Why a step of a transfer was not taken.
 enum TransferRefused: Error, Sendable, Equatable, CaseIterable {
     case noSuchClass
+    case schoolClosed
     case isThere
     case isOpen
     case hasLeft
@@ -102,6 +103,7 @@ enum TransferRefused: Error, Sendable, Equatable, CaseIterable {
     var text: String {
         switch self {
         case .noSuchClass: "Choose a class."
+        case .schoolClosed: "The school is closed, and admits no pupils."
         case .isThere: "The pupil is in this class already."
         case .isOpen: "A transfer waits for its decision or its first day. Withdraw it to ask for another."
         case .hasLeft: "The pupil has left the school."

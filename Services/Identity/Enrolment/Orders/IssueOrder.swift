@@ -29,6 +29,7 @@ struct IssueOrder: Sendable {
         let pupils = Array(Set(pupils))
         guard !pupils.isEmpty else { throw OrderRefused.nobodyChosen }
         guard kind != .leaving || reason != nil else { throw OrderRefused.reasonNeeded }
+        if kind == .enrolment, try ChangeSchool.isClosed(schoolID, on: effectiveOn, now: now, in: tx) { throw OrderRefused.schoolClosed }
         let classes = try tx.rows("select id, grade from class where school_id = \(schoolID) and not ended", as: UUID.self, Int.self)
         let grades = Dictionary(classes) { $1 }
         guard kind.endsStudies || toClassID.flatMap({ grades[$0] }) != nil else { throw OrderRefused.noSuchClass }

@@ -20,6 +20,7 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
     case dayIsFixed
     case ofYearChange
     case fileNumberTaken
+    case schoolClosed
 
     /// The name of the form field beside which the error is shown.
     var field: String {
@@ -27,7 +28,7 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
         case .numberTaken, .numberOfAnother, .numberOfOtherKind: "order"
         case .nobodyChosen, .notAtSchool, .atSchoolAlready, .anotherAhead, .ofYearChange: "pupil"
         case .inClassAlready, .noSuchClass, .notNextGrade, .notSameGrade: "class"
-        case .beforeLastMovement, .atNextSchool, .dayIsFixed: "effective"
+        case .beforeLastMovement, .atNextSchool, .dayIsFixed, .schoolClosed: "effective"
         case .tooYoung, .reasonNeeded: "reason"
         case .fileNumberTaken: "file"
         }
@@ -40,6 +41,7 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
         case .numberOfAnother: "Another order has this number and date."
         case .numberOfOtherKind:
             "An order of another kind has this number and date. Take another number, or send the form again to add to that order."
+        case .schoolClosed: "The school is closed, and admits no pupils."
         case .nobodyChosen: "Tick at least one pupil."
         case .notAtSchool: "This pupil does not learn at the school."
         case .atSchoolAlready: "This pupil learns at the school already."

@@ -50,7 +50,7 @@ struct GuessRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         book.page("/identity/guesses", .administer, about: .anySchool) { visit in
-            let (viewer, now) = (visit.viewer.personID, visit.now)
+            let (viewer, now) = (visit.viewer, visit.now)
             let found = try await cabinet.database.read { transaction in
                 try GuessedAccount.read(SchoolsOf.keeper(viewer, Role.administering, in: transaction), now: now, in: transaction)
             }

@@ -39,14 +39,14 @@ struct PeopleRoutes: Sendable {
             let text = visit.query(Self.search) ?? ""
             let viewer = visit.viewer
             return try await cabinet.database.read { transaction -> PeoplePage in
-                let schools = try SchoolsOf.keeper(viewer.personID, [.curator, .secretary], in: transaction)
+                let schools = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
                 let former: [FormerParent] = text.trimmed.isEmpty ? [] : try FormerParent.all(at: schools, in: transaction)
                 let search = FindPeople(text: text, schools: schools, others: former.map(\.id))
                 let mayConnect = try !Directory.places(of: viewer, .connectModules, in: transaction).isEmpty
-                let curated: [UUID] = try SchoolsOf.keeper(viewer.personID, [.curator], in: transaction)
+                let curated: [UUID] = try SchoolsOf.keeper(viewer, [.curator], in: transaction)
                 let hasMergings: Bool? = try transaction.first(
                     "select exists (select from merging where schools && \(curated)::uuid[])", as: Bool.self)
-                let administered = Set(try SchoolsOf.keeper(viewer.personID, Role.administering, in: transaction))
+                let administered = Set(try SchoolsOf.keeper(viewer, Role.administering, in: transaction))
                 let kept = try transaction.rows(
                     """
                     select id, name, not exists (select from pupil where school_id = school.id) from school

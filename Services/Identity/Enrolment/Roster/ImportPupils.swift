@@ -22,6 +22,10 @@ struct ImportPupils: Sendable {
         }
         let classes = try RosterKnown.classes(in: transaction)
         let known = try RosterKnown.people(lines.map(\.content.person.number), at: school, in: transaction)
+        // A closed school's list still corrects the pupils whom it has.
+        let isClosed: Bool = try ChangeSchool.isClosed(school, now: Date(), in: transaction)
+        let enrolled: SQL = "select person_id from pupil where school_id = \(school) and not ended"
+        let present: Set<UUID> = try isClosed ? Set(transaction.rows(enrolled, as: UUID.self)) : []
         var places: [String: (school: UUID, schoolClass: UUID)] = [:]
         var entries: [UpsertPeople.Entry] = []
         for line in lines {
@@ -32,6 +36,10 @@ struct ImportPupils: Sendable {
             }
             if let other = known[pupil.person.number], other.kind != "pupil" {
                 step.report.badLines.append(line.refused(taken: other, pupil.person.number))
+                continue
+            }
+            if isClosed, known[pupil.person.number].map({ present.contains($0.id) }) != true {
+                step.report.badLines.append(line.refused("the school «%@» is closed, and admits no pupils", pupil.school))
                 continue
             }
             places[pupil.person.number] = (school, schoolClass)

@@ -47,8 +47,8 @@ struct ConsentRoutes: Sendable {
                 let whole: [UUID] = try Directory.places(of: visit.viewer, .seeConsents, in: tx)
                     .filter { $0.classID == nil }.map(\.schoolID)
                 let administered: Set<UUID> = try Directory.workplaces(of: visit.viewer, .administer, in: tx)
-                return ConsentOverviewPage(
-                    visit, try ConsentsOf.classes(for: viewer, in: tx), whole: Set(whole), administered: administered)
+                let schools = try ConsentsOf.classes(for: viewer, in: tx).filter { visit.viewer.isAt($0.id) }
+                return ConsentOverviewPage(visit, schools, whole: Set(whole), administered: administered)
             }
         }
         book.page("/identity/classes/{class}/consents", .seeConsents, about: .schoolClass(parameter: "class")) { visit in
@@ -142,7 +142,7 @@ struct ConsentRoutes: Sendable {
     ) async throws -> ConsentTextsPage {
         let viewer = visit.viewer.personID
         let (schools, isOperator, texts) = try await cabinet.database.read { transaction -> ([(UUID, String)], Bool, [ConsentTextsPage.Text]) in
-            let mine = try SchoolsOf.keeper(viewer, Role.administering, in: transaction)
+            let mine = try SchoolsOf.keeper(visit.viewer, Role.administering, in: transaction)
             let schools = try transaction.rows(
                 "select id, name from school where id = any(\(mine)) and not ended order by name, id", as: UUID.self, String.self)
             let texts = try transaction.records(

@@ -19,10 +19,10 @@ struct InvitationRoutes: Sendable {
         book.page("/identity/invitations", .inviteNewcomers, about: .anySchool) { visit in
             let viewer: Viewer = visit.viewer
             return try await cabinet.database.read { tx -> InvitationsPage in
-                let newcomers = try InvitationProgress.newcomers(for: viewer.personID, in: tx)
+                let newcomers = try InvitationProgress.newcomers(for: viewer.personID, in: tx)?.filter { viewer.isAt($0.schoolID) }
                 let places: [RoleHeld] = try Directory.places(of: viewer, .issueInvitations, in: tx)
                 guard newcomers != nil || !places.isEmpty else { throw Problem.notFound }
-                let schools = try InvitationProgress.read(for: viewer.personID, in: tx)
+                let schools = try InvitationProgress.read(for: viewer.personID, in: tx).filter { viewer.isAt($0.id) }
                 return InvitationsPage(visit, schools, newcomers: newcomers ?? [])
             }
         }

@@ -202,7 +202,7 @@ struct CertificateRegistersPage: Page {
 
     /// Returns the page of the user's registers, or a redirect if the user keeps only one.
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
-        let registers = try await database.read { try Directory.schools(of: visit.viewer, .keepCertificates, in: $0) }
+        let registers = try await database.read { try Directory.schools(of: visit.viewer.at(nil), .keepCertificates, in: $0) }
             .map { Register(name: $0.name, address: Routes.address("/identity/schools/{school}/certificates", $0.id)) }
         if registers.count == 1 { return .seeOther(registers[0].address) }
         return .page(CertificateRegistersPage(title: visit.tr("Register of certificates"), registers: registers))

@@ -36,11 +36,11 @@ struct AuditRoutes: Sendable {
             }
             let (first, last) = (day("from", filter.fromText), day("to", filter.toText))
             if let first, let last, last < first { wrong["to"] = visit.tr("The period ends before it begins.") }
-            let (zone, viewer, after) = (visit.zone, visit.viewer.personID, visit.query(Self.after))
+            let (zone, after) = (visit.zone, visit.query(Self.after))
             let (isWrong, asked) = (!wrong.isEmpty, filter)
             let found = try await database.read { transaction -> ([AuditLog.Entry], PersonName?, Bool) in
-                var log = AuditLog(schools: try SchoolsOf.keeper(viewer, Role.administering, in: transaction))
-                log.directed = try SchoolsOf.keeper(viewer, [.director], in: transaction)
+                var log = AuditLog(schools: try SchoolsOf.keeper(visit.viewer, Role.administering, in: transaction))
+                log.directed = try SchoolsOf.keeper(visit.viewer, [.director], in: transaction)
                 log.kind = asked.kind
                 log.person = asked.person
                 log.words = FindPeople.words(of: asked.text)

@@ -2,6 +2,7 @@
 enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     case noSuchClass
     case numberTaken
+    case schoolClosed
     /// People with this name exist, and the user must say whether the new person is one of them.
     case namesakes
     case notOfThisSchool
@@ -21,7 +22,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
 
     var field: String {
         switch self {
-        case .noSuchClass, .gradeUnknown, .classNotEmpty, .classKnown: "class"
+        case .noSuchClass, .schoolClosed, .gradeUnknown, .classNotEmpty, .classKnown: "class"
         case .numberTaken: "number"
         case .firstDayNeeded, .beforeEarlierClass, .atFormerSchool: "since"
         case .keptElsewhere, .rightsEnded: "surname"
@@ -34,6 +35,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     var text: String {
         switch self {
         case .noSuchClass: "The school has no such class."
+        case .schoolClosed: "The school is closed, and admits no pupils."
         case .numberTaken: "Somebody else has this number."
         case .namesakes: "There is somebody of this name at the school. Is it the same person?"
         case .notOfThisSchool: "This person is not of this school."

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -183,6 +184,11 @@ enum SchoolsOf {
             where person_id = \(id) and role = any(\(roles.map(\.rawValue))) and not ended order by 1
             """,
             as: UUID.self)
+    }
+
+    /// The same for a page, which is about one of the viewer's schools.
+    static func keeper(_ viewer: Viewer, _ roles: [Role], in transaction: borrowing Transaction) throws -> [UUID] {
+        try keeper(viewer.personID, roles, in: transaction).filter(viewer.isAt)
     }
 
     /// Those of these people who work at a school that is none of these, or have a child there: whoever decides how they come in, or

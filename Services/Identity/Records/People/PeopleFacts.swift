@@ -26,9 +26,11 @@ enum PeopleFacts {
     static func schools(_ which: Which, in transaction: borrowing Transaction) throws -> [SchoolChanged] {
         try transaction.records(
             """
-            select id, version, name, code, time_zone, modules, contacts, is_municipality, municipality_id, ended,
+            select id, version, name, code, time_zone, modules, contacts, is_municipality, municipality_id, closed_on, ended,
                 coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording,
-                \(SchoolBuildings.ofSchool) as buildings
+                \(SchoolBuildings.ofSchool) as buildings,
+                array(select f.name from former_school_name f where f.school_id = school.id order by f.until) as former_names,
+                array(select f.until from former_school_name f where f.school_id = school.id order by f.until) as former_until
             from school
             where \(which.rows(by: "id"))
             """
@@ -37,11 +39,14 @@ enum PeopleFacts {
             let letterhead: SchoolLetterhead = SchoolLetterhead(
                 authority: texts["authority"] ?? "", name: texts["name"] ?? "", details: texts["details"] ?? "", place: texts["place"] ?? "")
             let buildings: [SchoolBuilding] = try row["buildings", as: JSON<[SchoolBuilding]>.self].value
+            let former: [FormerSchoolName] = try zip(row["former_names", as: [String].self], row["former_until", as: [Date].self])
+                .map { FormerSchoolName(name: $0, until: $1) }
             return try SchoolChanged(
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
                 isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], letterhead: letterhead,
-                buildings: buildings.count > 1 ? buildings : nil, code: row["code"], ended: row["ended"])
+                buildings: buildings.count > 1 ? buildings : nil, code: row["code"], closedOn: row["closed_on"],
+                formerNames: former.isEmpty ? nil : former, ended: row["ended"])
         }
     }
 

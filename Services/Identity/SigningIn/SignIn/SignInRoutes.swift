@@ -55,6 +55,7 @@ struct SignInRoutes: Sendable {
         switch visit.query(Self.reason) {
         case "out": notice = visit.tr("You are signed out.")
         case "ended": notice = visit.tr("Your password was changed on another device, or your session was ended. Sign in again.")
+        case "over": notice = visit.tr("Your sign-in on this device is no longer valid. Sign in again.")
         case "unsent":
             notice = visit.tr(
                 "A note of absence that was written without a connection has not reached the school. Sign in and write it again.")
@@ -244,7 +245,9 @@ struct SignInRoutes: Sendable {
             return (outcome, try SignedInPerson.read(session.personID, in: transaction))
         }
         guard case (.renewed(let session), let person?) = renewed else {
-            return cleared(isFetch ? Self.unauthorized : signInPage(why: "ended"))
+            guard !isFetch else { return cleared(Self.unauthorized) }
+            let wasEnded: Bool = try await cabinet.database.read { try RenewSession(token: token, now: now).wasEndedByOwner(in: $0) }
+            return cleared(signInPage(why: wasEnded ? "ended" : "over"))
         }
         return try await cookies(isFetch ? .noContent : isForm ? .repeated(at: to) : .seeOther(to), person, session, now)
             .replayedByProxy(of: visit)

@@ -43,7 +43,7 @@ struct MunicipalStaffRoutes: Sendable {
     }
 
     private func staff(_ visit: Visit) async throws -> MunicipalStaffPage {
-        let viewer = visit.viewer.personID
+        let viewer = visit.viewer
         let now = visit.now
         let all = try await cabinet.database.read { transaction in
             var all: [MunicipalStaff] = []

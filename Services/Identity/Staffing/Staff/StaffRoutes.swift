@@ -39,7 +39,7 @@ struct StaffRoutes: Sendable {
         let viewer = visit.viewer.personID
         let found = try await cabinet.database.read { transaction -> [(SchoolRules, [StaffMember], [Role])] in
             var found: [(SchoolRules, [StaffMember], [Role])] = []
-            for school in try SchoolsOf.keeper(viewer, Role.administering, in: transaction) {
+            for school in try SchoolsOf.keeper(visit.viewer, Role.administering, in: transaction) {
                 guard let rules = try SchoolRules.read(school, in: transaction) else { continue }
                 let roles = try Appointment.of(viewer, at: school, about: nil, in: transaction).roles
                 found.append((rules, try StaffMember.of(school, in: transaction), roles))

@@ -99,7 +99,7 @@ extension OwnLessons {
         var coming: [Day: [String]] = [:]
         var otherClubs: [ClubTimetable.Group] = []
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
-        for school in try Self.schools(of: viewer.personID, powers, in: tx) {
+        for school in try Self.schools(of: viewer.personID, powers, in: tx).filter(viewer.isAt) {
             let timetable = try SchoolTimetable.of(school: school, in: tx).seen { powers.schools(for: .closePeriods).contains(school) }
             var known: Set<UUID> = []
             let ahead: [TimetableLine] = Self.linesAhead(of: visit, timetable)

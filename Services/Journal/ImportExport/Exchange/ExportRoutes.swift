@@ -25,9 +25,8 @@ struct ExportRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let school = RouteSubject.school(parameter: "school")
         book.get("/journal/export", .exportSchool, about: .anySchool) { visit in
-            let first = try await database.read { try Directory.schools(of: visit.viewer, .exportSchool, in: $0).first }
-            guard let first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/journal/schools/{school}/export", first.id))
+            let own: SchoolRecord = try await database.read { try visit.school(.exportSchool, in: $0) }
+            return .seeOther(Routes.address("/journal/schools/{school}/export", own.id))
         }
         book.page("/journal/schools/{school}/export", .exportSchool, about: school) { try await ExportPage(for: $0, database) }
         book.form(

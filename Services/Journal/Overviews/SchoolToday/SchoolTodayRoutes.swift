@@ -8,13 +8,13 @@ package enum SchoolTodayRoutes {
     package static func add(to book: inout RouteBook, _ database: Database) {
         let school = RouteSubject.school(parameter: "school")
         book.get("/journal/school", .seeSchoolToday, about: .anySchool, inputs: SchoolSearchPage.typed) { visit in
-            let first = try await database.read { tx -> SchoolRecord? in
-                let schools = try Directory.schools(of: visit.viewer, .seeSchoolToday, in: tx)
+            let first = try await database.read { tx -> SchoolRecord in
+                let schools = try Directory.schools(of: visit.viewer.at(nil), .seeSchoolToday, in: tx)
                 // A head of a school and of an organisation without classes begins at the school.
                 let classes = try Directory.classes(ofSchools: schools.map(\.id), in: tx)
-                return schools.first { classes[$0.id]?.isEmpty == false } ?? schools.first
+                let usual: [SchoolRecord] = schools.filter { classes[$0.id]?.isEmpty == false || $0.id == visit.chosenSchool }
+                return try visit.at(school: nil).school(among: usual.isEmpty ? schools : usual)
             }
-            guard let first else { throw Problem.notFound }
             if let typed = visit.query(SchoolSearchPage.typed) { return .seeOther(SchoolSearchPage.address(first.id, typed)) }
             return .seeOther(SchoolTodayPage.address(first.id))
         }

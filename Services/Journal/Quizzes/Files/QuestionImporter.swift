@@ -29,9 +29,9 @@ struct QuestionImporter: UploadReceiver {
     func owner(_ visit: Visit) async throws -> ImportOwner {
         try await database.transaction { tx in
             let quiz = try Quiz.named(visit, in: tx)
-            guard let school = try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).sorted().first else {
-                throw Problem.notFound
-            }
+            // The steps of an import must agree on it, whichever school's page has led to them.
+            let own: Set<UUID> = try Directory.workplaces(of: visit.viewer.at(nil), .enterLessons, in: tx)
+            guard let school: UUID = own.min() else { throw Problem.notFound }
             try tx.execute(ImportedQuestions.adoption(of: quiz.teacher, school, now: visit.now))
             return ImportOwner(
                 school: school, door: ImportedQuestions.door(of: quiz.id),

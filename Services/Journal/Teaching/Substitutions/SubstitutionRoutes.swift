@@ -12,9 +12,8 @@ package enum SubstitutionRoutes {
         let forms = SubstitutionForms(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         book.get("/journal/substitutions", .manageTimetable, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageTimetable, in: $0) }
-            guard let first = schools.first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/journal/schools/{school}/substitutions", first.id))
+            let school: SchoolRecord = try await database.read { try visit.school(.manageTimetable, in: $0) }
+            return .seeOther(Routes.address("/journal/schools/{school}/substitutions", school.id))
         }
         let dayAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await SubstitutionsPage(for: visit, database, errors: errors)
         }

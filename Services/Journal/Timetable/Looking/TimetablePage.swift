@@ -102,8 +102,10 @@ extension TimetablePage {
         let school = visit.query(Self.inputs.school)
         let usual: TimetableChoice = visit.isAtWork ? .teacher(viewer.personID) : visit.chosenChild.map { .child($0) } ?? .nobody
         let read = try await database.read { tx in
-            try TimetableReading(viewer, asked, or: usual, school: school, week: monday, at: visit.now, today: today, in: tx)
+            try TimetableReading(
+                viewer, asked, or: usual, school: school, last: visit.chosenSchool, week: monday, at: visit.now, today: today, in: tx)
         }
+        if let shown: UUID = read.school { visit.shows(school: shown) }
         let format = visit.format
         func address(_ choice: TimetableChoice, _ week: Day, _ school: UUID?) -> String {
             Routes.address("/journal/timetable", query: ["of": choice.text, "week": week, "school": school])

@@ -33,9 +33,8 @@ struct TimetableReading: Sendable {
 
     /// - Parameter usual: what is shown when nothing is asked for, if it is the reader's own.
     init(
-        _ viewer: Viewer, _ asked: TimetableChoice, or usual: TimetableChoice = .nobody, school wanted: UUID?, week monday: Day,
-        at now: Date, today: Day,
-        in tx: borrowing Transaction
+        _ viewer: Viewer, _ asked: TimetableChoice, or usual: TimetableChoice = .nobody, school wanted: UUID?, last: UUID? = nil,
+        week monday: Day, at now: Date, today: Day, in tx: borrowing Transaction
     ) throws {
         let children =
             try viewer.isPupil
@@ -46,12 +45,14 @@ struct TimetableReading: Sendable {
         let asked = asked == .nobody && isAtSchool ? usual : asked
         // Any class of one's own school; another school's is not found.
         let schools = children.filter { !$0.hasLeft }.map(\.schoolID) + roles.map(\.schoolID)
+        // A family's timetable opens at the school of its first child, and an employee's at the one that he chose last.
+        let home: UUID? = schools.first { $0 == last } ?? schools.first { _ in true }
         let named: UUID? =
             switch asked {
             case .child(let id): children.first { $0.id == id }?.schoolID
             case .schoolClass(let id): try Directory.schoolClass(id, in: tx)?.schoolID
-            case .teacher, .room: wanted ?? schools.first
-            case .nobody: schools.first
+            case .teacher, .room: wanted ?? home
+            case .nobody: wanted.flatMap { schools.contains($0) ? $0 : nil } ?? home
             }
         if asked != .nobody { guard let named, schools.contains(named) else { throw Problem.notFound } }
         self.children = children

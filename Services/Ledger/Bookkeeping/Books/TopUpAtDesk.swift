@@ -41,6 +41,7 @@ struct TopUpAtDesk: Equatable {
         }
         // A leaver's family can still pay his debt.
         guard try transaction.takes(amount, on: account) else { throw TopUpRefused.accountClosed }
+        guard try !transaction.closingForbids(amount, on: account) else { throw TopUpRefused.schoolClosed }
         // Taken before the question, so that a closing that is under way is waited for; the books ask once more themselves.
         try transaction.execute("select from school_books where school_id = \(account.schoolID) for share")
         guard try !transaction.isDeskDayClosed(account.today, of: account.schoolID) else { throw TopUpRefused.dayClosed }
@@ -66,6 +67,7 @@ enum TopUpRefused: Error, Equatable {
     case notAnAmount
     case noAccount
     case accountClosed
+    case schoolClosed
     /// The desk has been counted and closed for today.
     case dayClosed
     /// The desk has given a receipt of this number before.

@@ -1,3 +1,4 @@
+import Directory
 import Kernel
 import Postgres
 
@@ -17,5 +18,10 @@ extension Transaction {
     /// Whether an account takes a payment without a person's decision. A leaver's takes no more than its debt.
     func takes(_ amount: Money, on account: Account) throws -> Bool {
         try account.isOpen || amount <= debt(of: account)
+    }
+
+    /// Whether the account's school is closed, and a new top-up would be more than its debt. Money that is paid already is still taken.
+    func closingForbids(_ amount: Money, on account: Account) throws -> Bool {
+        try Directory.school(account.schoolID, in: self)?.isClosed(on: account.today) == true && amount > debt(of: account)
     }
 }

@@ -54,6 +54,8 @@ struct DeskForm {
                 typed.formError = visit.tr("The day of this desk is closed already. What is taken now counts for tomorrow: enter it then.")
             case .accountClosed:
                 typed.formError = visit.tr("The account is closed: the pupil has left the school.")
+            case .schoolClosed:
+                typed.formError = visit.tr("The school is closed: its desk takes no more than an account's debt.")
             case .repeatedWithOtherContents:
                 typed.formError = visit.tr("This form was already sent with other contents. Nothing was posted a second time.")
                 typed.id = .v7(at: visit.now)

@@ -88,7 +88,7 @@ extension DeskPage {
             }
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
-                school: try tx.deskSchools(of: visit.viewer).first, waiting: try account == nil ? queues(tx) : [],
+                school: try account?.schoolID ?? visit.school(among: schools, in: tx), waiting: try account == nil ? queues(tx) : [],
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })

@@ -33,7 +33,8 @@ extension ReceiptPage {
         let (receipt, refusal, name) = try await database.read { tx -> (DeskReceipt, ReverseCash.Refused?, String) in
             guard let receipt = try DeskReceipt.of(id, at: schoolID, in: tx), let account = try tx.account(of: receipt.child, at: visit.now)
             else { throw Problem.notFound }
-            return try (receipt, ReverseCash.refusal(of: receipt, account, in: tx), Directory.school(schoolID, in: tx)?.name ?? "")
+            let name: String = try Directory.name(ofSchool: schoolID, at: receipt.takenAt, in: tx) ?? ""
+            return (receipt, try ReverseCash.refusal(of: receipt, account, in: tx), name)
         }
         visit.looks(at: receipt.child)
         title = visit.tr("Receipt no. %@", receipt.number)

@@ -97,7 +97,8 @@ struct SettleLeaver {
         } catch let refusal as TopUpRefused {
             switch refusal {
             case .noAccount: throw Problem.notFound
-            case .notAnAmount, .accountClosed: throw FieldErrors(inputs.amount, visit.tr("A closed account takes no more than its debt."))
+            case .notAnAmount, .accountClosed, .schoolClosed:
+                throw FieldErrors(inputs.amount, visit.tr("A closed account takes no more than its debt."))
             case .receiptUsed: throw FieldErrors(inputs.receipt, visit.tr("This desk has already given a receipt with this number."))
             case .dayClosed:
                 throw FieldErrors(

@@ -93,11 +93,9 @@ extension TermsPage {
         }
     }
 
-    /// Leads from the menu to the reader's first register; its page offers the others.
+    /// Leads from the menu to the reader's register; its page offers the others.
     static func lead(_ visit: Visit, _ database: Database) async throws -> Answer {
-        let schools = try await database.read { try Directory.schools(of: visit.viewer, .setCertificateTerms, in: $0) }
-        guard let first = schools.first(where: \.isMunicipality) ?? schools.first(where: { $0.registerID == $0.id }) ?? schools.first
-        else { throw Problem.notFound }
-        return .seeOther(Routes.address("/ledger/schools/{school}/certificate-terms", first.id))
+        let register: SchoolRecord = try await database.read { try visit.register(.setCertificateTerms, in: $0) }
+        return .seeOther(Routes.address("/ledger/schools/{school}/certificate-terms", register.id))
     }
 }

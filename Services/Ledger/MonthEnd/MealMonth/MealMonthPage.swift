@@ -235,10 +235,9 @@ extension MealMonthPage {
         }
     }
 
-    /// Redirects to the month page of the viewer's first school.
+    /// Redirects to the month page of the request's school.
     static func lead(_ visit: Visit, _ database: Database) async throws -> Answer {
-        let schools = try await database.read { try Directory.schools(of: visit.viewer, .seeMealMonth, in: $0) }
-        guard let first = schools.first else { throw Problem.notFound }
-        return .seeOther(Routes.address("/ledger/schools/{school}/month", first.id))
+        let school: SchoolRecord = try await database.read { try visit.school(.seeMealMonth, in: $0) }
+        return .seeOther(Routes.address("/ledger/schools/{school}/month", school.id))
     }
 }

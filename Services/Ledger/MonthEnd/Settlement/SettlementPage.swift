@@ -106,9 +106,9 @@ extension SettlementPage {
         let month = visit.query(Self.askedMonth) ?? Month(of: visit.today)
         let read = try await database.read { tx -> Reading? in
             let schools = Set(
-                try Directory.places(of: visit.viewer, .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID)
+                try Directory.places(of: visit.viewer.at(nil), .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID)
             ).sorted { $0.uuidString < $1.uuidString }
-            guard let school = asked.map({ schools.contains($0) ? $0 : nil }) ?? schools.first else { return nil }
+            let school: UUID = try schools.first { $0 == asked } ?? visit.school(among: schools, in: tx)
             let zone = try tx.first("select time_zone from school_books where school_id = \(school)", as: String.self)
                 .flatMap(SchoolZone.init) ?? .moscow
             let names = Dictionary(try Directory.schools(schools, in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -36,7 +37,9 @@ struct AgreeToAutoTopUp: Sendable {
         guard let account = try tx.lockedAccount(.child(child), at: now) else { throw Refused.notTaken }
         guard try AutoTopUp.one(id, in: tx) == nil else { return }
         let school: CardTerms = try tx.cardTerms(of: account.schoolID)
-        guard account.isOpen, school.isOpen, let shop = try tx.schoolShop(of: account.schoolID, among: shops),
+        let isClosed: Bool = try Directory.school(account.schoolID, in: tx)?.isClosed(on: account.today) == true
+        guard account.isOpen, school.isOpen, !isClosed,
+            let shop = try tx.schoolShop(of: account.schoolID, among: shops),
             shop.takesPayments, source != .sbp || shop.takesSBP
         else { throw Refused.notTaken }
         guard CardRules.fee(of: sums.amount, at: school.fee) == fee else { throw Refused.feeChanged }

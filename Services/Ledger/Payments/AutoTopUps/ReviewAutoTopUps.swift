@@ -131,7 +131,9 @@ struct ReviewAutoTopUps: Sendable {
             let rights: GiverRights = try Directory.rights(ofGivers: [topUp.payer], in: tx)
             return Obstacle(cause: .guardianshipEnded, mayBeUndone: !rights.hold(of: topUp.payer, about: topUp.child, on: account.today))
         }
-        guard account.isOpen else { return Obstacle(cause: .accountClosed, mayBeUndone: true) }
+        guard account.isOpen, try Directory.school(account.schoolID, in: tx)?.isClosed(on: account.today) != true else {
+            return Obstacle(cause: .accountClosed, mayBeUndone: true)
+        }
         let isMoved: Bool = account.schoolID != topUp.schoolID
         let terms: CardTerms = try tx.cardTerms(of: account.schoolID)
         let shop: String? = try tx.ownShop(of: account.schoolID)?.number ?? shops.installation?.number

@@ -47,6 +47,7 @@ struct CardForm: Sendable {
             case .noAccount, .notTaken: throw Problem.notFound
             case .otherShop: throw FieldErrors(["amount": TopUpShares.apartWords(visit)])
             case .notAnAmount: throw FieldErrors(["amount": CardPage.sumWords(visit)])
+            case .schoolClosed: throw FieldErrors(["amount": visit.tr("The school is closed: only an account's debt can be paid.")])
             case .accountClosed: throw FieldErrors(["amount": visit.tr("The account is closed: the pupil has left the school.")])
             case .feeChanged: throw FieldErrors(["amount": visit.tr("The fee has changed. Check the amount.")])
             case .noAddress: throw FieldErrors(["email": visit.tr("Write an e-mail address: the receipt is sent there.")])

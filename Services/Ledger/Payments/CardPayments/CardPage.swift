@@ -72,6 +72,10 @@ struct CardPage: Page {
     let transferCode: TransferCode?
     /// What the typed sums will pay: a paragraph for each child who owes something.
     var uses: [String] = []
+    /// What may still be paid at a closed school; nil at an open one.
+    var closing: String?
+    /// Whether the school is closed and the account has no debt, so that no way of paying is left.
+    var isClosed: Bool = false
     /// Whether the school's shop takes payments through СБП now.
     var takesSBP: Bool = false
     /// The address of ``transferCode`` as a picture to save.
@@ -87,6 +91,8 @@ extension CardPage {
         let waiting: [WaitingCardPayment]
         let shop: SchoolShop?
         let shares: TopUpShares
+        /// The debt, if the school is closed.
+        let payable: Money?
     }
 
     /// - Parameter wrong: what is wrong with the form that was sent.
@@ -94,19 +100,24 @@ extension CardPage {
         let child = try visit.uuid("child")
         let read = try await database.read { tx -> Reading? in
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
+            let hasClosed: Bool = try Directory.school(account.schoolID, in: tx)?.isClosed(on: account.today) == true
+            let payable: Money? = try hasClosed ? tx.debt(of: account) : nil
+            let isClosed: Bool = payable.map { $0 <= .zero } ?? false
+            var terms: CardTerms = try tx.cardTerms(of: account.schoolID)
+            if isClosed { terms.isOpen = false }
             return try Reading(
                 account: account,
-                outlook: tx.outlook(of: account.id, on: visit.today),
-                terms: tx.cardTerms(of: account.schoolID),
-                details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child),
+                outlook: tx.outlook(of: account.id, on: visit.today), terms: terms,
+                details: isClosed ? nil : tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child),
                 shop: tx.schoolShop(of: account.schoolID, among: shops),
-                shares: TopUpShares(with: account, for: visit, in: tx))
+                shares: TopUpShares(with: account, for: visit, in: tx), payable: payable)
         }
         guard let read else { throw Problem.notFound }
         let (account, terms) = (read.account, read.terms)
         let purse = Purse(account, outlook: read.outlook, for: visit)
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let typed = form.reader?[CardInputs.amount] ?? visit.query(CardInputs.amount) ?? ""
+        let most: Money? = read.payable.flatMap { $0 > .zero ? max($0, CardRules.least) : nil }
+        let typed = form.reader?[CardInputs.amount] ?? visit.query(CardInputs.amount) ?? most?.typed ?? ""
         let sum = Self.amount(typed)
         let path = Routes.address("/ledger/children/{child}/top-up", child)
         let isTaken = read.shop?.takesPayments == true && terms.isOpen && account.isOpen
@@ -119,6 +130,7 @@ extension CardPage {
                 input.name, visit.childName(other), value: reader[input] ?? "",
                 hint: read.shares.hint(about: other, visit), wrong: errors[input], isRequired: false)
         }
+        if let sum, let most, sum > most { errors["amount"] = visit.tr("The school is closed: only an account's debt can be paid.") }
         let amountWrong: String? = wrong?["amount"] ?? errors["amount"]
         var offer: Offer?
         if let sum, isTaken, amountWrong == nil, errors.messages.isEmpty { offer = Self.offer(sum, parts, read, form) }
@@ -128,7 +140,7 @@ extension CardPage {
                 ? visit.tr("No fee. The money can be spent at once.")
                 : visit.tr(
                     "The bank's fee of %@ is added; you see it before you pay. The money can be spent at once.", "\(terms.feePercent)\u{a0}%"),
-            presets: CardRules.presets.map { preset in
+            presets: (most.map { [$0] } ?? CardRules.presets).map { preset in
                 Preset(
                     title: visit.money(preset),
                     path: Routes.address("/ledger/children/{child}/top-up", child, query: ["amount": preset.typed]),
@@ -147,7 +159,9 @@ extension CardPage {
             },
             hasWaiting: !read.waiting.isEmpty,
             transferCode: account.isOpen ? try read.details.map { try TransferCode($0, account: account, sum: sum, for: visit) } : nil)
-        if let sum { uses = Self.uses(of: sum, parts, read, visit) }
+        if let sum, amountWrong == nil || most == nil { uses = Self.uses(of: sum, parts, read, visit) }
+        closing = read.payable.map { _ in visit.tr("The school is closed: only an account's debt can be paid.") }
+        isClosed = read.payable != nil && most == nil
         takesSBP = isTaken && read.shop?.takesSBP == true
         if transferCode != nil { picturePath = TransferCodePicture.address(of: child, sum: sum) }
     }

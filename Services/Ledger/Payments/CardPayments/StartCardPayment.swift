@@ -42,7 +42,10 @@ struct StartCardPayment: Equatable {
         guard let account = accounts.first, accounts.count == parts.count else { throw CardPaymentRefused.noAccount }
         if let known = try stored(in: transaction) { return known }
         guard accounts.allSatisfy(\.isOpen) else { throw CardPaymentRefused.accountClosed }
-        for part in parts {
+        for (part, own) in zip(parts, accounts) {
+            // The least payment by card may be more than a small debt.
+            let beyondLeast: Money = part.amount > CardRules.least ? part.amount : Money(kopecks: 1)
+            guard try !transaction.closingForbids(beyondLeast, on: own) else { throw CardPaymentRefused.schoolClosed }
             let waiting: Int = try transaction.waitingCardPayments(of: part.child).count
             guard waiting < CardRules.mostOpen else { throw CardPaymentRefused.tooManyOpen }
         }
@@ -102,7 +105,7 @@ struct StartCardPayment: Equatable {
 
 /// Why no payment was begun.
 enum CardPaymentRefused: Error, Equatable {
-    case notAnAmount, noAccount, accountClosed
+    case notAnAmount, noAccount, accountClosed, schoolClosed
     /// The school takes no cards.
     case notTaken
     /// The fee is not the one that the payer has seen.

@@ -72,7 +72,9 @@ struct PartnerDoor {
                 guard let account = try await database.read({ try $0.accounts(.code(number), at: now).first }) else {
                     return .refused(.accountNotFound)
                 }
-                let takesMoney = try await database.read { try $0.takes(Money(kopecks: 1), on: account) }
+                let takesMoney = try await database.read { tx in
+                    try tx.takes(Money(kopecks: 1), on: account) && !tx.closingForbids(Money(kopecks: 1), on: account)
+                }
                 return takesMoney
                     ? .open(balance: partner.tellsBalance ? account.balance : nil) : .refused(.accountClosed)
             case .pay(let payment):

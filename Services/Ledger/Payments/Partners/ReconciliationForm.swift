@@ -70,13 +70,15 @@ struct ReconciliationForm: Sendable {
         let isLook = reader[inputs.look] == true && days.isEmpty
         let table = isLook ? PartnerRegister.table(file?.content ?? Data(pasted.utf8), name: fileName) : nil
         let next = try await database.transaction { [register] tx -> String? in
-            let schools = try tx.deskSchools(of: visit.viewer)
+            let school: UUID = try visit.school(among: tx.deskSchools(of: visit.viewer), in: tx)
+            // A partner's register may name accounts of all her schools.
+            let schools = try tx.deskSchools(of: visit.viewer.at(nil))
             let all = Array(Set(register.lines.map(\.day) + days))
             if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return nil }
-            if let table, let school = schools.first { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
-            let bringer = RegisterBringer(school: schools.first, desks: schools)
+            if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
+            let bringer = RegisterBringer(school: school, desks: schools)
             try register.bring(of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
-            if let school = schools.first { try Self.keep(register.account, of: fileName, school, visit, in: tx) }
+            try Self.keep(register.account, of: fileName, school, visit, in: tx)
             return Routes.address("/ledger/desk/registers", query: ["lines": register.lines.count])
         }
         guard let next else {

@@ -132,7 +132,8 @@ extension ReconciliationPage {
                     amountText: row["amount", as: Money?.self].map(visit.plain) ?? "—", times: row["times"])
             }
             var account: CellAccount?
-            if visit.query(Self.lineCount) != nil, let school = schools.first {
+            let school: UUID = try visit.school(among: schools, in: tx)
+            if visit.query(Self.lineCount) != nil {
                 account = try ImportedList.latestOutcome(at: ReconciliationForm.door, school, by: visit.viewer.personID, in: tx)?.account
             }
             var between: [BetweenSchools] = []
@@ -142,7 +143,7 @@ extension ReconciliationPage {
             }
             return try Reading(
                 partners: partners, lines: tx.registerDifferences(schools: schools), conflicts: conflicts,
-                days: tx.registerDays(schools: schools), school: schools.first, account: account,
+                days: tx.registerDays(schools: schools), school: school, account: account,
                 queues: PaymentQueueView.all(of: schools, visit, in: tx), betweenSchools: between)
         }
         let (partners, lines, conflicts, days) = (read.partners, read.lines, read.conflicts, read.days)

@@ -5,9 +5,9 @@ struct WaitsForReader: Encodable, Sendable, Equatable {
         let accent: String
     }
 
-    let text: String
+    var text: String
     let action: String
-    let address: String
+    var address: String
     /// `text` in parts for a narrow row: whom it concerns, a few words, and the rest in small letters.
     var child: Child?
     var headline: String?

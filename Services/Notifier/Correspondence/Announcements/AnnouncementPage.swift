@@ -73,6 +73,7 @@ extension AnnouncementPage {
                 try !found.isWithdrawn && found.writtenBy != reader
                 && !found.audiences.isDisjoint(with: Audience.all(with: visit.viewer, at: visit.now, in: tx))
             guard isTold || isOwn else { throw Problem.notFound }
+            visit.shows(school: found.schoolID)
             announcement = found
             isWoman = try Directory.person(reader, in: tx)?.gender == .female
             let chosen = found.saidTo ?? found.audiences

@@ -25,7 +25,7 @@ struct WriteAnnouncement: Sendable {
         try await database.transaction { tx in
             let places = try AnnouncementPlaces(of: visit.viewer, in: tx)
             guard Set(people).isSubset(of: places.kinds) else { throw Problem.badRequest }
-            let (school, chosen) = try Self.place(Set(classes), at: reader[inputs.school], among: places)
+            let (school, chosen) = try Self.place(Set(classes), at: reader[inputs.school], among: places, for: visit)
             let announcement = Announcement(
                 id: id, schoolID: school, writtenBy: visit.viewer.personID, title: title, text: text,
                 audiences: Set(people.flatMap { kind in chosen.map { Audience(kind, $0) } }),
@@ -44,9 +44,9 @@ struct WriteAnnouncement: Sendable {
 
     /// Returns the school and the places to address: the chosen classes, else the school or all the author's classes.
     static func place(
-        _ chosen: Set<UUID>, at named: UUID?, among places: AnnouncementPlaces
+        _ chosen: Set<UUID>, at named: UUID?, among places: AnnouncementPlaces, for visit: Visit
     ) throws -> (school: UUID, places: [UUID]) {
-        let school = named ?? places.schools.first?.id
+        let school: UUID? = try named ?? (chosen.isEmpty && !places.schools.isEmpty ? visit.school(among: places.schools).id : nil)
         if chosen.isEmpty, let school {
             guard places.schools.contains(where: { $0.id == school }) else { throw Problem.badRequest }
             return (school, [school])

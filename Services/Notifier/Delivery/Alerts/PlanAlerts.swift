@@ -65,11 +65,14 @@ enum PlanAlerts {
         let wanted: Set<AlertKind> = Set(timely.map(\.kind)).filter(choices.mayBeSent)
         let all = timely.filter { wanted.contains($0.kind) }
         let repeated = try toldOfUnpaid(all.map(\.notice), in: tx)
-        let modules = try all.isEmpty ? [:] : ConnectedModules.of(all.compactMap(\.notice.schoolID), in: tx)
+        let schools: [SchoolRecord] = try Directory.schools(all.compactMap(\.notice.schoolID), in: tx)
+        // A mark or an absence names no school, and is of its child's.
+        let unplaced: [UUID] = all.filter { $0.notice.schoolID == nil }.map(\.notice.childID)
+        let ofClosed: [UUID] = try unplaced.isEmpty ? [] : Directory.pupilsOfClosedSchools(among: unplaced, at: now, in: tx)
         let news = all.filter { one in
-            guard !repeated.contains(one.notice.id) else { return false }
-            guard let school = one.notice.schoolID, let connected = modules[school] else { return true }
-            return connected.tells(one.notice)
+            guard !repeated.contains(one.notice.id), !ofClosed.contains(one.notice.childID) else { return false }
+            guard let school = schools.first(where: { $0.id == one.notice.schoolID }) else { return true }
+            return !school.isClosed(at: now) && ConnectedModules(school.modules).tells(one.notice)
         }
         guard !news.isEmpty else { return }
         let children = Array(Set(news.map(\.notice.childID)))

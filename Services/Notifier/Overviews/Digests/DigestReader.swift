@@ -51,6 +51,7 @@ struct DigestReader: Sendable {
                 coalesce((
                     select g.time_zone from \(Directory.childrenOfGuardians) g
                     where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
+                        and (g.closed_on is null or g.closed_on > \(day))
                     order by g.child_id limit 1), (
                     select g.time_zone from \(Directory.childrenOfGuardians(finishing: day)) g
                     where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
@@ -58,7 +59,7 @@ struct DigestReader: Sendable {
                     select held.time_zone from \(Directory.rolesHeld) held
                     join staff_notice n on n.school_id = held.school_id and held.role = any(n.roles)
                         and n.class_id is not distinct from held.class_id
-                    where held.person_id = p.person_id and n.changed_at > \(oldest)
+                    where held.person_id = p.person_id and n.changed_at > \(oldest) and (held.closed_on is null or held.closed_on > \(day))
                     order by held.school_id limit 1)) as time_zone
             from unnest(\(people)) as p (person_id)
             left join (

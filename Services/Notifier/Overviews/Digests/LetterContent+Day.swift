@@ -80,7 +80,7 @@ extension LetterContent.Draft {
     private static func status(of story: ChildDay, _ words: Words) -> String {
         let lessons: Int = story.lessons.count { !$0.isClub }
         switch story.presence {
-        case .out(let left):
+        case .out(let left) where story.gateGap == nil:
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
         case .inside(let since) where story.gateGap != nil: return words.tr("entered at %@", words.format.time(since))

@@ -35,7 +35,9 @@ struct LetterMaterial: Sendable {
     init(of guardians: [DueGuardian], on day: Day, week: ClosedRange<Day>?, until: Date, now: Date, in tx: borrowing Transaction) throws {
         // ID-38: no letter tells of a child without the consent that it stands on.
         let grants = try LetterConsents.grants(of: guardians.map(\.personID), on: day, in: tx)
-        let all: [ChildRecord] = try Directory.children(Array(Set(grants.map(\.childID))), in: tx)
+        let granted: [ChildRecord] = try Directory.children(Array(Set(grants.map(\.childID))), in: tx)
+        let closed: [UUID] = try Directory.schools(granted.map(\.schoolID), in: tx).filter { $0.isClosed(on: day) }.map(\.id)
+        let all: [ChildRecord] = granted.filter { !closed.contains($0.schoolID) }
         // The daily letter still tells of the day on which a child was withdrawn.
         let children: [ChildRecord] = try week == nil ? Itinerary.attending(all, on: day, in: tx) : all.filter { !$0.hasLeft }
         let known = Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })

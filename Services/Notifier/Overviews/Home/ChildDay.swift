@@ -152,7 +152,10 @@ struct ChildDay: Sendable {
     var gateGap: Date? {
         guard let horizon, horizon.isOverdue else { return nil }
         switch presence {
-        case .out: return nil
+        case .out(let left):
+            // He may have come back while he still had lessons.
+            let unseen: Date = max(left, horizon.completeUntil)
+            return lessons.last.map { unseen < zone.date(day, $0.endsAt) } == true ? unseen : nil
         case .inside(let since): return max(since, horizon.completeUntil)
         case .unknown:
             guard awaitsEntry, !isExcused, homeKind == nil, let last = lessons.last else { return nil }

@@ -47,6 +47,9 @@ extension Words {
         if let gap = day.gateGap {
             let first: Day = zone.day(of: gap)
             let missing: String = tr("no turnstile data since %@", first == day.day ? format.time(gap) : format.date(first))
+            if case .out(let at) = day.presence {
+                return "\(day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))), \(missing)"
+            }
             guard case .inside(let since) = day.presence else { return missing }
             return "\(tr("entered at %@", format.time(since))), \(missing)"
         }

@@ -36,10 +36,34 @@ enum WaitsAtWork {
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let roles = try Directory.roles(of: visit.viewer.personID, in: tx)
         guard !roles.isEmpty else { return [] }
+        let own: [WaitsForReader] = try reviews(visit, in: tx) + books(visit, catalogue, in: tx)
+        let schools: [SchoolRecord] = visit.severalWorkplaces
+        guard !schools.isEmpty else { return try ofRoles(roles, around: own, visit, catalogue, in: tx) }
+        var here: [WaitsForReader] = []
+        var elsewhere: [WaitsForReader] = []
+        for school in schools {
+            let held: [RoleHeld] = roles.filter { $0.schoolID == school.id }
+            for var line in try ofRoles(held, around: [], visit.at(school: school.id), catalogue, in: tx) {
+                line.address = SchoolLinks(school.id).address(line.address)
+                if school.id == visit.namedSchool {
+                    here.append(line)
+                } else {
+                    line.text = "\(school.name): \(line.text)"
+                    elsewhere.append(line)
+                }
+            }
+        }
+        return here + elsewhere + own
+    }
+
+    /// Returns what waits for the holder of some roles, with his personal lines after the urgent ones.
+    private static func ofRoles(
+        _ roles: [RoleHeld], around own: [WaitsForReader], _ visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction
+    ) throws -> [WaitsForReader] {
         let lists: [[WaitsForReader]] = try [
             ErrandLine.all(for: visit, roles: roles, catalogue, in: tx), notes(visit, in: tx), transfers(visit, catalogue, in: tx),
-            appeals(visit, roles, in: tx), reviews(visit, in: tx), books(visit, catalogue, in: tx), comingClasses(visit, roles, in: tx),
-            leaders(visit, roles, in: tx), parents(visit, roles, catalogue, in: tx),
+            appeals(visit, roles, in: tx), own, comingClasses(visit, roles, in: tx), leaders(visit, roles, in: tx),
+            parents(visit, roles, catalogue, in: tx),
         ]
         return Array(lists.joined())
     }

@@ -63,7 +63,7 @@ struct PublishStory: Sendable {
         let id = UUID.v7(at: visit.now)
         let school = try await database.transaction { tx -> UUID in
             let right = try PublishingRight(of: visit.viewer, in: tx)
-            guard let school = chosen.map({ id in right.schools.first { $0.id == id } }) ?? right.schools.first,
+            guard let school = try chosen.map({ id in right.schools.first { $0.id == id } }) ?? visit.school(among: right.schools),
                 kind == .organisation || right.isForAuthorities
             else { throw Problem.badRequest }
             let publisher =

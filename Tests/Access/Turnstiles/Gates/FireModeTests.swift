@@ -57,13 +57,16 @@ import Testing
 
             try await expectEqual(keeper.post("\(path)/start?back=gate", [:]).location?.hasSuffix("/inside"), true)
             try await expectEqual(head.post("\(path)/start", [:]).location, path)
-            try await expect(head.get(path).body.contains("Включён пожарный режим"))
+            let unsent = try await head.get(path).body
+            expect(unsent.contains("Команда ещё не доставлена") && !unsent.contains("Включён пожарный режим"))
             try await expectEqual(site.verdict("out", at: "9:10"), .fireMode)
             try await expectEqual(site.verdict("in", at: "9:10", card: "0009999999"), .fireMode)
             try await expectEqual(send(), [#"clock {"mode":"fire"}"#, #"gate-1 {"mode":"fire"}"#])
             try await expect(send().isEmpty)
+            try await expect(head.get(path).body.contains("Включён пожарный режим"))
 
             _ = try await head.post("\(path)/end", [:])
+            try await expect(head.get(path).body.contains("выключить пожарный режим ещё не доставлена"))
             try await expectEqual(send(), [#"clock {"mode":"normal"}"#, #"gate-1 {"mode":"normal"}"#])
             try await expectEqual(site.verdict("out", at: "9:10"), .refused(.earlyLeave))
             let record = try await site.database.rows("select array[started_by, ended_by] from fire_mode", as: [UUID].self)

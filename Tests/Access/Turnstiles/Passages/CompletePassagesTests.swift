@@ -52,6 +52,37 @@ import Testing
     }
 
     @Test(
+        "a loss in school hours holds the moment at its start until midnight, and a loss at night holds nothing",
+        arguments: [(from: -420, until: -1, isHeld: true), (from: -420, until: -300, isHeld: false)])
+    func loss(from: Int, until: Int, isHeld: Bool) async throws {
+        try await open([:])
+        try await site.database.transaction { tx in
+            try AccessService.afterLosing(DateInterval(start: at(from), end: at(until)), in: tx, outbox: site.outbox)
+            var held: [Bool] = []
+            for minute in [0, 1, 2, 3, 4, 890, 901] {
+                held.append(try take(checkpoint(minute), in: minute, tx)?.buildings.first?.completeUntil == at(from))
+            }
+            expectEqual(held, Array(repeating: isHeld, count: 6) + [false])
+        }
+    }
+
+    @Test("a school is silent on a school day when all its entrances are, and a wrong topic is no sign of life") func dark() async throws {
+        try await open(["gate-2": .entered, "exit": .left])
+        try await site.database.transaction { tx in
+            _ = try Silence.begin(at: at(20), in: tx, outbox: site.outbox)
+            var schools = try SilentSchools.all(at: at(20), in: tx)
+            try tx.execute("update device set ended = true where name = 'gate-1'")
+            let sent = ["device.gate-2.readings", "device.gate-2.reading", "ledger.account.changed.v1"]
+            try WhenTopicIsWrong.note(sent.map { RawMessage(routingKey: $0, body: Array("{}".utf8), receivedAt: at(21)) }, in: tx)
+            let kept = try tx.rows("select body from device_message", as: String.self)
+            expectEqual(kept, ["device/gate-2/readings: {}"])
+            _ = try Silence.end(in: tx, outbox: site.outbox)
+            for minute in [22, 2 * 1440] { schools += try SilentSchools.all(at: at(minute), in: tx) }
+            expectEqual(schools.map(\.isSilent), [false, true, false])
+        }
+    }
+
+    @Test(
         "BY-08: whatever links fail and queues stall, the moment never passes an unrecorded swipe, and it catches up",
         arguments: Seeds.of(1...8))
     func anyOrder(seed: Int) async throws {

@@ -115,7 +115,8 @@ import Testing
         #expect(
             LedgerHearings.all.map(\.queue) == [
                 "ledger.directory", "ledger.pupils", "ledger.charges", "ledger.transfers", "ledger.tills", "ledger.bans",
-                "ledger.programmes", "ledger.comparisons", "ledger.funding", "ledger.categories", "ledger.compensation",
+                "ledger.programmes", "ledger.comparisons", "ledger.closings", "ledger.funding", "ledger.categories",
+                "ledger.compensation",
                 "ledger.certificate-claims", "ledger.certificate-commands", "ledger.erasures", "ledger.years",
                 "ledger.debit-warnings",
                 "ledger.staff", "ledger.cash-sales", "ledger.trips",

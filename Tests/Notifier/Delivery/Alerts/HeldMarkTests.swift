@@ -1,4 +1,5 @@
 import Crypto
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -41,6 +42,22 @@ import Web
     private func mark(_ value: String, version: Int64, previous: String? = nil, isEnded: Bool = false) -> Notice {
         notice(
             id, .mark(Notice.Mark(subject: "Алгебра", value: value, previousValue: previous)), .diary, version: version, isEnded: isEnded)
+    }
+
+    @Test("a closed school sends no alert, whether or not the notice names it") func closed() async throws {
+        try await open()
+        let day = SchoolZone.moscow.day(of: noon)
+        let unplaced = Notice(
+            id: .v7(), childID: school.masha, schoolID: nil, day: day, at: noon, audience: .family, topic: .diary,
+            facts: .mark(Notice.Mark(subject: "Алгебра", value: "4", previousValue: nil)), version: 1)
+        let closing = SchoolChanged(
+            schoolID: school.school, version: 9, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [], closedOn: day)
+        try await school.database.transaction { try Directory.apply([Told(closing)], in: $0) }
+        try await tell(mark("5", version: 1), unplaced, at: 0)
+        try await expectEqual(school.database.rows("select count(*) from alert", as: Int.self), [0])
+        let people = [school.mother]
+        let readers = try await school.database.read { [noon] in try DigestReader.of(people, at: noon, grantsOn: day, in: $0) }
+        expectEqual(readers.map(\.zone), [nil])
     }
 
     private func tell(_ notices: Notice..., at seconds: TimeInterval) async throws {

@@ -51,6 +51,16 @@ import Testing
         #expect(letter.contains("вход в 8:10") && !letter.contains("в школе с"), "\(letter)")
     }
 
+    @Test("a child who left during his lessons may have come back while the data are missing") func afterExit() async throws {
+        try await WeekOfTests(school: school).tell(only: [], balance: Money(roubles: 5000))
+        let passages = [notice(.entered(place: "Вход"), at: 8, 10), notice(.left(place: "Вход"), at: 8, 40)]
+        try await school.database.transaction { try Notice.tell(passages, in: $0) }
+        try await confirm(until: school.at(8, 45), at: school.at(8, 46))
+        try await check(at: school.at(10), says: "в 8:40, нет данных турникетов с 8:45", never: "в школе с")
+        try await confirm(until: school.at(18), at: school.at(18))
+        try await check(at: school.at(19), says: "8:40", never: "нет данных")
+    }
+
     private func notice(_ facts: Notice.Facts, at hour: Int, _ minute: Int = 0) -> Notice {
         Notice(
             id: .v7(), childID: school.masha, schoolID: school.school, day: school.day, at: school.at(hour, minute), audience: .family,

@@ -61,9 +61,8 @@ struct EarlyLeaveRoutes {
     /// Redirects to the school's page if the viewer may see it, else to the class teacher's first class.
     private func start(_ visit: Visit) async throws -> Answer {
         let address = try await database.read { tx -> String in
-            if let school = try Directory.schools(of: visit.viewer, .seeEarlyLeave, in: tx).first {
-                return Routes.address("/access/schools/{school}/early-leave", school.id)
-            }
+            let schools: [SchoolRecord] = try Directory.schools(of: visit.viewer, .seeEarlyLeave, in: tx)
+            if !schools.isEmpty { return Routes.address("/access/schools/{school}/early-leave", try visit.school(among: schools).id) }
             guard let own = try PermissionsPage.ownClasses(of: visit.viewer, in: tx).first else { throw Problem.notFound }
             return Routes.address("/access/classes/{class}/early-leave", own.id)
         }

@@ -75,7 +75,7 @@ extension PermissionsPage {
         let id = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
         return try await database.read { tx in
-            let own = try ownClasses(of: visit.viewer, in: tx)
+            let own = try ownClasses(of: visit.viewer.at(Directory.schoolClass(id, in: tx)?.schoolID), in: tx)
             guard let schoolClass = own.first(where: { $0.id == id }) else { throw Problem.notFound }
             let school = schoolClass.schoolID
             let applies = EarlyLeaveRule.covers(grade: schoolClass.name.grade, lastGrade: try EarlyLeaveRule.lastGrade(at: school, in: tx))

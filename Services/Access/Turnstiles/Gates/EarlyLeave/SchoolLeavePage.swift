@@ -40,7 +40,7 @@ extension SchoolLeavePage {
                 today: readsPupils ? try Self.today(at: school, lastGrade, for: visit, in: tx) : nil,
                 enforcement: try Enforcement(at: school, for: visit, in: tx),
                 maySet: try Self.may(.setEarlyLeaveRule, at: school, visit, in: tx),
-                classes: try PermissionsPage.ownClasses(of: visit.viewer, in: tx)
+                classes: try PermissionsPage.ownClasses(of: visit.viewer.at(school), in: tx)
             )
         }
         title = visit.tr("Leaving early")

@@ -13,6 +13,8 @@ struct FireMode: Sendable, Equatable {
     let place: String?
     let endedAt: Date?
     let endedBy: UUID?
+    /// Whether the school's present mode waits to be sent to its gates.
+    var isUnsent: Bool = false
 
     static func isOn(school: UUID, in tx: borrowing Transaction) throws -> Bool {
         try tx.first("select exists (select from fire_mode where school_id = \(school) and ended_at is null)", as: Bool.self) ?? false
@@ -22,7 +24,8 @@ struct FireMode: Sendable, Equatable {
     static func latest(_ count: Int, school: UUID, in tx: borrowing Transaction) throws -> [FireMode] {
         try tx.records(
             """
-            select f.started_at, f.started_by, (select place from device where id = f.device_id) as place, f.ended_at, f.ended_by
+            select f.started_at, f.started_by, (select place from device where id = f.device_id) as place, f.ended_at, f.ended_by,
+                exists (select from unsent_gate_mode where school_id = f.school_id) as is_unsent
             from fire_mode f where f.school_id = \(school) order by f.ended_at is null desc, f.started_at desc limit \(count)
             """, as: FireMode.self)
     }
@@ -67,6 +70,6 @@ extension FireMode: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             startedAt: row["started_at"], startedBy: row["started_by"], place: row["place"], endedAt: row["ended_at"],
-            endedBy: row["ended_by"])
+            endedBy: row["ended_by"], isUnsent: row["is_unsent"])
     }
 }

@@ -32,7 +32,8 @@ extension FirePage {
         title = visit.tr("Fire mode")
         let present = read.times.first { $0.endedAt == nil }
         let alarm = present?.beginning(read.people, for: visit)
-        fire = FireSwitch(school: school, alarm: alarm, gates: read.gates, returnsToGate: false, for: visit)
+        let isUnsent: Bool = read.times.first?.isUnsent == true
+        fire = FireSwitch(school: school, alarm: alarm, isUnconfirmed: isUnsent, gates: read.gates, returnsToGate: false, for: visit)
         rollCall = Routes.address("/access/roll-call", query: ["school": school])
         earlier = read.times.compactMap { time in
             time.ending(read.people, for: visit).map { Earlier(began: time.beginning(read.people, for: visit), ended: $0) }

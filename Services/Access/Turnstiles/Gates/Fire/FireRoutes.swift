@@ -14,8 +14,7 @@ struct FireRoutes {
     func add(to book: inout RouteBook) {
         let school = RouteSubject.school(parameter: "school")
         book.get("/access/fire", .switchFireMode, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .switchFireMode, in: $0) }
-            guard let school = schools.first else { throw Problem.notFound }
+            let school: SchoolRecord = try await database.read { try visit.school(.switchFireMode, in: $0) }
             return .seeOther(Routes.address("/access/schools/{school}/fire", school.id))
         }
         book.page("/access/schools/{school}/fire", .switchFireMode, about: school) { try await FirePage(for: $0, database) }
@@ -39,6 +38,11 @@ struct FireRoutes {
             }
         }
         await GateNews.tell(school, database)
+        // Sending usually takes less than this, and the page can then say that it is done.
+        for _ in 1...10 {
+            guard try await database.read({ try FireMode.latest(1, school: school, in: $0) }).first?.isUnsent == true else { break }
+            try await Task.sleep(for: .milliseconds(50))
+        }
         if visit.isAsked(Self.back) { return .seeOther(Routes.address("/access/schools/{school}/inside", school)) }
         return .seeOther(Routes.address("/access/schools/{school}/fire", school))
     }

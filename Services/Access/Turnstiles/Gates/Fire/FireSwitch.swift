@@ -10,19 +10,25 @@ struct FireSwitch: Encodable, Sendable, Equatable {
     let alarm: String?
     /// The places of the devices that do not follow fire mode, as they neither receive it nor ask online.
     let unreached: String?
+    /// Whether the last change of the mode has yet to reach the broker, and so the gates.
+    let isUnconfirmed: Bool
     let change: Confirmation
 }
 
 extension FireSwitch {
     /// Builds the switch for the guard's page, to which its button returns. Unreached gates are named only in an alarm.
     init(school: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
-        let present = try FireMode.latest(1, school: school, in: tx).first { $0.endedAt == nil }
+        let latest: FireMode? = try FireMode.latest(1, school: school, in: tx).first
+        let present: FireMode? = latest?.endedAt == nil ? latest : nil
         let people = try present?.startedBy.map { try Directory.people([$0], in: tx) } ?? [:]
         let gates = present == nil ? [] : try Device.gates(of: school, in: tx)
-        self.init(school: school, alarm: present?.beginning(people, for: visit), gates: gates, returnsToGate: true, for: visit)
+        self.init(
+            school: school, alarm: present?.beginning(people, for: visit), isUnconfirmed: latest?.isUnsent == true, gates: gates,
+            returnsToGate: true, for: visit)
     }
 
-    init(school: UUID, alarm: String?, gates: [Device], returnsToGate: Bool, for visit: Visit) {
+    init(school: UUID, alarm: String?, isUnconfirmed: Bool, gates: [Device], returnsToGate: Bool, for visit: Visit) {
+        self.isUnconfirmed = isUnconfirmed
         let back: String? = returnsToGate ? "gate" : nil
         self.alarm = alarm
         unreached = Device.places(of: gates.filter { !$0.followsFireMode })

@@ -28,6 +28,7 @@ struct SendGateModes: ScheduledJob {
         for school in schools { await GateNews.tell(school, database) }
         return try await Round.each("school", of: schools, in: database) { school in
             try await tellGates(of: school)
+            await GateNews.tell(school, database)
             return 1
         }
     }

@@ -3,7 +3,7 @@
 import { find } from "../dom.js";
 import { openAttempt } from "./attempt.js";
 import { timeOfDay } from "./clock.js";
-import { copiedAt, expireCopy, keepListed, renewCopy, tillPath } from "./offline-copy.js";
+import { atSchool, copiedAt, expireCopy, keepListed, renewCopy, tillPath } from "./offline-copy.js";
 import { offlineTill, resume, showQueue, startOfflineTill } from "./offline-till.js";
 import { recentList, searchField } from "./offline-view.js";
 import { billFields, cardField, listedSales, onlineTill, resetAddress } from "./online-till.js";
@@ -57,11 +57,11 @@ async function reconnect() {
   if (!recentList.open) await showQueue();
   if (!isSent || isServing() || (await waitingEntries()).length) return;
   // If nothing waited, nothing was asked, and whether there is a network is not known yet.
-  const answer = await fetch(tillPath, { headers: { accept: "application/json" } }).catch(() => null);
+  const answer = await fetch(atSchool(tillPath), { headers: { accept: "application/json" } }).catch(() => null);
   if (!(answer?.ok || answer?.status === 401) || isServing()) return;
   // The accounts have changed.
   expireCopy();
-  location.replace(`${tillPath}?sent=1`);
+  location.replace(atSchool(`${tillPath}?sent=1`));
 }
 
 export function watchNetwork() {

@@ -55,11 +55,24 @@ import { clockOffset, setClock } from "./clock.js";
  */
 
 export const tillPath = "/canteen/till";
+/** The school of this page, for a cashier who works at several. */
+export const pageSchool = () => globalThis.document?.body.dataset.school;
+
+/**
+ * Returns an address with the school that it is about.
+ * @param {string} address
+ * @param {string} [school]
+ */
+export function atSchool(address, school = pageSchool()) {
+  return school ? `${address}${address.includes("?") ? "&" : "?"}school=${school}` : address;
+}
+
 const supplyPath = `${tillPath}/supply`;
 const sentPath = `${tillPath}/sent/`;
 // The worker and app.js know the cache by this name, and app.js the time of its renewal by this key.
 const cacheName = "till";
 const renewedKey = "till";
+const schoolKey = "till-school";
 const renewalInterval = 600000;
 
 /** @param {string} address */
@@ -77,6 +90,9 @@ export async function readJSON(answer) {
 
 /** @returns {Promise<Supply | undefined>} */
 export async function readSupply() {
+  if (document.querySelector("[data-closed]")) return undefined;
+  // A copy of another school has other buyers and prices.
+  if (pageSchool() && remembered(schoolKey) !== pageSchool()) return undefined;
   const answer = await cached(supplyPath);
   return answer && readJSON(answer);
 }
@@ -109,6 +125,7 @@ const addresses = (page, selector) => findAll(page, selector).flatMap((one) => o
 /** A copy without this page's script is of another version, or was interrupted. */
 async function isCopyFresh() {
   if (Date.now() - Number(remembered(renewedKey)) >= renewalInterval) return false;
+  if ((remembered(schoolKey) ?? "") !== (pageSchool() ?? "")) return false;
   return (await Promise.all([supplyPath, ...addresses(document, "script[type=module]")].map(cached))).every(Boolean);
 }
 
@@ -137,7 +154,7 @@ export async function renewCopy(listedSales) {
   navigator.serviceWorker?.register("/canteen/till-worker.js", { scope: tillPath }).catch(() => {});
   if (await isCopyFresh()) return;
   /** @type {(address: string, accept: string) => Promise<Response>} */
-  const get = (address, accept) => fetch(address, { headers: { accept }, redirect: "error" });
+  const get = (address, accept) => fetch(atSchool(address), { headers: { accept }, redirect: "error" });
   const [supply, page] = await Promise.all([get(supplyPath, "application/json"), get(tillPath, "text/html")]);
   if (!supply.ok || !page.ok) return;
   const { at } = await supply.clone().json();
@@ -148,6 +165,7 @@ export async function renewCopy(listedSales) {
   const assets = [document, fetched]
     .flatMap((one) => addresses(one, "link[rel=stylesheet], link[rel=icon], link[rel=modulepreload], script[src]"));
   await replaceCopy(page, supply, assets);
+  remembered(schoolKey, pageSchool() ?? "");
   await keepListed(listedSales());
   remembered(renewedKey, String(Date.now()));
   setClock(at);

@@ -4,7 +4,7 @@
 /** @import { Till } from "./turns.js" */
 import { data, fieldsOf, find, findAll, findInput, findOptional, parsePage } from "../dom.js";
 import { beginAttempt, forgetAttempt } from "./attempt.js";
-import { expireCopy, tillPath } from "./offline-copy.js";
+import { atSchool, expireCopy, tillPath } from "./offline-copy.js";
 import { changeQuantity, startBill } from "./online-bill.js";
 import { inTurn } from "./turns.js";
 
@@ -52,7 +52,7 @@ export function listedSales() {
 }
 
 /** Makes this place in the history the empty till: a reload then sends no form, and app.js restores no bill's id. */
-export const resetAddress = () => history.replaceState(null, "", tillPath);
+export const resetAddress = () => history.replaceState(null, "", atSchool(tillPath));
 
 /** Chromium 87 has no `AbortSignal.timeout`. */
 function timeout() {
@@ -90,13 +90,13 @@ function show(fresh) {
 /** @param {string} card */
 function openBuyer(card) {
   forgetAttempt();
-  location.assign(`${tillPath}?${new URLSearchParams({ card })}`);
+  location.assign(atSchool(`${tillPath}?${new URLSearchParams({ card })}`));
 }
 
 /** @param {URLSearchParams} body */
 async function postScan(body) {
   const signal = timeout();
-  const send = () => fetch(`${tillPath}/scans`, { method: "POST", headers, body, redirect: "manual", signal });
+  const send = () => fetch(atSchool(`${tillPath}/scans`), { method: "POST", headers, body, redirect: "manual", signal });
   let answer = await send();
   if ((answer.status === 401 || answer.type === "opaqueredirect") && await renew(0)) answer = await send();
   return answer.status < 500 ? parsePage(await answer.text()) : null;
@@ -125,11 +125,11 @@ async function dropBill() {
   if (root.hidden) return;
   forgetAttempt();
   cardField().focus();
-  const html = await fetch(tillPath, { headers, signal: timeout() }).then((answer) => answer.text()).catch(() => "");
+  const html = await fetch(atSchool(tillPath), { headers, signal: timeout() }).then((answer) => answer.text()).catch(() => "");
   if (root.hidden) return;
   const fresh = findOptional(parsePage(html), "[data-till]");
   if (fresh) show(fresh);
-  else location.assign(tillPath);
+  else location.assign(atSchool(tillPath));
 }
 
 /** @param {SubmitEvent} event */

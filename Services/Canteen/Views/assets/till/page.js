@@ -6,7 +6,7 @@ import { acceptAnswer, continueWork, showsFinishedBill } from "./arrival.js";
 import { isFinished, openAttempt } from "./attempt.js";
 import { handleKey } from "./keyboard.js";
 import { isOffline, refresh, takeOver, watchNetwork } from "./network.js";
-import { tillPath } from "./offline-copy.js";
+import { atSchool, tillPath } from "./offline-copy.js";
 import { offlineTill } from "./offline-till.js";
 import { onlineTill, startOnlineTill } from "./online-till.js";
 import { startScanSwitch } from "./scan-mode.js";
@@ -31,5 +31,5 @@ function start() {
 acceptAnswer();
 if (showsFinishedBill()) {
   onlineTill.root.hidden = true;
-  location.replace(tillPath);
+  location.replace(atSchool(tillPath));
 } else start();

@@ -1,6 +1,7 @@
 // The offline queue. A sale is written through to the disk before the child gets his plate, and stays until the server has it.
 
 /** @import { Sale } from "./offline-copy.js" */
+import { pageSchool } from "./offline-copy.js";
 
 /**
  * @typedef {object} Queued
@@ -8,6 +9,7 @@
  * @property {number} [place] The order of the presses. What was queued before an upgrade has only its `sequence`.
  * @property {number} [sequence] The till's own number of a sale from an account.
  * @property {string} [cashier] Who made the entry; somebody else may be signed in when it is sent.
+ * @property {string} [school] Where the entry was made, for a cashier who works at several schools.
  * @property {string} [wrong] Why the server can never take the entry. The following fields then describe it to the cashier.
  * @property {string} soldAt
  * @property {string} who
@@ -64,7 +66,7 @@ export const removeEntry = (entry) => withStore("readwrite", (store) => store.de
 /** @param {Entry} entry */
 export async function enqueue(entry) {
   const place = 1 + Math.max(0, ...(await allEntries()).map((one) => one.place ?? 0));
-  await putEntry({ ...entry, place });
+  await putEntry({ ...entry, place, school: pageSchool() });
   keepStorage();
 }
 
@@ -83,11 +85,11 @@ export function kindOf(entry) {
 }
 
 /**
- * Entries go one kind at a time and in order: an undoing follows its sale, and comes before the sale that replaces it.
+ * Entries go one kind and one school at a time and in order: an undoing follows its sale, and comes before the sale that replaces it.
  * @param {Entry[]} waiting
  */
 export function nextBatch(waiting) {
   const first = [...waiting].sort((a, b) => (a.place ?? 0) - (b.place ?? 0) || (a.sequence ?? 0) - (b.sequence ?? 0)).slice(0, batchSize);
-  const other = first.findIndex((entry) => kindOf(entry) !== kindOf(first[0]));
+  const other = first.findIndex((entry) => kindOf(entry) !== kindOf(first[0]) || entry.school !== first[0].school);
   return other < 0 ? first : first.slice(0, other);
 }

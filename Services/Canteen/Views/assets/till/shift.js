@@ -2,7 +2,7 @@
 
 import { data, find } from "../dom.js";
 import { forgetAttempt } from "./attempt.js";
-import { eraseCopy, tillPath } from "./offline-copy.js";
+import { atSchool, eraseCopy, tillPath } from "./offline-copy.js";
 import { allEntries, waitingEntries } from "./queue.js";
 import { sendQueue } from "./upload.js";
 
@@ -11,7 +11,7 @@ async function endShift() {
   forgetAttempt();
   const waiting = await waitingEntries();
   // The page's sums were made without what is sent now.
-  if (await sendQueue() && waiting.length) return location.replace(`${tillPath}/shift`);
+  if (await sendQueue() && waiting.length) return location.replace(atSchool(`${tillPath}/shift`));
   const left = (await allEntries()).length;
   if (!left) await eraseCopy();
   const notice = find(document, "[data-shift]");

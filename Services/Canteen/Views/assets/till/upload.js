@@ -1,7 +1,7 @@
 // Sends the offline queue to the server. A sale that is sent twice is still one.
 
 /** @import { Entry } from "./queue.js" */
-import { keepSent, readJSON, tillPath } from "./offline-copy.js";
+import { atSchool, keepSent, readJSON, tillPath } from "./offline-copy.js";
 import { kindOf, nextBatch, putEntry, removeEntry, saleOf, waitingEntries } from "./queue.js";
 
 let isSending = false;
@@ -20,7 +20,8 @@ function payload(entry) {
 async function sendBatch(batch) {
   const headers = { "content-type": "application/json", accept: "application/json" };
   const body = JSON.stringify({ sales: batch.map(payload) });
-  const send = () => fetch(`${tillPath}/offline-${kindOf(batch[0])}`, { method: "POST", headers, body });
+  const address = atSchool(`${tillPath}/offline-${kindOf(batch[0])}`, batch[0].school);
+  const send = () => fetch(address, { method: "POST", headers, body });
   let answer = await send();
   if (answer.status === 401 && await renew(0)) answer = await send();
   if (!answer.ok) return false;

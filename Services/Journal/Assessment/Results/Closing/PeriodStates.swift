@@ -93,8 +93,8 @@ struct PeriodStates: Sendable {
     let rules: AssessmentRules
 
     init(_ asked: UUID?, year: Int?, part askedPart: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
-        schools = try Directory.schools(of: visit.viewer, .closePeriods, in: tx)
-        guard let school = schools.first(where: { $0.id == asked }) ?? schools.first else { throw Problem.notFound }
+        schools = try Directory.schools(of: visit.viewer.at(nil), .closePeriods, in: tx)
+        let school: SchoolRecord = try schools.first { $0.id == asked } ?? visit.school(among: schools)
         self.school = school
         let timetable = try SchoolTimetable.of(school: school.id, in: tx)
         let calendar = timetable.calendar

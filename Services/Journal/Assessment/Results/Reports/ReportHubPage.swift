@@ -64,7 +64,7 @@ extension ReportHubPage {
     static func places(_ visit: Visit, in tx: borrowing Transaction) throws -> [(title: String, address: ReportAddress)] {
         let schools = try ReportScope.ownSchools(visit, in: tx)
         let headed = Set(try Directory.schools(of: visit.viewer, .closePeriods, in: tx).map(\.id))
-        let roles = try Directory.roles(of: visit.viewer.personID, in: tx)
+        let roles = try Directory.roles(of: visit.viewer.personID, in: tx).filter { visit.viewer.isAt($0.schoolID) }
         let led = roles.filter { Permission.seeMarks.roles[$0.role] != nil && !headed.contains($0.schoolID) }.compactMap(\.classID)
         let teaching = Set(roles.filter { $0.role == .subjectTeacher || $0.role == .classTeacher }.map(\.schoolID))
         var places: [(title: String, address: ReportAddress)] = []

@@ -27,6 +27,7 @@ struct ReviewListPage: Page {
     init(for visit: Visit, _ database: Database) async throws {
         let rows: [Row] = try await database.read { tx in
             let groups: [GroupRecord] = try Directory.groups(taughtBy: visit.viewer.personID, on: visit.today, in: tx)
+                .filter { visit.viewer.isAt($0.schoolID) }
             return try Dictionary(grouping: groups, by: \.schoolID).sorted { $0.key < $1.key }.flatMap {
                 try Self.rows(of: $0.value, at: $0.key, visit, in: tx)
             }

@@ -56,6 +56,7 @@ extension OfferPage {
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             let offer = try CourseOffer.named(visit, in: tx)
+            visit.shows(school: offer.schoolID)
             let lists = try SignUpList.of([offer], in: tx)
             let pupils = try Directory.children(lists.flatMap { $0.all.map(\.personID) }, in: tx)
             let mayChange = try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == offer.schoolID }

@@ -51,7 +51,9 @@ struct AppliedGroup: Sendable, Equatable {
         var groups = try transaction.records(
             """
             select g.id, g.title, p.id as programme_id, p.title as programme, p.organisation_id, p.from_age, p.until_age, p.payment,
-                p.is_published and o.is_open as is_published, g.is_open, g.starts_on, g.ends_on, g.places, p.price, p.direction, p.hours,
+                p.is_published and o.is_open as is_published,
+                g.is_open and not \(Directory.isClosed(school: "p.organisation_id")) as is_open,
+                g.starts_on, g.ends_on, g.places, p.price, p.direction, p.hours,
                 t.weekdays, t.beginnings, t.endings
             from programme_group g join programme p on p.id = g.programme_id join organisation o on o.id = p.organisation_id
                 cross join lateral (

@@ -50,9 +50,9 @@ package enum ContractRoutes {
         let applications = "/journal/schools/{school}/applications"
         let desk = { @Sendable (visit: Visit, errors: FieldErrors) in try await ApplicationDeskPage(for: visit, database, errors: errors) }
         book.get("/journal/applications", .manageGroups, about: .anySchool) { visit in
-            let own = try await database.read { try ApplicationDeskPage.organisations(of: visit, in: $0) }
-            guard let first = own.first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/journal/schools/{school}/applications", first.id))
+            let everywhere: Visit = visit.at(school: nil)
+            let own = try await database.read { try ApplicationDeskPage.organisations(of: everywhere, in: $0) }
+            return .seeOther(Routes.address("/journal/schools/{school}/applications", try everywhere.school(among: own).id))
         }
         let query: any Inputs = ContractWords.query.and(ApplicationDeskPage.page)
         book.page(applications, .manageGroups, about: school, inputs: query) {

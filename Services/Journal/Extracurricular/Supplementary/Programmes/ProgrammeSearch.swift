@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -46,7 +47,8 @@ struct ProgrammeSearch: Sendable, Equatable {
                 select p.id, p.title, p.from_age, p.until_age, o.kilometres
                 from (
                     select o.id, \(kilometres) as kilometres from organisation o
-                    where o.is_open and (\(municipality)::text is null or o.municipality = \(municipality))
+                    where o.is_open and not \(Directory.isClosed(school: "o.id"))
+                        and (\(municipality)::text is null or o.municipality = \(municipality))
                         and (\(within)::int8 is null or \(kilometres) <= \(within))
                     order by kilometres offset 0) o
                 join programme p on p.organisation_id = o.id

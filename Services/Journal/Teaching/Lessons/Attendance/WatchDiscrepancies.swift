@@ -90,7 +90,7 @@ package struct DiscrepancyRound: ScheduledJob {
     /// - Returns: how many events were published.
     @discardableResult
     package func round(at now: Date) async throws -> Int {
-        let schools = try await database.read { try Directory.schools(in: $0) }
+        let schools = try await database.read { try Directory.openSchools(at: now, in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let day = school.zone.day(of: now)
             try await database.transaction { tx in

@@ -81,6 +81,7 @@ extension EveningFamiliesPage {
     private init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
         let visit: Visit = form.visit
         let evening: Evening = try Evening.one(visit.uuid("evening"), in: tx)
+        visit.shows(school: evening.schoolID)
         guard !evening.isCancelled, try evening.isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
         let pupils: [ChildRecord] = try evening.pupils(in: tx)
         let meetings: [EveningMeeting] = try EveningMeeting.all(of: evening, in: tx)

@@ -53,6 +53,7 @@ extension EveningListPage {
         let teacher: UUID = visit.viewer.personID
         let inputs: EveningOfferInputs = OrganiseEvening.offerInputs
         let evening: Evening = try Evening.one(visit.uuid("evening"), in: tx)
+        visit.shows(school: evening.schoolID)
         guard !evening.isCancelled, try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
         let offer: EveningOffer = try EveningOffers(at: [evening.id], in: tx).of(teacher, at: evening.id)
         let booked: [EveningMeeting] = try EveningMeeting.standing(

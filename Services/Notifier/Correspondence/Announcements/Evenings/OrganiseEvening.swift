@@ -63,7 +63,7 @@ struct OrganiseEvening: Sendable {
             inputs.day, inputs.begins, inputs.ends, inputs.slotMinutes, inputs.walkMinutes, inputs.meetingsPerFamily,
             inputs.deadline, inputs.headline, inputs.text, inputs.classes)
         let own = try AnnouncementPlaces(of: visit.viewer, in: tx)
-        let (school, places) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: own)
+        let (school, places) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: own, for: visit)
         let zone: SchoolZone = try Directory.zone(of: school, in: tx)
         let today: Day = zone.day(of: visit.now)
         let start: Date = zone.date(day, begins)

@@ -26,6 +26,7 @@ extension ChangePollPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let edited: EditedPoll = try await database.read { try EditedPoll(for: visit, in: $0) }
+        visit.shows(school: edited.announcement.schoolID)
         let inputs: PollInputs = HoldPoll.inputs
         let poll: Poll = edited.poll
         let wording: [Field] = [

@@ -23,7 +23,7 @@ struct HoldPoll: Sendable {
         let asking: AskFamilies = asking
         try await database.transaction { tx in
             let places = try AnnouncementPlaces(of: visit.viewer, in: tx)
-            let (school, chosen) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: places)
+            let (school, chosen) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: places, for: visit)
             let closesAt: Date = try Self.deadline(after: lastDay, at: school, for: visit, in: tx)
             let announcement = Announcement(
                 id: poll.id, schoolID: school, writtenBy: visit.viewer.personID, title: title, text: poll.text,

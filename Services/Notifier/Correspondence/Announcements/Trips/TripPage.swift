@@ -79,6 +79,7 @@ extension TripPage {
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue, errors: FieldErrors? = nil) async throws {
         let read: Reading = try await database.read { try Reading(for: visit, in: $0) }
         let trip: Trip = read.trip
+        visit.shows(school: trip.announcement.schoolID)
         let reader: UUID = visit.viewer.personID
         if read.isTold, trip.announcement.readAt == nil, trip.announcement.writtenBy != reader, visit.method != .head {
             try await Announcement.noteOpened(trip.id, by: reader, at: visit.now, database)

@@ -55,6 +55,7 @@ extension WriteTripPage {
                 else { throw Problem.notFound }
                 guard found.mayEdit(at: visit.now) else { throw Problem.tripIsOver }
                 trip = found
+                visit.shows(school: found.announcement.schoolID)
                 schools = try Directory.schools([found.announcement.schoolID], in: tx)
             } else {
                 classes = try AnnouncementPlaces(of: visit.viewer, in: tx).classes

@@ -61,8 +61,10 @@ struct AppealRoutes: Sendable {
         let copies = copies
         try await database.transaction { tx in
             let schools = try AppealPlaces.schools(of: visit, in: tx)
-            let chosen = reader[question.school] ?? schools.first?.id
-            guard let school = schools.first(where: { $0.id == chosen }) else { throw Problem.notFound }
+            let chosen: UUID? = reader[question.school]
+            guard let school = try chosen.map({ id in schools.first { $0.id == id } }) ?? visit.school(among: schools) else {
+                throw Problem.notFound
+            }
             try WritingRate.appeals.admit(visit.viewer.personID, at: visit.now, in: tx)
             let entry = try Appeal.ask(
                 id, subject, text, to: addressee, at: school.id, by: visit.viewer.personID, on: school.zone.day(of: visit.now),

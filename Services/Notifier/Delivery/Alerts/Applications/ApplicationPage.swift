@@ -54,6 +54,7 @@ extension ApplicationPage {
             let applicants = try Applicants(for: visit, in: tx)
             guard let children = try applicants.children(of: [person], in: tx)[person] else { throw Problem.notFound }
             let schools = Set(children.map(\.schoolID))
+            if schools.count == 1 { schools.forEach(visit.shows) }
             return (
                 children, try InformationApplication.of([person], at: schools, in: tx).first,
                 try Correspondents(of: [person], at: schools, on: today, in: tx), try AlertChoices(of: [person], in: tx)

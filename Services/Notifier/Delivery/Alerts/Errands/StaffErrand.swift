@@ -120,6 +120,7 @@ struct StaffErrand: Sendable, Equatable {
             """
             with taken as (
                 select id from staff_errand due where told_at is null and not ended and \(schools.allows("school_id"))
+                    and not \(Directory.isClosed(school: "due.school_id", at: "\(now)"))
                     and case when kind = 'exitAlarm' and cardinality(counts) = 0 then \(smallestWalk) > (
                         select count(*) from staff_errand told
                         where (told.school_id, told.day, told.kind) = (due.school_id, due.day, due.kind) and not told.ended

@@ -34,7 +34,7 @@ struct HoldEvent: Sendable {
         try await database.transaction { tx in
             let right = try PublishingRight(of: visit.viewer, in: tx)
             let chosen = reader[Self.school]
-            guard let school = chosen.map({ id in right.schools.first { $0.id == id } }) ?? right.schools.first else {
+            guard let school = try chosen.map({ id in right.schools.first { $0.id == id } }) ?? visit.school(among: right.schools) else {
                 throw Problem.badRequest
             }
             let facts = try Self.facts(reader, in: school.zone)

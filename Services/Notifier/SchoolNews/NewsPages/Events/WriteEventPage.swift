@@ -26,6 +26,7 @@ extension WriteEventPage {
             (try id.map { try EventPage.Found($0, for: visit.viewer, in: tx) }, try PublishingRight(of: visit.viewer, in: tx))
         }
         try known?.checkChangeable(at: visit.now)
+        if let known { visit.shows(school: known.event.schoolID) }
         let facts = known?.event.facts
         let zone = known?.school?.zone ?? visit.zone
         let fields: [Field] = [

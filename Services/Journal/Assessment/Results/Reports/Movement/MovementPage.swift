@@ -18,9 +18,8 @@ struct MovementPage: Page {
         let path = "/journal/schools/{school}/movement"
         let school: RouteSubject = .school(parameter: "school")
         book.get("/journal/movement", .keepOrders, about: .anySchool) { visit in
-            let own = try await database.read { try Directory.schools(of: visit.viewer, .keepOrders, in: $0) }
-            guard let first = own.first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/journal/schools/{school}/movement", first.id))
+            let school: SchoolRecord = try await database.read { try visit.school(.keepOrders, in: $0) }
+            return .seeOther(Routes.address("/journal/schools/{school}/movement", school.id))
         }
         book.report(path, .keepOrders, about: school, inputs: ReportScope.query.ofScope(at: .school)) { visit in
             try await database.read { try MovementPage(for: visit, in: $0) }

@@ -87,7 +87,7 @@ package struct ReportScope: Sendable {
         case .own:
             let schools = try Self.ownSchools(visit, in: tx)
             let asked = visit.query(Self.query.school)
-            guard let school = schools.first(where: { $0.id == asked }) ?? schools.first else { throw Problem.notFound }
+            let school: SchoolRecord = try schools.first { $0.id == asked } ?? visit.school(among: schools)
             address = ReportAddress(school: school.id, level: .own)
         }
         address.year = visit.query(Self.query.chosen.year)
