@@ -14,6 +14,7 @@ from school import Demo, write
 from waiting import awaited
 
 PUPILS = ["Агеев", "Белов", "Власов", "Гусев", "Дроздов"]
+PASSWORD = "Sirenevyj4Tuman9"
 WEEK = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 
 
@@ -75,9 +76,9 @@ class SmallSchool:
         return f"{self.code.lower()}-{pupil}@example.org"
 
     def signed_in(self, who: str) -> urllib.request.OpenerDirector:
-        number, password = f"{self.code}-{who}", "Sirenevyj4Tuman9"
-        self.demo.run("identity", "set-password", "--number", number, "--login", number.lower(), "--password-stdin", given=password + "\n")
-        return self.demo.sign_in(number.lower(), password)
+        number = f"{self.code}-{who}"
+        self.demo.run("identity", "set-password", "--number", number, "--login", number.lower(), "--password-stdin", given=PASSWORD + "\n")
+        return self.demo.sign_in(number.lower(), PASSWORD)
 
     def mother(self, pupil: int) -> urllib.request.OpenerDirector:
         """Signs a pupil's mother in, with the consents without which she gets no alert."""

@@ -48,8 +48,8 @@ TRIALS = [
     Trial("Summer", "the demo school through two summers; it keeps running after a named stage", "[STAGE]",
           program=(PYTHON, "Tests/Summer/trial.py")),
     # Late in the demo school's evening: at any other time a bell or a letter's hour would change the pages that it compares.
-    Trial("Restore", "each service of the demo restored from a backup, with all pages compared",
-          program=(*PYTEST, "Tests/Operations/restore.py"), begins="19:05"),
+    Trial("Restore", "each service of the demo restored from a backup, with all pages compared; then all six on a school morning",
+          program=(*PYTEST, "Tests/Operations/restore.py", "Tests/Operations/restore_morning.py"), begins="19:05"),
     Trial("Past", "the demo school with its whole past", program=(*PYTEST, "Tests/Deploy/whole_past.py")),
     Trial("Year", "start, demo and day on four dates of a year, and the browser tests on two more, by another clock",
           program=(*PYTEST, "Tests/Deploy/year.py")),
