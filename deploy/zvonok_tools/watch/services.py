@@ -84,7 +84,7 @@ def findings(installation: Installation, services: list[str]) -> dict[str, Findi
         found[service] = Finding(not faults, "; ".join(faults) or "runs")
     if "access" in services:
         # A database that cannot be read is among the faults of Access already.
-        with contextlib.suppress(Failed, psycopg2.Error):
+        with contextlib.suppress(Failed, OSError, psycopg2.Error):
             found |= schools.findings(installation)
     if went_back:
         found["history"] = Finding(False, history.summary(went_back))

@@ -3,11 +3,12 @@
 import { find } from "../dom.js";
 import { openAttempt } from "./attempt.js";
 import { timeOfDay } from "./clock.js";
-import { atSchool, copiedAt, expireCopy, keepListed, renewCopy, tillPath } from "./offline-copy.js";
+import { copiedAt, expireCopy, keepListed, renewCopy, tillPath } from "./offline-copy.js";
 import { offlineTill, resume, showQueue, startOfflineTill } from "./offline-till.js";
 import { recentList, searchField } from "./offline-view.js";
 import { billFields, cardField, listedSales, onlineTill, resetAddress } from "./online-till.js";
 import { waitingEntries } from "./queue.js";
+import { atSchool } from "./school.js";
 import { inTurn, isBusy } from "./turns.js";
 import { sendQueue } from "./upload.js";
 

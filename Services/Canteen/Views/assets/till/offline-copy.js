@@ -4,6 +4,7 @@
 /** @import { Cover } from "./budget.js" */
 import { findAll, parsePage } from "../dom.js";
 import { clockOffset, setClock } from "./clock.js";
+import { atSchool, pageSchool } from "./school.js";
 
 /**
  * @typedef {object} Supply TillSupply.swift explains its fields. Sums are kopecks.
@@ -55,18 +56,6 @@ import { clockOffset, setClock } from "./clock.js";
  */
 
 export const tillPath = "/canteen/till";
-/** The school of this page, for a cashier who works at several. */
-export const pageSchool = () => globalThis.document?.body.dataset.school;
-
-/**
- * Returns an address with the school that it is about.
- * @param {string} address
- * @param {string} [school]
- */
-export function atSchool(address, school = pageSchool()) {
-  return school ? `${address}${address.includes("?") ? "&" : "?"}school=${school}` : address;
-}
-
 const supplyPath = `${tillPath}/supply`;
 const sentPath = `${tillPath}/sent/`;
 // The worker and app.js know the cache by this name, and app.js the time of its renewal by this key.

@@ -4,8 +4,9 @@
 /** @import { Till } from "./turns.js" */
 import { data, fieldsOf, find, findAll, findInput, findOptional, parsePage } from "../dom.js";
 import { beginAttempt, forgetAttempt } from "./attempt.js";
-import { atSchool, expireCopy, tillPath } from "./offline-copy.js";
+import { expireCopy, tillPath } from "./offline-copy.js";
 import { changeQuantity, startBill } from "./online-bill.js";
+import { atSchool } from "./school.js";
 import { inTurn } from "./turns.js";
 
 /**

@@ -6,10 +6,11 @@ import { acceptAnswer, continueWork, showsFinishedBill } from "./arrival.js";
 import { isFinished, openAttempt } from "./attempt.js";
 import { handleKey } from "./keyboard.js";
 import { isOffline, refresh, takeOver, watchNetwork } from "./network.js";
-import { atSchool, tillPath } from "./offline-copy.js";
+import { tillPath } from "./offline-copy.js";
 import { offlineTill } from "./offline-till.js";
 import { onlineTill, startOnlineTill } from "./online-till.js";
 import { startScanSwitch } from "./scan-mode.js";
+import { atSchool } from "./school.js";
 import { isAsking, serveCards } from "./turns.js";
 
 const activeTill = () => (isOffline() ? offlineTill : onlineTill);

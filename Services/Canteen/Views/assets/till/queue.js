@@ -1,7 +1,7 @@
 // The offline queue. A sale is written through to the disk before the child gets his plate, and stays until the server has it.
 
 /** @import { Sale } from "./offline-copy.js" */
-import { pageSchool } from "./offline-copy.js";
+import { pageSchool } from "./school.js";
 
 /**
  * @typedef {object} Queued

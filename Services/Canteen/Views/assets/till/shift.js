@@ -2,8 +2,9 @@
 
 import { data, find } from "../dom.js";
 import { forgetAttempt } from "./attempt.js";
-import { atSchool, eraseCopy, tillPath } from "./offline-copy.js";
+import { eraseCopy, tillPath } from "./offline-copy.js";
 import { allEntries, waitingEntries } from "./queue.js";
+import { atSchool } from "./school.js";
 import { sendQueue } from "./upload.js";
 
 async function endShift() {

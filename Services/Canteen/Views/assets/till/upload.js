@@ -1,8 +1,9 @@
 // Sends the offline queue to the server. A sale that is sent twice is still one.
 
 /** @import { Entry } from "./queue.js" */
-import { atSchool, keepSent, readJSON, tillPath } from "./offline-copy.js";
+import { keepSent, readJSON, tillPath } from "./offline-copy.js";
 import { kindOf, nextBatch, putEntry, removeEntry, saleOf, waitingEntries } from "./queue.js";
+import { atSchool } from "./school.js";
 
 let isSending = false;
 
