@@ -41,6 +41,8 @@ create table directory_school (
     code text,
     -- The first day on which the school is closed; null for an open one.
     closed_on date,
+    -- When that day begins at the school. The server may not know the school's time zone.
+    closed_at timestamptz,
     -- The earlier names as SchoolChanged has them, the oldest first; null for none.
     former_names jsonb
 );

@@ -31,30 +31,31 @@ extension Directory {
         let states = newest(told)
         guard !states.isEmpty else { return }
         let events = states.map(\.event)
+        let closedAt: [Date?] = events.map { event in event.closedOn.map { (SchoolZone(event.timeZone) ?? .moscow).start(of: $0) } }
         try tx.execute(
             """
             insert into directory_school as t (
                 id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code,
-                closed_on, former_names)
+                closed_on, closed_at, former_names)
             select id, name, time_zone, array(select jsonb_array_elements_text(modules)), contacts, ended, epoch,
-                version, told_at, is_municipality, municipality_id, nullif(buildings, '[]'), code, closed_on, nullif(former_names, '[]')
+                version, told_at, is_municipality, municipality_id, nullif(buildings, '[]'), code, closed_on, closed_at, nullif(former_names, '[]')
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
                 \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
                 \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
                 \(events.map { $0.isMunicipality ?? false }), \(events.map(\.municipalityID)),
                 \(events.map { JSON($0.buildings ?? []) }), \(events.map(\.code)), \(events.map(\.closedOn)),
-                \(events.map { JSON($0.formerNames ?? []) })
+                \(closedAt), \(events.map { JSON($0.formerNames ?? []) })
             ) as s (
                 id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code,
-                closed_on, former_names)
+                closed_on, closed_at, former_names)
             on conflict (id) do update set
                 name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules, code = coalesce(excluded.code, t.code),
                 is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id, buildings = excluded.buildings,
                 zone_changed_at = case
                     when (t.time_zone, t.name, t.closed_on) is not distinct from (excluded.time_zone, excluded.name, excluded.closed_on)
                     then t.zone_changed_at else clock_timestamp() end,
-                closed_on = excluded.closed_on, former_names = excluded.former_names,
+                closed_on = excluded.closed_on, closed_at = excluded.closed_at, former_names = excluded.former_names,
                 contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
             where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)

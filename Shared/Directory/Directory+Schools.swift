@@ -112,7 +112,7 @@ extension Directory {
 
     /// Returns the SQL condition that a school is closed at a moment.
     public static func isClosed(school: SQL, at moment: SQL = "now()") -> SQL {
-        "(\(school) = any(array(select id from directory_school where closed_on <= (\(moment) at time zone time_zone)::date)))"
+        "(\(school) = any(array(select id from directory_school where closed_at <= \(moment))))"
     }
 
     /// The schools and organisations that lie in a municipality, by name.
