@@ -80,7 +80,6 @@ struct OfflineSales {
         .json(
             try await database.transaction { tx in
                 let (school, till) = try Self.place(visit, in: tx)
-                if let till, visit.device == nil { try tx.execute(Till.noting("id = \(till.id)")) }
                 return try TillSupply(school: school, till: till, in: tx, visit)
             })
     }

@@ -62,11 +62,12 @@ struct TillSupply: Encodable, Sendable {
     let days: [OnDay]
     let pupils: [Pupil]
 
-    /// Covers today and the next two days with a menu within a week, since an outage may last until Monday.
+    /// Covers today and the next two days with a menu within a week, since an outage may last until Monday. It notes the till as heard.
     init(school: SchoolRecord, till: Till?, in tx: borrowing Transaction, _ visit: Visit) throws {
         let today = school.zone.day(of: visit.now)
         let plan: ([Day], Money?)? = try tx.first(
             """
+            with heard as (\(Till.noting("id = \(till?.id)")))
             select array(select day from menu where school_id = \(school.id) and day > \(today) and day <= \(today + 7)
                     order by day limit 2),
                 (select lend_kopecks from offline_rules where school_id = \(school.id))
