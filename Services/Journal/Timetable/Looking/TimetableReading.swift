@@ -46,7 +46,7 @@ struct TimetableReading: Sendable {
         // Any class of one's own school; another school's is not found.
         let schools = children.filter { !$0.hasLeft }.map(\.schoolID) + roles.map(\.schoolID)
         // A family's timetable opens at the school of its first child, and an employee's at the one that he chose last.
-        let home: UUID? = schools.first { $0 == last } ?? schools.first { _ in true }
+        let home: UUID? = schools.first { $0 == last } ?? schools.first
         let named: UUID? =
             switch asked {
             case .child(let id): children.first { $0.id == id }?.schoolID
