@@ -65,6 +65,22 @@ import Web
         }
     }
 
+    @Test("classes that return one by one in a catch-up withdraw no period") func refilledClasses() async throws {
+        try await school.story { [self] client in
+            let other: UUID = UUID()
+            try await addClass(other, grade: 7, "В")
+            let deputy: Browser = try await school.reader(school.director, client)
+            try await save(deputy, fields(.suspended, "2026-11-24", "2026-11-30", ["grade": "7"]))
+            let before: SchoolDaysChanged = try await published()
+            try #require(before.homePeriods?.first?.classIDs.contains(other) == true)
+            try await school.database.execute("delete from directory_class where id = \(other)")
+            try await addClass(UUID(), grade: 8, "Я")
+            try await expectEqual(published(), before)
+            try await addClass(other, grade: 7, "В")
+            try await expectEqual(published(), before)
+        }
+    }
+
     @Test("HM-1, HM-2: a quarantine is previewed, saved once, prolonged, ended early and withdrawn") func quarantine() async throws {
         try await school.story { [self] client in
             let deputy: Browser = try await school.reader(school.director, client)

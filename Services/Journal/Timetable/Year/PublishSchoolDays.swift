@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -19,6 +20,7 @@ package struct PublishSchoolDays {
         // The federal calendar of meals covers a calendar year, and so reaches into the school year before this one.
         let first: Day = calendar.firstDay(ofYearBegunBy: today - 366)
         if let known, known == draft.event(version: known.version, since: first, at: known.at) { return }
+        if let known, try Self.lacksClasses(of: known, in: transaction) { return }
         // A message carries whole milliseconds, and the stored state must equal its copies.
         let days = draft.event(version: (known?.version ?? 0) + 1, since: first, at: Date(iso8601: now.iso8601) ?? now)
         try transaction.execute(
@@ -27,6 +29,14 @@ package struct PublishSchoolDays {
             on conflict (school_id) do update set days = excluded.days
             """)
         try outbox.publish(days, in: transaction)
+    }
+
+    /// Whether the directory has no record of a class that a published period names, which happens only while it is being filled.
+    ///
+    /// Days computed then would withdraw the period from those families, and the next batch of classes would announce it anew.
+    private static func lacksClasses(of known: SchoolDaysChanged, in transaction: borrowing Transaction) throws -> Bool {
+        let named: Set<UUID> = Set((known.homePeriods ?? []).flatMap(\.classIDs))
+        return try Directory.classes(named.sorted(), in: transaction).count < named.count
     }
 
     /// A page of what was published last, for republishing.
