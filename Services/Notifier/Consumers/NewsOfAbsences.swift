@@ -44,7 +44,18 @@ enum NewsOfAbsences {
             try PlanAlerts.plan([second], at: now, in: tx) { _, person, channel in
                 alerts.contains { $0 == (original, person, channel.rawValue, true) }
             }
+            try reviveAlerts(besideWithdrawn: second, at: now, in: tx)
         }
+    }
+
+    /// A withdrawn alert may have stood for other missed lessons of its day, so their alerts are judged again.
+    private static func reviveAlerts(besideWithdrawn notice: Notice, at now: Date, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update alert a set state = 'waiting', ended_at = null, due_at = \(now + PlanAlerts.gathering) from notice n
+            where n.child_id = \(notice.childID) and n.day = \(notice.day) and n.kind = 'absence' and not n.ended
+                and a.notice_id = n.id and a.state = 'dropped'
+            """)
     }
 
     private static func withdrawalID(of notice: UUID) -> UUID { .derived(from: notice, "withdrawal") }

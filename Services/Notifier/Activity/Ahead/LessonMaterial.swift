@@ -313,6 +313,8 @@ struct LessonMaterial: Sendable {
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
 
+    func trips(of child: ChildRecord) -> [TripStory] { published.trips[child.id] ?? [] }
+
     /// What the kitchen of the school that a child attends on a day offers.
     func menu(for child: ChildRecord, on day: Day) -> [MenuMeal] {
         published.menus[itinerary(of: child).school(of: child, on: day)]?[day] ?? []

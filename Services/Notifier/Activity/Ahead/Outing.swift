@@ -37,7 +37,8 @@ struct Outing: Sendable, Codable, Equatable {
 
     func isOpen(to reader: UUID?) -> Bool { !closedTo.contains { $0 == reader } }
 
-    private static func adults(of child: SQL, leavingBefore day: SQL) -> SQL {
+    /// The adults whose rights to a child end before a day.
+    static func adults(of child: SQL, leavingBefore day: SQL) -> SQL {
         "array(select g.guardian_id from \(Directory.childrenOfGuardians) g where g.child_id = \(child) and g.until_on < \(day))"
     }
 

@@ -42,6 +42,7 @@ struct PublishedDays: Sendable {
         case menu(Menu)
         case note(AbsenceNote)
         case outing(Outing)
+        case story(TripStory)
     }
 
     /// By class or group, oldest first.
@@ -56,6 +57,8 @@ struct PublishedDays: Sendable {
     private(set) var emptyMornings: [UUID: Itinerary.Place] = [:]
     /// By child; `told(to:reader:isRepresentative:at:)` says who may know of them.
     private(set) var outings: [UUID: [Outing]] = [:]
+    /// By child, the coming trips that his family has answered.
+    private(set) var trips: [UUID: [TripStory]] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
     /// The subjects that the children take apart from their classes on the days that are read, or shortly before.
@@ -107,6 +110,8 @@ struct PublishedDays: Sendable {
                 and until_on > \(day - Self.memory) and not ended
             union all
             \(Outing.rows(of: children.map(\.id), on: day...last))
+            union all
+            \(TripStory.rows(of: children.map(\.id), from: day))
             order by day
             """
         ) { row in
@@ -118,6 +123,7 @@ struct PublishedDays: Sendable {
                 case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
                 case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
                 case "outing": try .outing(row["body", as: JSON<Outing>.self].value)
+                case "story": try .story(row["body", as: JSON<TripStory>.self].value)
                 default: try .note(row["body", as: JSON<AbsenceNote>.self].value)
                 }
             return (owner: try row["owner"], row: read)
@@ -131,6 +137,7 @@ struct PublishedDays: Sendable {
             case .menu(let menu): menus[owner, default: [:]][menu.day, default: []] += menu.meals
             case .note(let note): notes[owner, default: []].append(note)
             case .outing(let outing): outings[owner, default: []].append(outing)
+            case .story(let story): trips[owner, default: []].append(story)
             }
         }
         let own: [OwnSubject] = children.flatMap { child in calendars.values.flatMap { $0.curricula.subjects(of: child.id) } }

@@ -9,10 +9,14 @@ enum AlertKind: String, Sendable, CaseIterable {
     /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays, the first day back and days at home.
     /// A period at risk and returned work are among them, because they are read with the diary and cannot wait as a mark can.
     case lessons
+    /// Top-ups, and what the reader has done himself (`OwnDeeds`).
+    case confirmations
     /// These concern the reader himself and no child of his.
     case messages, announcements
 
-    static let ofChildren: [AlertKind] = [.passages, .absences, .lessons, .marks, .remarks, .meals, .money, .books, .contracts]
+    static let ofChildren: [AlertKind] = [
+        .passages, .absences, .lessons, .marks, .remarks, .meals, .money, .confirmations, .books, .contracts,
+    ]
     static let ofOneself: [AlertKind] = [.messages, .announcements]
 
     /// Creates the alert kind for a kind of notice; nil for one that appears only in the digest.
@@ -32,7 +36,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     }
 
     /// Creates the alert kind for a notice. An unpaid meal counts as `money`, which is e-mailed by default, and so does
-    /// a meal that the pupil has changed for good.
+    /// a meal that the pupil has changed for good. The meals that a note has cancelled are no news to its writer, and count as `meals`.
     init?(_ notice: Notice) {
         if case .mealChangedByPupil(_, _, let isStanding, _) = notice.facts {
             self = isStanding ? .money : .meals
@@ -40,6 +44,10 @@ enum AlertKind: String, Sendable, CaseIterable {
             self = .absences
         } else if notice.isUnpaidMeal {
             self = .money
+        } else if case .topUp = notice.facts {
+            self = .confirmations
+        } else if case .mealsCancelled = notice.facts {
+            self = .meals
         } else {
             self.init(notice.kind)
         }
@@ -51,7 +59,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         case .passages, .meals: 3600
         case .absences: 4 * 3600
         case .lessons: 48 * 3600
-        case .marks, .remarks, .money, .books, .contracts, .messages, .announcements: 24 * 3600
+        case .marks, .remarks, .money, .confirmations, .books, .contracts, .messages, .announcements: 24 * 3600
         }
     }
 
@@ -72,7 +80,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         case .cabinet: true
         case .email: [.absences, .lessons, .money, .books, .contracts, .announcements].contains(self)
         // Who asks on a telephone to be told wants to know whether his child has come.
-        case .push: [.passages, .absences, .lessons, .money, .books, .contracts, .messages, .announcements].contains(self)
+        case .push: [.passages, .absences, .lessons, .money, .confirmations, .books, .contracts, .messages, .announcements].contains(self)
         // It may cost the school money.
         case .gateway: false
         }

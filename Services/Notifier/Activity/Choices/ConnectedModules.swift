@@ -42,7 +42,7 @@ struct ConnectedModules: Sendable, Equatable {
         switch kind {
         case .passages: .entrance
         case .meals: .canteen
-        case .money: .wallet
+        case .money, .confirmations: .wallet
         case .books: .library
         case .absences, .lessons, .marks, .remarks, .contracts, .messages, .announcements: nil
         }

@@ -59,7 +59,8 @@ struct Sharing: Sendable, Equatable, Codable {
             attendance.lessonTopic = nil
             told.facts = .attendance(attendance)
         // For which goods money came back is the meals'.
-        case .refund(let amount, _, _) where !purchases: told.facts = .refund(amount: amount, goods: "")
+        case .refund(let amount, let goods, _) where !purchases && goods != Notice.endedDispute:
+            told.facts = .refund(amount: amount, goods: "")
         default: break
         }
         return told
@@ -72,7 +73,7 @@ struct Sharing: Sendable, Equatable, Codable {
         case .lessons, .marks, .books: diary
         case .remarks: remarks || diary
         case .meals: meals
-        case .money: money
+        case .money, .confirmations: money
         case .contracts: certificate ?? false
         case .messages, .announcements: true
         }

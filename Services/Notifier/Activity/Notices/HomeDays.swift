@@ -13,6 +13,9 @@ struct HomeDays: Sendable, Hashable, Codable {
     var shift: Int?
     /// True for a suspension of the class of a pupil whose individual lessons at home go on; else nil.
     var sparesOwnLessons: Bool?
+
+    /// The reason of holidays where it is only their name, such as «Дополнительные каникулы».
+    var ownName: String? { kind == .holidays && reason?.lowercased().contains("каникулы") == true ? reason : nil }
 }
 
 /// What has become of a child's days at home (HM-5). It is stored as JSON, so a new field must be optional.
@@ -57,7 +60,7 @@ extension Words {
         let days: String = dates(of: home)
         let what: String =
             switch home.kind {
-            case .holidays: tr("Holidays on %@", days)
+            case .holidays: home.ownName.flatMap { language == .russian ? "\($0.asSentence) \(days)" : nil } ?? tr("Holidays on %@", days)
             case .suspended where home.sparesOwnLessons == true: headline(home).asSentence
             case .suspended: tr("Lessons are cancelled on %@: there is no need to come", days)
             case .remote: tr("Lessons are held remotely on %@: there is no need to come", days)
@@ -117,7 +120,7 @@ extension Words {
 
     private func withDetails(_ what: String, of home: HomeDays) -> String {
         let shift: String? = home.shift.map { tr("Only on the days of shift %@", $0) }
-        let reason: String? = home.reason.flatMap { $0.isEmpty ? nil : tr("The reason: %@", $0) }
+        let reason: String? = home.reason.flatMap { $0.isEmpty || home.ownName != nil ? nil : tr("The reason: %@", subjectInSentence($0)) }
         let own: String? = home.sparesOwnLessons == true ? tr("Individual lessons go on") : nil
         return [what, own, shift, reason].compactMap(\.self).joined(separator: ". ")
     }

@@ -132,6 +132,8 @@ extension Notice {
         var minutesLate: Int?
         /// Nil in older notices.
         var lessonID: UUID?
+        /// Whether the teacher has entered «н/п», which a parent's note does not answer.
+        var isWithoutValidReason: Bool = false
     }
 
     /// What has become of one lesson of the timetable.
@@ -188,6 +190,9 @@ extension Notice {
     var lesson: ChangedLesson? { if case .lesson(let lesson) = facts { lesson } else { nil } }
 
     var attendance: Attendance? { if case .attendance(let attendance) = facts { attendance } else { nil } }
+
+    /// The name of the set meal in a purchase, whether it was ordered with the class or bought at the till.
+    var setMeal: String? { if case .purchase(_, _, let meal) = facts, meal != "buffet" { meal } else { nil } }
 
     /// Whether it is a class's meal that a tutor confirmed. He may do so hours or days later, so `at` is not when the child ate.
     var isConfirmedMeal: Bool { if case .purchase(let bill, .collective, _) = facts { bill.tillName.isEmpty } else { false } }

@@ -57,6 +57,8 @@ struct Notice: Sendable, Equatable {
     var isOld = false
     /// How long the money of a low balance lasts. It is not stored: an alert adds it.
     var forecast: MoneyForecast?
+    /// Who has caused it, where that may be a guardian. It is not stored: only the planning of alerts reads it.
+    var doneBy: UUID?
 
     var kind: Kind { facts.kind }
 

@@ -40,6 +40,7 @@ struct StoredFacts: Codable, Sendable {
     private var isMisdirected: Bool?
     private var isChargeback: Bool?
     private var minutes: Int?
+    private var isWithoutValidReason: Bool?
     private var below: Money?
     private var movedOn: Day?
     private var service: Service?
@@ -93,6 +94,7 @@ struct StoredFacts: Codable, Sendable {
         case .attendance(let attendance):
             (subject, lessonNumber, value) = (attendance.subject, attendance.lessonNumber, attendance.state.rawValue)
             (text, minutes, lesson) = (attendance.lessonTopic, attendance.minutesLate, attendance.lessonID)
+            isWithoutValidReason = attendance.isWithoutValidReason ? true : nil
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt):
             (value, by) = (kind.rawValue, passedGateAt?.text)
             text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
@@ -209,7 +211,7 @@ struct StoredFacts: Codable, Sendable {
             try .attendance(
                 Notice.Attendance(
                     subject: required(subject), lessonNumber: required(lessonNumber), state: state(), lessonTopic: text,
-                    minutesLate: minutes, lessonID: lesson))
+                    minutesLate: minutes, lessonID: lesson, isWithoutValidReason: isWithoutValidReason ?? false))
         case .remark: try .remark(subject: subject, text: required(text))
         case .comment: try .comment(subject: subject, text: required(text))
         case .lesson: try .lesson(changedLesson())

@@ -57,7 +57,8 @@ enum WhenSomethingHappens {
             facts: .attendance(
                 Notice.Attendance(
                     subject: attendance.subject, lessonNumber: attendance.lessonNumber, state: attendance.state,
-                    lessonTopic: attendance.topic, minutesLate: attendance.lateMinutes, lessonID: attendance.lessonID)),
+                    lessonTopic: attendance.topic, minutesLate: attendance.lateMinutes, lessonID: attendance.lessonID,
+                    isWithoutValidReason: attendance.state == .absent && attendance.reason == .notValid)),
             version: version, isEnded: attendance.ended || attendance.state == .present)
     }
 
@@ -183,7 +184,7 @@ enum WhenSomethingHappens {
             at: topUp.postedAt, audience: .guardians, topic: .money,
             facts: topUp.chargebackID == nil
                 ? .topUp(amount: topUp.amount, method: topUp.method)
-                : .refund(amount: topUp.amount, goods: "оспаривание платежа отменено"),
+                : .refund(amount: topUp.amount, goods: Notice.endedDispute),
             version: version)
     }
 
@@ -208,7 +209,7 @@ enum WhenSomethingHappens {
             day: moved.account.day, at: moved.at, audience: .guardians, topic: .money,
             facts: .movement(
                 moved.kind, amount: moved.amount, isMisdirected: moved.isMisdirected ?? false, isChargeback: moved.isChargeback ?? false),
-            version: version)
+            version: version, doneBy: moved.kind == .familyTransfer ? moved.by : nil)
     }
 
     /// One notice for all days of a recount; none where the child's account did not move. It names no category.
@@ -229,14 +230,15 @@ enum WhenSomethingHappens {
         return Notice(
             id: .derived(from: change.subscriptionID, "subscription"), childID: change.personID, schoolID: change.schoolID, day: day,
             at: change.at, audience: .guardians, topic: .money,
-            facts: .service(change.endsOn.map { .ended(lastDay: $0) } ?? .subscribed, title: change.title), version: version)
+            facts: .service(change.endsOn.map { .ended(lastDay: $0) } ?? .subscribed, title: change.title), version: version,
+            doneBy: change.by)
     }
 
     static func notice(of charge: ServiceCharged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: charge.dueID, "charged"), childID: charge.personID, schoolID: charge.account.schoolID,
             day: charge.account.day, at: charge.postedAt, audience: .guardians, topic: .money,
-            facts: .service(.charged(amount: charge.amount), title: charge.what), version: version)
+            facts: .service(.charged(amount: charge.amount), title: charge.what), version: version, doneBy: charge.by)
     }
 
     /// Told once for each attempt that a teacher made, and once for the schedule, which tries silently afterwards.

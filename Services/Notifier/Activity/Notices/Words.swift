@@ -41,7 +41,8 @@ struct Words: Sendable {
         case .attendance(let attendance) where attendance.state == .late:
             return "\(attendance.subject): " + (attendance.minutesLate.map { tr("late by %@ min", $0) } ?? tr("late"))
         case .attendance(let attendance):
-            let why = attendance.state == .excused ? tr("excused absence") : tr("was absent")
+            let absent: String = attendance.isWithoutValidReason ? tr("absent without a valid reason") : tr("was absent")
+            let why = attendance.state == .excused ? tr("excused absence") : absent
             return joined("\(attendance.subject): \(why)", attendance.lessonTopic.map { tr("topic «%@»", $0) })
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt): return discrepancy(kind, lessonNumbers, passedGateAt)
         case .withdrawnAlert(let withdrawn): return line(withdrawn, on: notice.day)
@@ -54,7 +55,8 @@ struct Words: Sendable {
         case .homeDays(let news): return line(news)
         case .classChange(let change): return line(change)
         case .purchase(let bill, let kind, _):
-            let what = kind == .collective ? joined(goods(bill), tr("ordered with the class")) : joined(tr("Buffet"), goods(bill))
+            let bought: String = notice.setMeal == nil ? joined(tr("Buffet"), goods(bill)) : goods(bill)
+            let what = kind == .collective ? joined(goods(bill), tr("ordered with the class")) : bought
             guard let paid = bill.fromBudget, showsMoney else { return what }
             return joined(what, tr("the budget paid %@", format.money(paid)))
         case .refusal(let bill, let kind, let why, let bannedGoods):
@@ -69,6 +71,7 @@ struct Words: Sendable {
                 ? tr(isWoman ? "She ordered %@: %@" : "He ordered %@: %@", meal(name), days)
                 : tr(isWoman ? "She cancelled %@: %@" : "He cancelled %@: %@", meal(name), days)
         case .topUp(_, let way): return method(way)
+        case .refund(_, Notice.endedDispute, _): return tr("The dispute of a payment is called off, and the money is back on the account")
         case .refund(_, let goods, _): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", format.dueTitle(goods))
         case .movement(_, let amount, _, true): return tr("A payment was disputed at the bank: %@ was deducted", format.money(-amount))
         case .movement(let kind, let amount, let isMisdirected, _): return movement(kind, amount, isMisdirected: isMisdirected)
@@ -258,7 +261,7 @@ struct Words: Sendable {
     private func transfer(_ state: TransferState, to place: String, from firstDay: Day?) -> String {
         switch state {
         case .confirmed: return tr("Joins %@ on %@", place, firstDay.map { format.date($0) } ?? "")
-        case .done: return tr("The account, cards, meals and diary have moved to %@", place)
+        case .done: return tr("Now learns in %@; the account, cards, meals and diary have moved there", place)
         case .refused: return tr("The move to %@ was declined; the transfer page says why", place)
         case .withdrawn: return tr("The request to move to %@ is withdrawn", place)
         case .asked: return tr("A move to %@ was requested; nothing changes until the school confirms", place)

@@ -18,6 +18,7 @@ extension ChildMatters {
             let detail: String = lacks.map(\.detail).joined(separator: ". ")
             var open: OpenMatter = matter(.lackOfMoney, first.headline, detail, link: link, from: notices)
             open.summary = account.forecast?.shortfall.map { words.tr("the account is %@ short for meals", words.format.money($0)) }
+            open.isPressing = lackForMeals(account) != nil
             return open
         }
         // Only the newest warning has the family's present threshold.

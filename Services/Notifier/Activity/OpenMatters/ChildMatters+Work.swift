@@ -23,15 +23,19 @@ extension ChildMatters {
         if all.count > 2 {
             let headline: String = words.trn(all.count, "%d work to hand in", "%d works to hand in")
             let subjects: String = all.map { words.subjectInSentence($0.subject) }.withoutRepeats.joined(separator: ", ")
-            return [matter(.dueWork, headline, subjects, link: link(all[0]), from: [])]
+            var open: OpenMatter = matter(.dueWork, headline, subjects, link: link(all[0]), from: [])
+            open.isPressing = all.contains { $0.due == standing.day }
+            return [open]
         }
         return all.map { work in
             let detail: String? = work.due.map { day in
                 let date: String = words.format.date(day)
                 return day < standing.day ? words.tr("it was due on %@", date) : words.tr("it is due on %@", date)
             }
-            return matter(
+            var open: OpenMatter = matter(
                 .dueWork, words.tr("work to hand in (%@)", words.subjectInSentence(work.subject)), detail, link: link(work), from: [])
+            open.isPressing = work.due == standing.day
+            return open
         }
     }
 }

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 
@@ -24,11 +25,19 @@ struct OpenMatter: Sendable, Equatable {
     var summary: String?
     var since: Date?
     var due: Date?
+    /// Whether it is due today although it has no moment in `due`, as money for the next meals is.
+    var isPressing: Bool = false
     /// The notices that have caused it, oldest first.
     var notices: [Notice] = []
 
     /// Whether the reader must do more than read it.
     var isAsked: Bool { ![.familyChange, .announcement, .appealAnswer, .message].contains(kind) }
+
+    /// Returns whether it cannot wait beyond a day: its deadline ends with that day, or a child is missing from lessons.
+    func isDue(on day: Day, in zone: SchoolZone) -> Bool {
+        let deadlines: [Date] = [due].compactMap(\.self) + notices.compactMap(\.lastDayToAnswer).map { zone.start(of: $0 + 1) }
+        return kind == .missingChild || isPressing || deadlines.contains { $0 <= zone.start(of: day + 1) }
+    }
 
     var weight: Matter.Weight {
         switch kind {
@@ -50,5 +59,15 @@ struct OpenMatter: Sendable, Equatable {
             weight: weight, headline: isTitle || kind == .pausedTopUp || kind == .dueWork ? nil : summary ?? headline,
             line: isTitle && !headline.contains("«") ? "«\(headline)»" : headline.asSentence, note: detail, link: link, notices: notices,
             topUp: topUp)
+    }
+}
+
+extension Notice {
+    /// The last day on which the family can still do what it asks for.
+    var lastDayToAnswer: Day? {
+        switch facts {
+        case .documentEnds(_, let day), .prolongationReminder(_, let day), .enrolment(.prolonged, _, let day?): day
+        default: nil
+        }
     }
 }

@@ -12,4 +12,5 @@ struct WaitsForReader: Encodable, Sendable, Equatable {
     var child: Child?
     var headline: String?
     var detail: String?
+    var isDueToday: Bool = false
 }

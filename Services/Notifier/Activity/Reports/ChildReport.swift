@@ -21,6 +21,8 @@ struct ChildReport: Sendable {
         var taught: [TaughtLesson] = []
         /// The open matters, beside which the report asks for nothing; nil for an alert or a log, which tell only their notices.
         var asked: [Matter]?
+        /// The coming trips that the family has answered; empty for a log, which lists every charge.
+        var trips: [TripStory.Told] = []
     }
 
     /// The money on the account now.
@@ -111,6 +113,13 @@ struct ChildReport: Sendable {
         var headlines: [String] = others.compactMap(\.headline)
         if let marks = marksWithDays { headlines.insert(marks, at: others.count { $0.weight < weightOfMarks }) }
         return headlines.withoutRepeats
+    }
+
+    /// The two weightiest headlines and the marks, without routine and remarks; nil on a day without news.
+    var newsInShort: String? {
+        let news: [Matter] = matters.filter { !$0.weight.isRoutine && ![.remark, .mark, .lowMoney, .other].contains($0.weight) }
+        let lines: [String] = news.compactMap(\.headline).withoutRepeats.prefix(2) + [marksInShort].compactMap(\.self)
+        return lines.isEmpty ? nil : lines.map(\.asSentence).joined(separator: ". ")
     }
 
     /// A count of marks says its days, if they are several.

@@ -62,6 +62,8 @@ struct Matter: Sendable, Equatable {
     var topUp: Link?
     /// Whether it asks nothing of this reader whatever its weight, because it is too old or not his to answer.
     var isMereNews: Bool = false
+    /// Whether its headline is the sentence of a `TripStory`, whose subject is the child.
+    var isOfTrip: Bool = false
 
     /// The weight that decides in which part of a digest it is listed.
     var listedWeight: Weight { isMereNews && weight.rank == .asked ? .mismatch : weight }

@@ -95,19 +95,32 @@ extension MatterSorter {
             weight: .result, headline: headline, line: "\(headline.asSentence). \(byValue(marks))", notices: notices)
     }
 
-    /// One matter of the lessons missed without a reason, and one of those missed with one.
+    /// One matter each of the lessons missed without a reason, with one, and with a note that the teacher has not accepted.
     mutating func takeAbsences() -> [Matter] {
-        let missed: [Notice] = take { notice in
-            if case .discrepancy(.absentWithoutReason, _, _) = notice.facts { return true }
-            return notice.attendance.map { $0.state != .late } ?? false
-        }
+        let missed: [Notice] = take(\.isMissedLesson)
         let notes: [AbsenceNote] = background.notes ?? []
         let unexplained: [Notice] = missed.filter { $0.isUnexplainedAbsence(despite: notes) }
-        var explained: [Notice] = missed.filter { !$0.isUnexplainedAbsence(despite: notes) }
+        let others: [Notice] = missed.filter { !$0.isUnexplainedAbsence(despite: notes) }
+        let rejected: [Notice] = others.filter { $0.attendance?.isWithoutValidReason == true }
+        var explained: [Notice] = others.filter { !rejected.contains($0) }
         if !explained.isEmpty {
             explained += take { if case .mealsCancelled = $0.facts { true } else { false } }
         }
-        return [absence(unexplained, isExplained: false), absence(explained, isExplained: true)].compactMap(\.self)
+        return [absence(unexplained, isExplained: false), rejection(rejected), absence(explained, isExplained: true)].compactMap(\.self)
+    }
+
+    private func rejection(_ notices: [Notice]) -> Matter? {
+        guard let noted = absence(notices, isExplained: true) else { return nil }
+        return Matter(
+            weight: .unexplainedAbsence, headline: noted.headline.map { words.tr("%@ without a valid reason", $0) }, line: noted.line,
+            note: words.tr("the school has your note, but the teacher has entered no valid reason"), topic: noted.topic, notices: notices)
+    }
+
+    /// Says which days the family's notes for these lessons cover at present.
+    private func notedDays(of notices: [Notice]) -> String {
+        let covering: [AbsenceNote] = (background.notes ?? []).filter { note in notices.contains { $0.isCovered(by: [note]) } }
+        guard covering.count == 1, let note = covering.first, note.from < note.until else { return words.tr("The school has your note") }
+        return words.tr("The school has your note for %@", format.days(note.from, note.until))
     }
 
     private func absence(_ notices: [Notice], isExplained: Bool) -> Matter? {
@@ -126,7 +139,7 @@ extension MatterSorter {
             topic: topics.isEmpty ? nil : topics.joined(separator: "; "), notices: notices)
         if isExplained {
             let isAccepted: Bool = !entries.isEmpty && entries.allSatisfy { $0.state == .excused }
-            let reason: String = isAccepted ? words.tr("For a valid reason") : words.tr("The school has your note")
+            let reason: String = isAccepted ? words.tr("For a valid reason") : notedDays(of: notices)
             matter.note = ([reason] + meals.map(line)).joined(separator: ". ")
             return matter
         }
@@ -161,15 +174,24 @@ extension MatterSorter {
 }
 
 extension Notice {
+    /// Whether the register or the gates say that the child has missed lessons, for whatever reason.
+    var isMissedLesson: Bool {
+        if case .discrepancy(.absentWithoutReason, _, _) = facts { return true }
+        return attendance.map { $0.state != .late } ?? false
+    }
+
     /// Whether it tells of missed lessons that have neither a reason from the school nor a note from the family.
     func isUnexplainedAbsence(despite notes: [AbsenceNote]) -> Bool {
+        isMissedLesson && (attendance?.state ?? .absent) == .absent && !isCovered(by: notes)
+    }
+
+    /// Whether the family's notes cover all lessons that it names.
+    func isCovered(by notes: [AbsenceNote]) -> Bool {
         switch facts {
-        case .attendance(let entry):
-            entry.state == .absent && !notes.contains { $0.covers(entry.lessonNumber, lesson: entry.lessonID, on: day) }
-        case .discrepancy(.absentWithoutReason, let numbers, _) where numbers.isEmpty:
-            !notes.contains { $0.coversFirstLesson(on: day) }
+        case .attendance(let entry): notes.contains { $0.covers(entry.lessonNumber, lesson: entry.lessonID, on: day) }
+        case .discrepancy(.absentWithoutReason, let numbers, _) where numbers.isEmpty: notes.contains { $0.coversFirstLesson(on: day) }
         case .discrepancy(.absentWithoutReason, let numbers, _):
-            numbers.contains { number in !notes.contains { $0.covers(number, lesson: nil, on: day) } }
+            numbers.allSatisfy { number in notes.contains { $0.covers(number, lesson: nil, on: day) } }
         default: false
         }
     }

@@ -10,7 +10,7 @@ struct MatterSorter {
     private var left: [Notice]
 
     init(_ notices: [Notice], _ background: ChildReport.Background, _ words: Words) {
-        left = notices.sorted { ($0.at, $0.id) < ($1.at, $1.id) }
+        left = notices.withoutOutdatedSteps.sorted { ($0.at, $0.id) < ($1.at, $1.id) }
         self.background = background
         self.words = words
     }
@@ -24,6 +24,8 @@ struct MatterSorter {
         matters += takeChangedLessons()
         matters += takeLackOfMoney()
         matters += takeChangedMeals()
+        matters += takeTrips()
+        matters += takeComplaints()
         matters += takeProgrammes()
         matters += takeMarks()
         return matters + take { _ in true }.map(matter) + withdrawn

@@ -11,13 +11,13 @@ extension Words {
         return parts.dropLast().joined(separator: ", ") + " " + tr("and") + " " + last
     }
 
-    /// «вчера», «в среду», «11 января».
+    /// «вчера», «в среду», «11 января». A weekday without a date is always one of the coming six days.
     func when(_ day: Day, seenFrom today: Day) -> String {
         switch today.days(until: day) {
         case -1: return tr("yesterday")
         case 0: return tr("today")
         case 1: return tr("tomorrow")
-        case -6...6:
+        case 2...6:
             let names = [
                 tr("on Monday"), tr("on Tuesday"), tr("on Wednesday"), tr("on Thursday"), tr("on Friday"), tr("on Saturday"),
                 tr("on Sunday"),

@@ -32,7 +32,7 @@ struct AlertLetter: Sendable {
         let reports: [(id: UUID, name: String, report: ChildReport)] = told.map(\.childID).withoutRepeats.map { id in
             let child: ChildRecord? = due.children[id]
             let own: [Notice] = told.filter { $0.childID == id }
-            return (id, child?.name?.given ?? "", ChildReport(alerts: own, about: child, words))
+            return (id, child?.name?.given ?? "", due.report(of: own, about: id, for: person, words))
         }.sorted { $0.report.weight < $1.report.weight }
         kids = reports.map { id, name, report in
             let topUp: Button? = due.topUp(after: told.filter { $0.childID == id }, for: person).map {
@@ -68,11 +68,11 @@ extension AlertLetter.Line {
 }
 
 extension ChildReport {
-    /// The report of some notices of one child, with nothing known beside them.
-    init(alerts told: [Notice], about child: ChildRecord?, _ words: Words) {
+    /// The report of some notices of one child, which asks for nothing.
+    init(alerts told: [Notice], about child: ChildRecord?, notes: [AbsenceNote]? = nil, trips: [TripStory.Told] = [], _ words: Words) {
         let today: Day = words.zone.day(of: told.map(\.at).max() ?? Date())
         let background = Background(
-            childID: told.first?.childID ?? UUID(), isWoman: child?.gender == .female, today: today)
+            childID: told.first?.childID ?? UUID(), isWoman: child?.gender == .female, today: today, notes: notes, trips: trips)
         self.init(told, background, words)
     }
 }

@@ -23,7 +23,10 @@ struct DueAlerts: Sendable {
     private let reach: AlertChannel.Reach
     private let consents: LetterConsents
     private let standings: [UUID: ChildStanding]
-    /// By person, the children for whom he may write a note; empty unless an absence is to be e-mailed.
+    private let absences: KnownAbsences
+    /// The trips to which charges and refunds among the notices may belong.
+    private let trips: [TripStory]
+    /// By person, the children whom he represents; empty unless an absence or a trip's money is to be e-mailed.
     private let represented: [UUID: Set<UUID>]
     /// By notice, the school at which its child began that day, where an order has moved him to another since.
     private let formerSchools: [UUID: UUID]
@@ -38,12 +41,15 @@ struct DueAlerts: Sendable {
         waiting = Dictionary(grouping: alerts, by: \.person)
             .mapValues { $0.map { (notice: $0.notice, kind: AlertKind(rawValue: $0.kind)) } }
         let stored: [Notice] = try Notice.these(alerts.map(\.notice), in: tx)
-        let standings: [UUID: ChildStanding] = try Self.standings(for: stored, at: now, in: tx)
+        let ids = Array(Set(stored.map(\.childID)))
+        children = Dictionary(try Directory.children(ids, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        let standings: [UUID: ChildStanding] = try Self.standings(for: stored, children, at: now, in: tx)
         self.standings = standings
         notices = Dictionary(stored.map { ($0.id, $0.updated(by: standings[$0.childID]?.account)) }, uniquingKeysWith: { $1 })
         earlierMarks = try Self.earlierMarks(of: notices.values.filter { $0.kind == .mark }.map(\.id), by: channel, in: tx)
-        let ids = Array(Set(notices.values.map(\.childID)))
-        children = Dictionary(try Directory.children(ids, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        absences = try KnownAbsences(
+            beside: stored, for: people, by: channel, children, notes: standings.mapValues(\.notes), at: now, in: tx)
+        trips = try TripStory.all(behind: channel == .email ? stored : [], in: tx)
         formerSchools = try Self.formerSchools(of: notices, children, in: tx)
         let today = SchoolZone.moscow.day(of: now)
         grants = Dictionary(grouping: try Directory.grants(of: people, on: today, in: tx), by: \.guardianID)
@@ -52,7 +58,7 @@ struct DueAlerts: Sendable {
         reach = try channel.reach(people, in: tx)
         languages = try Language.ofReaders(people, in: tx)
         let hasAbsence: Bool = channel == .email && stored.contains { $0.isUnexplainedAbsence(despite: []) }
-        represented = hasAbsence ? try Self.represented(by: people, in: tx) : [:]
+        represented = hasAbsence || !trips.isEmpty ? try Self.represented(by: people, in: tx) : [:]
         guard channel == .email else {
             (readers, lastTold) = ([:], [:])
             return
@@ -90,12 +96,16 @@ struct DueAlerts: Sendable {
     private func school(of notice: Notice) -> UUID? { formerSchools[notice.id] ?? children[notice.childID]?.schoolID }
 
     /// Reads the present state of the children whose notices may have been settled while their alerts waited.
-    private static func standings(for notices: [Notice], at now: Date, in tx: borrowing Transaction) throws -> [UUID: ChildStanding] {
-        let asking: [Notice] = notices.filter { ChildStanding.settledKinds.contains($0.kind) && $0.schoolID != nil }
+    private static func standings(
+        for notices: [Notice], _ children: [UUID: ChildRecord], at now: Date, in tx: borrowing Transaction
+    ) throws -> [UUID: ChildStanding] {
+        // An entry in the register names no school, and is of its child's.
+        func school(_ notice: Notice) -> UUID? { notice.schoolID ?? children[notice.childID]?.schoolID }
+        let asking: [Notice] = notices.filter { ChildStanding.settledKinds.contains($0.kind) }
         guard !asking.isEmpty else { return [:] }
-        let schools: [SchoolRecord] = try Directory.schools(Array(Set(asking.compactMap(\.schoolID))), in: tx)
+        let schools: [SchoolRecord] = try Directory.schools(Array(Set(asking.compactMap(school))), in: tx)
         let zones: [UUID: SchoolZone] = Dictionary(schools.map { ($0.id, $0.zone) }) { $1 }
-        let byDay: [Day: [Notice]] = Dictionary(grouping: asking) { ($0.schoolID.flatMap { zones[$0] } ?? .moscow).day(of: now) }
+        let byDay: [Day: [Notice]] = Dictionary(grouping: asking) { (school($0).flatMap { zones[$0] } ?? .moscow).day(of: now) }
         var standings: [UUID: ChildStanding] = [:]
         for (day, own) in byDay { standings.merge(try ChildStanding.all(of: Array(Set(own.map(\.childID))), on: day, in: tx)) { $1 } }
         return standings
@@ -127,6 +137,14 @@ struct DueAlerts: Sendable {
     /// Returns the rights by which a person is told these notices.
     func grounds(of told: [Notice], for person: UUID) -> DeliveryGrounds {
         .children(told.reduce(into: [:]) { $0[$1.childID] = grants[person]?[$1.childID] ?? [] })
+    }
+
+    /// Returns the report of some notices of one child, with the family's notes and the present state of its trips.
+    func report(of told: [Notice], about child: UUID, for person: UUID, _ words: Words) -> ChildReport {
+        let own: [TripStory] = represented[person]?.contains(child) == true ? trips.filter { $0.childID == child } : []
+        return ChildReport(
+            alerts: told, about: children[child], notes: standings[child]?.notes,
+            trips: own.told(to: person, seesMoney: true, words), words)
     }
 
     /// The payment that these notices of one child lead to; nil unless they tell its reader that money lacks.
@@ -178,7 +196,7 @@ struct DueAlerts: Sendable {
             !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)
         else { return false }
-        return standings[notice.childID]?.isSettled(notice) != true
+        return standings[notice.childID]?.isSettled(notice) != true && absences.isNews(notice, to: person)
     }
 }
 

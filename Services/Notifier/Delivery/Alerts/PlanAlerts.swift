@@ -80,12 +80,14 @@ enum PlanAlerts {
         let grants = try Directory.grants(about: children, on: today, in: tx)
         let guardians = Dictionary(grouping: grants, by: \.childID)
         let withDevice = try AlertChannel.push.reached(Array(Set(grants.map(\.guardianID))), in: tx)
+        let deeds: OwnDeeds = try OwnDeeds(among: news.map(\.notice), of: grants.map(\.guardianID), in: tx)
         var alerts: [Alert] = []
         for (notice, kind) in news {
             for grant in guardians[notice.childID] ?? [] where Sharing(guardianWith: grant.topics).alerts(notice) {
                 let person = grant.guardianID
                 for channel in AlertChannel.sending where channel != .push || withDevice.contains(person) {
-                    guard choices.isOn(kind, by: channel, for: person, about: notice.childID), isNews(notice, person, channel) else {
+                    let chosen: AlertKind = deeds.include(notice, of: person) ? .confirmations : kind
+                    guard choices.isOn(chosen, by: channel, for: person, about: notice.childID), isNews(notice, person, channel) else {
                         continue
                     }
                     alerts.append(Alert(notice: notice, kind: kind, person: person, channel: channel))

@@ -263,6 +263,7 @@ extension Visit {
         case .remarks: tr("Remarks and comments")
         case .meals: tr("Meals and purchases")
         case .money: tr("Money on the account")
+        case .confirmations: tr("Top-ups and what you have paid yourself")
         case .books: tr("Library books")
         case .contracts: tr("Certificate and programmes")
         case .messages: tr("Copies of messages")

@@ -70,7 +70,7 @@ extension Digests {
         let tokens = try tokens(of: due, in: tx)
         let styles = try LetterStyles.shared.get()
         var letters: [Written] = []
-        var empty: [DueGuardian] = []
+        var empty: [Silent] = []
         var mails: [UUID: SharedAddresses.Mail] = [:]
         let addresses = try ContactAddress.emails(of: due.map(\.personID), in: tx)
         // Nearly always one day, and one week; at midnight between two zones, two.
@@ -80,7 +80,7 @@ extension Digests {
                 let token = tokens[guardian.personID] ?? UUID()
                 let written = guardian.at(addresses[guardian.personID] ?? Addresses()).compactMap { write($0, token, material, styles, at: now) }
                 guard var first = written.first else {
-                    empty.append(guardian)
+                    empty.append(Silent(guardian: guardian, until: material.hasUntold(for: guardian) ? guardian.since : until))
                     continue
                 }
                 first.further = written.dropFirst().map(\.letter)
@@ -97,6 +97,13 @@ extension Digests {
         let queued = letters.filter { new.contains($0.letter.id) }.flatMap { [$0.letter] + $0.further }
         try LetterQueue.add(queued, at: now, by: worker, in: tx)
         return Built(letters: queued, looked: looked)
+    }
+
+    /// A guardian who gets no letter.
+    private struct Silent {
+        let guardian: DueGuardian
+        /// Where his next letter begins, so that it sums up the top-ups for which none was sent.
+        let until: Date
     }
 
     /// A letter with what it tells.
@@ -168,7 +175,7 @@ extension Digests {
 
     /// - Returns: the letters that are new; another copy may have written one in between.
     private func insert(
-        _ letters: [Written], _ empty: [DueGuardian], until: Date, at now: Date, in tx: borrowing Transaction
+        _ letters: [Written], _ silent: [Silent], until: Date, at now: Date, in tx: borrowing Transaction
     ) throws -> Set<UUID> {
         var written: Set<UUID> = []
         if !letters.isEmpty {
@@ -184,12 +191,14 @@ extension Digests {
                     on conflict do nothing returning id
                     """, as: UUID.self))
         }
-        if !empty.isEmpty {
+        if !silent.isEmpty {
+            let empty: [DueGuardian] = silent.map(\.guardian)
             try tx.execute(
                 """
-                insert into digest (id, person_id, rhythm, day, since, email, state, until, try_after)
-                select t.*, 'empty', \(until), \(now) from unnest(\(empty.map { _ in UUID.v7(at: now) }), \(empty.map(\.personID)),
-                    \(empty.map(\.kind.rawValue)), \(empty.map(\.day)), \(empty.map(\.since)), \(empty.map(\.email))) as t
+                insert into digest (id, person_id, rhythm, day, since, email, until, state, try_after)
+                select t.*, 'empty', \(now) from unnest(\(empty.map { _ in UUID.v7(at: now) }), \(empty.map(\.personID)),
+                    \(empty.map(\.kind.rawValue)), \(empty.map(\.day)), \(empty.map(\.since)), \(empty.map(\.email)),
+                    \(silent.map(\.until))) as t
                 on conflict do nothing
                 """)
         }

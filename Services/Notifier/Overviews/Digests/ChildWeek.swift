@@ -229,7 +229,7 @@ struct ChildWeek: Sendable {
     /// Money for fewer school days than these will not last the next week.
     private static let daysToLast = 5
 
-    func report(sentOn day: Day, asked: [OpenMatter], _ words: Words) -> ChildReport {
+    func report(sentOn day: Day, asked: [OpenMatter], trips: [TripStory.Told], _ words: Words) -> ChildReport {
         let background = ChildReport.Background(
             childID: child.id, isWoman: isWoman, today: day, topUp: account?.topUp(for: child.id),
             isRepresentative: isRepresentative, notes: notes,
@@ -237,7 +237,7 @@ struct ChildWeek: Sendable {
             taught: taught.map {
                 TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic, id: $0.isOfMoveDay ? $0.id : nil)
             },
-            asked: asked.map(\.matter))
+            asked: asked.map(\.matter), trips: trips)
         var plans: [Matter] = homeDays.map { Matter.calendar($0, leads: true, words) }
         plans += unusual.map { Matter.calendar($0, leads: true, words) }
         plans += outings.map { Matter.outing($0, leads: true, words) }

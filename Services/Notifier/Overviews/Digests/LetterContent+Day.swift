@@ -16,7 +16,7 @@ extension LetterContent.Draft {
     ///   - since: up to when that letter told.
     init?(
         _ story: ChildDay, _ changed: [Notice], since: Date, reader: UUID, isRepresentative: Bool, card: ReportCard?,
-        asked: [OpenMatter], _ words: Words
+        asked: [OpenMatter], _ next: NextLetter, _ words: Words
     ) {
         let today: Day = story.day
         let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
@@ -26,6 +26,7 @@ extension LetterContent.Draft {
         background.topUp = story.account?.topUp(for: story.child.id)
         background.showsAmounts = true
         background.isRepresentative = isRepresentative
+        background.trips = (isRepresentative ? story.trips : []).told(to: reader, seesMoney: story.sharing.money, since: since, words)
         background.funds = story.account.map {
             ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast)
         }
@@ -71,7 +72,8 @@ extension LetterContent.Draft {
             marks: report.lines(today: today, words) { $0 == .mark }, topics: topics,
             others: report.lines(today: today, words) { $0.rank == .rest && $0 != .mark && !$0.isRoutine },
             spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last e-mail: %@.", $0) })
-        var opening: ChildOpening = ChildOpening(report, of: story.child, card, today: today, words)
+        var opening: ChildOpening = ChildOpening(
+            report, of: story.child, card, today: today, canWait: { next.isInTime(for: $0, story.account) }, words)
         opening.routine = opening.routine(of: story, changed)
         self.init(kid: kid, opening: opening)
     }

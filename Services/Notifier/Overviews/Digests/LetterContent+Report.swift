@@ -14,6 +14,8 @@ extension LetterContent {
         let sentence: String
         /// The child's name as the sentence spells it. A child's lead that is stored without it follows the name and a colon.
         var name: String?
+        /// The child whom a question of the school concerns.
+        var childID: UUID?
     }
 
     /// A child's part before its opening is worded, which depends on the other children's.
@@ -33,15 +35,17 @@ extension LetterContent {
         return Array(all.dropLast(rest.count)) + rest.filter { $0.kid != nil } + rest.filter { $0.kid == nil }
     }
 
-    /// The mail's subject: the weightiest thing of each child and of the family (BY-11).
+    /// The mail's subject: the child with the weightiest news and that fact, and then the other children's names (BY-11).
     var mailSubject: String {
-        let leads: [(kid: Kid?, lead: Lead)] = leads
-        let first: Lead? = leads.first?.lead
-        let parts: [String] = leads.filter { $0.kid != nil || $0.lead == first || $0.lead.weight <= Matter.Weight.calendar.rawValue }
-            .map { kid, lead in lead.prefix(for: kid) + lead.headline }
-        guard !parts.isEmpty else { return subject }
-        let isWeekly: Bool = kids.contains { $0.week != nil }
-        return (parts + (isWeekly ? [heading] : [])).joined(separator: ". ")
+        guard let (kid, lead) = leads.first else { return subject }
+        let isOfAll: Bool = kids.contains { $0.commonLeads?.contains(lead) == true }
+        let named: [Kid] = kid.map { [$0] } ?? kids.filter { isOfAll || $0.childID == lead.childID }
+        let names: String = named.map(\.childName).joined(separator: ", ")
+        let ofFamily: String = names.isEmpty ? lead.headline.asSentence : "\(names): \(lead.headline)"
+        let first: String = kid == nil ? ofFamily : lead.prefix(for: kid) + lead.headline
+        let others: [String] = kids.filter { one in !named.contains { $0.childID == one.childID } }.map(\.childName)
+        let rest: [String] = others.isEmpty ? [] : [(alsoLabel.map { "\($0) " } ?? "") + others.joined(separator: ", ")]
+        return ([first] + rest + (kids.contains { $0.week != nil } ? [heading] : [])).joined(separator: ". ")
     }
 
     /// The letter's first lines in one, which a list of letters shows beside the subject.

@@ -111,6 +111,8 @@ struct LetterContent: Sendable, Codable {
     var actions: [LetterWeek.Action]?
     /// What the school itself has to say, where that may lead.
     var lead: Lead?
+    /// What stands in the subject before the names of the other children; nil in letters that were stored without it.
+    var alsoLabel: String?
     let school: String
     /// Why it comes: «the evening letter, 19:00».
     let occasion: String
@@ -126,6 +128,7 @@ struct LetterContent: Sendable, Codable {
         var schoolDays: Set<Day> = []
         let open: [OpenMatter] = material.openMatters(of: guardian, withNames: true, words)
         var hasNews: Bool = false
+        let next: NextLetter = NextLetter(for: guardian, nextSchoolDay: material.nextSchoolDay(of: children))
         for child in children {
             let asked: [OpenMatter] = open.filter { $0.childID == child.record.id }
             let changed = material.changed(of: child, since: guardian.since, week: guardian.week)
@@ -138,15 +141,17 @@ struct LetterContent: Sendable, Codable {
                 let isLegal = days.representatives(of: child.record.id).contains(guardian.personID)
                 let draft: Draft? = Draft(
                     story, changed, since: guardian.since, reader: guardian.personID, isRepresentative: isLegal,
-                    card: material.cards[child.record.id], asked: asked, own)
+                    card: material.cards[child.record.id], asked: asked, next, own)
                 guard let draft else { continue }
                 drafts.append(draft)
-                hasNews = hasNews || !changed.isEmpty || draft.kid.told?.topics.isEmpty == false
+                hasNews = hasNews || changed.contains { !$0.isConfirmation(beside: story.trips) } || draft.kid.told?.topics.isEmpty == false
             case .week(let days):
                 let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
                 guard !week.isEmpty || !asked.isEmpty else { continue }
                 hasNews = hasNews || !week.isEmpty
-                drafts.append(Draft(week, sentOn: day, card: material.cards[child.record.id], asked: asked, own))
+                let trips: [TripStory.Told] = (week.isRepresentative ? days.trips(of: child.record) : []).told(
+                    to: guardian.personID, seesMoney: child.sharing.money, since: guardian.since, own)
+                drafts.append(Draft(week, sentOn: day, card: material.cards[child.record.id], asked: asked, trips: trips, next, own))
                 schoolDays.formUnion(week.schoolDays)
             }
             count += changed.count
@@ -177,7 +182,8 @@ struct LetterContent: Sendable, Codable {
         let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
         heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
-        lead = Lead(asking: open, since: news, now: now, dueWithin: guardian.kind == .weekly ? 7 : 2, words)
+        lead = Lead(asking: open, before: next.moment, words)
+        alsoLabel = words.tr("Also in this e-mail:")
         if lead == nil, let title = self.announced?.last?.title, !hasNews, comings.isEmpty {
             lead = Lead(words.tr("Announcement: %@", title), weight: .other)
         }
@@ -198,10 +204,14 @@ extension LetterContent.File {
 }
 
 extension LetterContent.Draft {
-    fileprivate init(_ story: ChildWeek, sentOn day: Day, card: ReportCard?, asked: [OpenMatter], _ words: Words) {
-        let report = story.report(sentOn: day, asked: asked, words)
+    fileprivate init(
+        _ story: ChildWeek, sentOn day: Day, card: ReportCard?, asked: [OpenMatter], trips: [TripStory.Told], _ next: NextLetter,
+        _ words: Words
+    ) {
+        let report = story.report(sentOn: day, asked: asked, trips: trips, words)
         var opening: ChildOpening = ChildOpening(
-            report, of: story.child, card, today: day, week: story.week, partlyRecordedDays: story.partlyRecordedDays, words)
+            report, of: story.child, card, today: day, week: story.week, partlyRecordedDays: story.partlyRecordedDays,
+            canWait: { next.isInTime(for: $0, story.account) }, words)
         opening.asides = opening.asides(of: story)
         self.init(kid: LetterContent.Kid(story, report, sentOn: day, words), opening: opening)
     }

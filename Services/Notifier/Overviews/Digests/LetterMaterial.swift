@@ -77,6 +77,12 @@ struct LetterMaterial: Sendable {
 
     func children(of guardian: UUID) -> [Child] { families[guardian] ?? [] }
 
+    /// The earliest next school day of these children; nil in a weekly letter.
+    func nextSchoolDay(of children: [Child]) -> Day? {
+        guard case .day(let material) = days else { return nil }
+        return children.compactMap { material.lessons.nextSchoolDay(of: $0.record) }.min()
+    }
+
     func modules(of child: Child) -> ConnectedModules { ConnectedModules(schools[child.record.schoolID]?.modules ?? []) }
 
     func zone(of child: Child) -> SchoolZone { schools[child.record.schoolID]?.zone ?? .moscow }
@@ -94,6 +100,11 @@ struct LetterMaterial: Sendable {
             // What came and was taken back between two letters was never told of.
             child.sharing.shows($0) && tells($0) && (!$0.isEnded || $0.at <= since)
         }.map(child.sharing.told)
+    }
+
+    /// Whether anything has changed about a reader's children since his last daily letter.
+    func hasUntold(for guardian: DueGuardian) -> Bool {
+        guardian.week == nil && children(of: guardian.personID).contains { !changed(of: $0, since: guardian.since, week: nil).isEmpty }
     }
 
     /// Who came and went in the classes and schools of one of the staff since a letter, oldest first.

@@ -27,6 +27,13 @@ struct Spending {
             case .purchase(_, .collective, let meal):
                 meals[meal.flatMap { Self.meals.contains($0) ? $0 : nil } ?? "", default: 0] += 1
                 ofClass.append(amount)
+            case .purchase(let bill, _, let meal?) where Self.meals.contains(meal):
+                // A set meal at the till is the same lunch as one with the class. Its items have dishes, and the buffet's have none.
+                let extras: [SoldItem] = bill.items.contains { !$0.parts.isEmpty } ? bill.items.filter(\.parts.isEmpty) : []
+                let extra: Money = min(amount, extras.map { $0.price * $0.quantity }.total)
+                meals[meal, default: 0] += 1
+                ofClass.append(amount - extra)
+                if !extras.isEmpty { buffet.append((extras, extra)) }
             case .purchase(let bill, _, _): buffet.append((bill.items, amount))
             case .service(_, let title): services.append((told.contains(notice) ? nil : title, amount))
             default: topUps.append(amount)
@@ -59,7 +66,7 @@ struct Spending {
 
     /// Subtracts each refund from what it returns, the latest first. The refund of an earlier period's payment changes no sum.
     private static func net(_ notices: [Notice]) -> [Entry] {
-        let standing: [Notice] = notices.filter { !$0.isEnded }
+        let standing: [Notice] = notices.withoutOutdatedSteps.filter { !$0.isEnded }
         var entries: [Entry] = standing.compactMap { notice in
             switch notice.facts {
             case .purchase(let bill, _, _): (notice, bill.amount)

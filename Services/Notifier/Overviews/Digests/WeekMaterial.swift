@@ -224,6 +224,8 @@ struct WeekMaterial: Sendable {
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
 
+    func trips(of child: ChildRecord) -> [TripStory] { published.trips[child.id] ?? [] }
+
     func itinerary(of child: ChildRecord) -> Itinerary { published.itinerary(of: child.id) }
 
     func notes(of child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }

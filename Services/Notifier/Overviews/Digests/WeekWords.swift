@@ -188,7 +188,7 @@ struct WeekWords {
     /// What teachers wrote, kind by kind.
     private func quotes(of kinds: [Notice.Kind]) -> [LetterWeek.Quote] {
         kinds.flatMap { kind in notices.filter { $0.kind == kind } }.compactMap { notice in
-            let day: String = week.week.contains(notice.day) ? format.weekday(notice.day) : format.date(notice.day)
+            let day: String = format.date(notice.day)
             func quote(_ text: String, _ source: String?...) -> LetterWeek.Quote {
                 let named: String = (source + [day]).compactMap(\.self).joined(separator: ", ")
                 return LetterWeek.Quote(text: text, source: named, isRemark: notice.kind == .remark)

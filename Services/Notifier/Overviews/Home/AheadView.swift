@@ -16,7 +16,7 @@ struct AheadView: Encodable, Sendable {
     }
 
     let unusual: [Line]
-    /// Those that «Завтра» does not show.
+    /// Those that «Завтра» does not show, and the trips that the family has declined.
     let outings: [Line]
     let works: [Line]
     /// Whether it stands above the children.
@@ -49,11 +49,21 @@ struct AheadView: Encodable, Sendable {
             }
         }
         var addresses: [String: String] = [:]
+        var named: Set<String> = []
         var isNear = false
         let outings: [Line] = lines { child in
             let own = Words(catalogue: words.catalogue, language: words.language, zone: child.zone)
             let shown: Day? = NextDayView(child, own) == nil ? nil : child.nextSchoolDay
-            return child.outingsAtHome.compactMap { outing -> (day: Day, text: String)? in
+            let declined: [TripStory.Told] = child.toldTrips(own).filter {
+                $0.story.isRefused && $0.story.day <= child.day + WhatComes.reach
+            }
+            let stays: [(day: Day, text: String)] = declined.map { trip in
+                let text: String = "\(child.name) \(trip.sentence)"
+                addresses[text] = trip.story.address
+                named.insert(text)
+                return (day: trip.story.day, text: text)
+            }
+            return stays + child.outingsAtHome.compactMap { outing -> (day: Day, text: String)? in
                 if let shown, outing.touches(shown, in: child.zone) { return nil }
                 let day: Day = child.zone.day(of: outing.begins)
                 let text: String = own.line(outing)
@@ -65,7 +75,7 @@ struct AheadView: Encodable, Sendable {
         guard !unusual.isEmpty || !outings.isEmpty || !works.isEmpty else { return nil }
         self.unusual = unusual
         self.works = works
-        self.outings = outings.map { Line(names: $0.names, text: $0.text, address: addresses[$0.text]) }
+        self.outings = outings.map { Line(names: named.contains($0.text) ? nil : $0.names, text: $0.text, address: addresses[$0.text]) }
         leads = !unusual.isEmpty || isNear
     }
 }

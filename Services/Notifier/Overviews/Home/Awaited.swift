@@ -11,6 +11,8 @@ struct Awaited: Encodable, Sendable {
         /// Whether this line's action is the page's one primary button.
         var isMain = false
         var topUpPath: String?
+        /// Whether it cannot wait until tomorrow.
+        var isDueToday: Bool = false
     }
 
     let heading: String
@@ -18,6 +20,11 @@ struct Awaited: Encodable, Sendable {
     let shown: [Line]
     let folded: [Line]
     let more: String?
+    /// The lines that the home page shows: those that are due today, or its only one.
+    let pressing: [Line]
+    /// The lines that the home page folds into one row.
+    let calm: [Line]
+    let moreCalm: String?
 
     /// Creates the list; nil when nothing waits.
     ///
@@ -27,7 +34,8 @@ struct Awaited: Encodable, Sendable {
             let detail = news.isWaiting && !news.isQuestion ? visit.tr("confirm that you have read it") : news.note
             return Line(
                 child: news.child, text: news.title, detail: detail.isEmpty ? nil : detail,
-                action: news.isQuestion ? visit.tr("Answer") : visit.tr("Read it"), address: news.address, topUpPath: news.topUpPath)
+                action: news.isQuestion ? visit.tr("Answer") : visit.tr("Read it"), address: news.address, topUpPath: news.topUpPath,
+                isDueToday: news.isDueToday)
         }
         // One row for all of them, as they are given on one page.
         let own = missing.filter(\.mayDecide)
@@ -36,7 +44,7 @@ struct Awaited: Encodable, Sendable {
                 child: nil, text: visit.tr("Give consent to get e-mails"),
                 detail: visit.tr("The school needs it to process personal data."),
                 action: visit.tr("Open the consents"),
-                address: first.href)
+                address: first.href, isDueToday: true)
         }
         let ofParents = missing.filter { !$0.mayDecide }.map {
             Line(
@@ -44,8 +52,7 @@ struct Awaited: Encodable, Sendable {
                 action: visit.tr("About the e-mails"), address: $0.href)
         }
         let asked =
-            waits.map { Line(child: $0.child, text: $0.headline ?? $0.text, detail: $0.detail, action: $0.action, address: $0.address) }
-            + news.filter(\.isWaiting).map(line) + consents
+            waits.map(Line.init) + news.filter(\.isWaiting).map(line) + consents
         var lines = asked + news.filter { !$0.isWaiting }.map(line) + ofParents
         guard !lines.isEmpty else { return nil }
         lines[0].isMain = !asked.isEmpty
@@ -57,5 +64,18 @@ struct Awaited: Encodable, Sendable {
         shown = lines.count <= rows ? lines : Array(lines.prefix(rows - 1))
         folded = Array(lines.dropFirst(shown.count))
         more = folded.isEmpty ? nil : visit.tr("%@ more", folded.count)
+        let due: [Int] = lines.count == 1 ? [0] : Array(lines.indices.filter { lines[$0].isDueToday }.prefix(rows - 1))
+        for place in lines.indices { lines[place].isMain = place == due.first ?? 0 && !asked.isEmpty }
+        pressing = due.map { lines[$0] }
+        calm = lines.indices.filter { !due.contains($0) }.map { lines[$0] }
+        moreCalm = calm.isEmpty ? nil : visit.tr("%@ more", calm.count)
+    }
+}
+
+extension Awaited.Line {
+    fileprivate init(_ waiting: WaitsForReader) {
+        self.init(
+            child: waiting.child, text: waiting.headline ?? waiting.text, detail: waiting.detail, action: waiting.action,
+            address: waiting.address, isDueToday: waiting.isDueToday)
     }
 }

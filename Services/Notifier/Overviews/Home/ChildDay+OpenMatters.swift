@@ -19,7 +19,7 @@ extension WaitsForReader {
             WaitsForReader(
                 text: "\(day.name): \(matter.headline)" + (matter.detail.map { " — \($0)" } ?? ""), action: matter.link.title,
                 address: matter.link.path, child: Child(name: day.name, accent: day.child.accent.rawValue), headline: matter.headline,
-                detail: matter.detail)
+                detail: matter.detail, isDueToday: matter.isDue(on: day.day, in: day.zone))
         }
     }
 }

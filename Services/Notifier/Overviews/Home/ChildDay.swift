@@ -58,6 +58,8 @@ struct ChildDay: Sendable {
     /// Control works of the next seven days.
     let works: [(day: Day, lesson: LessonSlot)]
     private let allOutings: [Outing]
+    /// The coming trips that the family has answered. They are not filtered for the reader.
+    let trips: [TripStory]
 
     // Where these three are inlined into the daily letter, the optimiser of Swift 6.3.1 crashes.
     @inline(never) var nextSchoolDay: Day? { comes.nextDay?.day }
@@ -120,6 +122,7 @@ struct ChildDay: Sendable {
         let isOver: Bool = material.lessons.hours(of: child, on: day).map { $0.ends <= time } ?? true
         unusualDays = isOver ? comes.unusual : material.lessons.unusualDays(of: child)
         allOutings = material.lessons.outings(of: child)
+        trips = material.lessons.trips(of: child)
         works = sharing.diary ? material.lessons.works(of: child) : []
         if let rest {
             next = Coming(day: day, lesson: rest, homework: nil)

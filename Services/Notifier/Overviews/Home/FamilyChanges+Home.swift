@@ -4,14 +4,21 @@ import Kernel
 
 extension FamilyChanges {
     /// Returns one line of the home page for each child: the newest change, its author, and how many others there are.
-    func news(of children: [ChildRecord], _ words: Words) -> [HomeNews] {
-        children.compactMap { child in
-            let own: [Entry] = entries.filter { $0.child == child.id }
+    func news(of days: [ChildDay], _ words: Words) -> [HomeNews] {
+        days.compactMap { day in
+            let own: [Entry] = present.filter { $0.child == day.child.id }
             guard let last = own.last else { return nil }
             return HomeNews(
-                title: [child.name?.given, last.phrase(words)].compactMap(\.self).joined(separator: ": "),
+                title: "\(day.name): \(last.sentence(among: day.toldTrips(words), words))",
                 note: last.authorName(words) + (own.count > 1 ? " · " + words.tr("other changes: %@", own.count - 1) : ""),
                 address: Self.address, isWaiting: false)
         }
+    }
+}
+
+extension ChildDay {
+    /// The stories of the child's coming trips for the reader of a page; none unless he is a legal representative.
+    func toldTrips(_ words: Words) -> [TripStory.Told] {
+        sharing.parentID.map { trips.told(to: $0, seesMoney: sharing.money, words) } ?? []
     }
 }

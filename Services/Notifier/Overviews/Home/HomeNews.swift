@@ -18,6 +18,7 @@ struct HomeNews: Encodable, Sendable, Equatable {
     var child: WaitsForReader.Child?
     /// The page of payment, where a trip costs more than the account holds.
     var topUpPath: String?
+    var isDueToday: Bool = false
 }
 
 extension HomeNews {
@@ -48,7 +49,7 @@ extension HomeNews {
                 title: matter.headline, note: (matter.kind == .confirmation ? nil : matter.detail) ?? matter.since.map(visit.posted) ?? "",
                 address: matter.link.path, isWaiting: matter.isAsked, isQuestion: matter.kind == .question,
                 child: child.map { WaitsForReader.Child(name: $0.name?.given ?? $0.accountNumber, accent: $0.accent.rawValue) },
-                topUpPath: matter.topUp?.path)
+                topUpPath: matter.topUp?.path, isDueToday: matter.isDue(on: visit.today, in: visit.zone))
         }
     }
 }

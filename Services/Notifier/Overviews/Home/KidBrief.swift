@@ -56,7 +56,11 @@ struct KidBrief: Encodable, Sendable {
     let marks: [Mark]
     let purse: Purse?
     let showsGlance: Bool
+    /// `remark` and `otherFlags` in one list, for programs.
     let flags: [Flag]
+    /// The newest remark of the last days, which the home page shows in the child's first lines.
+    let remark: Flag?
+    let otherFlags: [Flag]
     /// The next note of absence that begins within a week.
     let comingNote: KidView.Note?
     /// The URL of Access's fragment about the child's blocked cards.
@@ -111,9 +115,11 @@ extension KidBrief {
                 address: Routes.address("/ledger/children/{child}/statement", id))
         }
         showsGlance = !marks.isEmpty || purse != nil
-        flags =
-            [Self.pickup(day, words), Self.homeDays(day, words), Self.remark(day, words), Self.change(day, words)].compactMap(\.self)
-            + Self.changedMeals(day, words)
+        let first: [Flag] = [Self.pickup(day, words), Self.homeDays(day, words)].compactMap(\.self)
+        let last: [Flag] = [Self.change(day, words)].compactMap(\.self) + Self.changedMeals(day, words)
+        remark = Self.remark(day, words)
+        flags = first + [remark].compactMap(\.self) + last
+        otherFlags = first + last
         comingNote = (day.isToday ? day.comingAbsence : nil).map { first in
             KidView.Note(
                 path: Routes.address("/journal/children/{child}/absence", id, fragment: "notes"),

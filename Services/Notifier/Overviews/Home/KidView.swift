@@ -73,9 +73,11 @@ struct KidView: Encodable, Sendable {
     /// What the lede says of the child.
     let sentence: String
     let brief: KidBrief
+    /// The day's weightiest news beside a remark, for the child's first lines.
+    let newsInShort: String?
 
     private static func dayInWords(_ day: ChildDay, _ words: Words) -> String {
-        let happened = day.notices.reversed().map {
+        let happened = day.notices.withoutOutdatedSteps.reversed().map {
             [words.time(of: $0), words.line($0, isWoman: day.isWoman, showsMoney: day.showsAmounts)].compactMap(\.self).joined(separator: " ")
         }
         let told = happened + day.timetable.filter(\.isClub).map { "\($0.startsAt.text)–\($0.endsAt.text) \($0.subject)" }
@@ -102,7 +104,7 @@ struct KidView: Encodable, Sendable {
 
         if let next = day.next {
             nextTitle = next.day == day.day ? words.tr("Next lesson, %@", next.lesson.startsAt.text)
-                : Self.capital(format.weekday(next.day)) + ", " + next.lesson.startsAt.text
+                : words.title(ofDay: next.day, seenFrom: day.day) + ", " + next.lesson.startsAt.text
             nextWord = next.lesson.subject
             let club = next.day == day.day ? day.timetable.last { $0.isClub && $0.startsAt > next.lesson.startsAt } : nil
             let works = day.works.filter { $0.day == next.day }.map(\.lesson.subject)
@@ -120,8 +122,10 @@ struct KidView: Encodable, Sendable {
         mealsPath = day.isToday && day.sharing.meals && !isAway && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
         // Of equal weight, the newest stands first.
         func moment(_ matter: Matter) -> Date { day.lessonTime(of: matter) ?? matter.notices.last?.at ?? day.now }
-        log = ChildReport(day.notices.filter { !$0.isMereRequest || !day.standing.isSettled($0) }, day.background, words)
-            .matters.reversed().sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
+        let unsettled: [Notice] = day.notices.filter { !$0.isMereRequest || !day.standing.isSettled($0) }
+        let report: ChildReport = ChildReport(unsettled, day.background, words)
+        newsInShort = report.newsInShort
+        log = report.matters.reversed().sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
             .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
@@ -145,8 +149,6 @@ struct KidView: Encodable, Sendable {
             day.hasStatistics ? Routes.address("/journal/children/{child}/statistics/short", day.child.id) : nil
         brief = KidBrief(day, dayInWords: told, diary: diaryPath, words)
     }
-
-    private static func capital(_ text: String) -> String { text.prefix(1).uppercased() + text.dropFirst() }
 }
 
 extension KidView.Row {
@@ -205,7 +207,7 @@ struct HomePage: Page {
     let ahead: AheadView?
     /// The heading of the next school day, when the page leads with it.
     let nextDayTitle: String?
-    /// Whether something unusual happened today, so that the children stand above the coming days.
+    /// Whether something unusual happened today; for programs.
     let leadsWithToday: Bool
     /// In seconds since 1970.
     let drawnAt: Int
@@ -280,7 +282,7 @@ extension HomePage {
             }
             let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
             let unreached: Unreached = try Unreached.of(reader.personID, on: visit.today, in: tx)
-            let changes: [HomeNews] = unreached.changes.news(of: children, visit.words(catalogue))
+            let changes: [HomeNews] = unreached.changes.news(of: days, visit.words(catalogue))
             // That a child's trip is changed or cancelled matters more than how the other parent had answered.
             let urgent: [HomeNews] = news.filter { $0.isWaiting || $0.child != nil }
             let others: [HomeNews] = news.filter { !$0.isWaiting && $0.child == nil }

@@ -68,6 +68,6 @@ struct NextDayView: Encodable, Sendable {
         guard children.allSatisfy({ day, _ in (day.nextSchoolDay ?? next) == next }) else {
             return words.tr("The next school day")
         }
-        return next == first.day + 1 ? words.tr("Tomorrow") : words.format.weekdayTitle(next)
+        return next == first.day + 1 ? words.tr("Tomorrow") : words.title(ofDay: next, seenFrom: first.day)
     }
 }

@@ -19,6 +19,9 @@ extension Words {
         }
     }
 
+    /// «Понедельник» within the coming six days, and «Понедельник, 11 января» after them.
+    func title(ofDay day: Day, seenFrom today: Day) -> String { day <= today + 6 ? format.weekdayTitle(day) : format.longDate(day) }
+
     /// «на втором уроке».
     func inLesson(_ number: Int) -> String {
         guard !LessonNumber.isOfMeeting(number) else { return tr("in a lesson") }

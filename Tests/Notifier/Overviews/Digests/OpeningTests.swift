@@ -197,8 +197,9 @@ import Web
                 let report: ChildReport = ChildReport(alerts: notices(facts, of: child.id), about: child, words)
                 return ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence
             }
-            expectEqual(said[0], "\(one.start) за контрольную по русскому; учитель оставил замечание")
-            expectEqual(said[1], "\(one.name) got a 2 for a class test in Russian; the teacher left a remark")
+            let second: String = one.gender == nil ? "Кроме того, замечание по русскому" : "Учитель оставил замечание по русскому"
+            expectEqual(said[0], "\(one.start) за контрольную по русскому. " + second)
+            expectEqual(said[1], "\(one.name) got a 2 for a class test in Russian. The teacher left a remark in Russian")
         }
     }
 
@@ -221,9 +222,9 @@ import Web
             ([mark("2", "Тест"), mark("4", retake, lesson: 2)], "2 и 4 за тест по физике"),
             (
                 [mark("2", "Тест"), remark, .comment(subject: "Физика", text: "Тайна")],
-                "2 за тест по физике; учитель оставил замечание и комментарий"
+                "2 за тест по физике. Учитель оставил замечание по физике"
             ),
-            ([remark, .comment(subject: "Алгебра", text: "Тайна")], "замечание по физике и комментарий по алгебре"),
+            ([remark, .comment(subject: "Алгебра", text: "Тайна")], "замечание по физике. Учитель оставил комментарий по алгебре"),
         ]
         for one in cases {
             let report: ChildReport = ChildReport(alerts: notices(one.facts, of: child.id), about: child, words)
@@ -236,34 +237,40 @@ import Web
         expectEqual(alert.weight, .mark)
     }
 
-    @Test("a boy is named again after his teacher's remark") func afterTeacher() async throws {
+    @Test("the subject begins with the weightiest child, and a low balance that can wait follows the news") func subject() async throws {
+        let mark: Notice.Facts = .mark(Notice.Mark(subject: "Физика", lessonNumber: 3, value: "2", work: "Контрольная работа"))
+        let low: Notice.Facts = .lowBalance(available: Money(roubles: 5000), threshold: Money(roubles: 6000))
+        let ofMasha: [Notice] = notices([low], .money, of: school.masha) + notices([.entered(place: "")], .attendance, of: school.masha)
+        try await week.tell(only: ofMasha + notices([mark], of: school.egor), balance: Money(roubles: 5000))
+        let letter: QueuedLetter = try #require(try await week.letter(.daily, to: school.mother))
+        expectEqual(letter.subject.unbound, "Егор получил 2 за контрольную по физике. Также в письме: Маша")
+        try expect(opening(of: letter).contains("Маша пришла в школу в 14:00. На счёте"))
+    }
+
+    @Test("a club is no lesson, and holidays are not given their own name as a reason") func names() async throws {
         try await school.open()
-        try await rename(school.masha, "Пётр", .male)
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let found: ChildRecord? = try await school.database.read { [school] in try Directory.child(school.masha, in: $0) }
         let child: ChildRecord = try #require(found)
-        let facts: [Notice.Facts] = [
-            .remark(subject: "Физика", text: "Тайна"),
-            .attendance(Notice.Attendance(subject: "Алгебра", lessonNumber: 2, state: .late, minutesLate: 5)),
-        ]
-        let low: [Notice.Facts] = [.mark(Notice.Mark(subject: "Физика", lessonNumber: 1, value: "2"))]
-        for before in [low, quarter(["5"]) + quarter(["2"])] {
-            let report: ChildReport = ChildReport(alerts: notices(before + facts, of: child.id), about: child, words)
-            let said: String = ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence.unbound
-            #expect(said.contains("читель оставил замечание") && said.contains("Пётр опоздал"), "\(said)")
+        for (subject, said) in [("ГПД", "в группе продлённого дня"), ("Керамика", "«Керамика»")] {
+            let missed: Notice.Facts = .attendance(Notice.Attendance(subject: subject, lessonNumber: 15, state: .absent))
+            let report: ChildReport = ChildReport(alerts: notices([missed], of: child.id), about: child, words)
+            let sentence: String = ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence
+            #expect(sentence.hasPrefix("Маша пропустила занятие \(said)"), "\(sentence)")
         }
+        let holidays: HomeDays = HomeDays(kind: .holidays, first: school.day, last: school.day + 3, reason: "Дополнительные каникулы")
+        expectEqual(words.line(holidays).unbound.replacing("\u{2060}", with: ""), "Дополнительные каникулы 20–23 ноября")
     }
 
-    @Test("a question leads when it is new or nearly due, and what lies ahead is in the order of days") func timing() async throws {
+    @Test("a question leads when it closes before the next letter, and what lies ahead is in the order of days") func timing() async throws {
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let question: OpenMatter = OpenMatter(
             kind: .question, headline: "Музей", link: Matter.Link(title: "", path: "/"), since: week.at(0, 12), due: week.at(5, 0))
-        let leads: [String?] = (0...2).map { day in
-            LetterContent.Lead(asking: [question], since: week.at(day - 1, 19), now: week.at(day, 19), dueWithin: 2, words)?
-                .sentence.unbound
+        let leads: [String?] = (3...5).map { day in
+            LetterContent.Lead(asking: [question], before: week.at(day, 19), words)?.sentence.unbound
         }
         let asked: String = "Школа ждёт вашего ответа не позже 20 ноября: «Музей»"
-        expectEqual(leads, [asked, nil, asked])
+        expectEqual(leads, [nil, nil, asked])
         expectEqual(words.dates([school.day - 2, school.day]).unbound, "18 и 20 ноября")
         let plans: [Matter] = [
             Matter(weight: .nextDay, headline: nil, line: "", day: school.day + 1),

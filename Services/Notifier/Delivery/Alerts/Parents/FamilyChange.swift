@@ -10,6 +10,7 @@ struct FamilyChange: Sendable {
     static let lifetime: TimeInterval = 30 * 86_400
     /// An alert waits this long after the last change, so that a week of orders makes one letter.
     static let gathering: TimeInterval = 180
+    private static let isConsent: SQL = "'true' in (deed #>> '{tripAnswered,agrees}', deed #>> '{tripPaper,agrees}')"
 
     /// The announcement, the note of absence or the meal.
     let about: UUID
@@ -43,8 +44,17 @@ struct FamilyChange: Sendable {
     /// Marks as read what the author has just replaced, so that neither an alert nor his home page presents it as news.
     private func retireReplaced(in tx: borrowing Transaction) throws {
         switch deed {
-        // Each parent has an answer of his own to a trip, and a secret change must leave no trace of its author.
-        case .tripAnswered, .tripPaper, .anonymousPollAnswered: return
+        // A secret change must leave no trace of its author, and a paper is entered by staff.
+        case .tripPaper, .anonymousPollAnswered: return
+        case .tripAnswered(_, let agrees):
+            // After his own answer, only another parent's refusal of what he has agreed to is still news.
+            try tx.execute(
+                """
+                update family_change set is_read = true, due_at = null
+                where person_id = \(by) and child_id = \(child) and about = \(about) and not is_read
+                    and (\(!agrees) or \(Self.isConsent))
+                """)
+            return
         case .pollAnswered, .meeting, .eveningDeclined, .meal, .standingMeal, .absenceNote: break
         }
         try tx.execute(
@@ -71,8 +81,7 @@ struct FamilyChange: Sendable {
         try tx.execute(
             """
             update family_change set is_read = true, due_at = null
-            where about = \(announcement) and not is_read
-                and (\(!onlyConsents) or 'true' in (deed #>> '{tripAnswered,agrees}', deed #>> '{tripPaper,agrees}'))
+            where about = \(announcement) and not is_read and (\(!onlyConsents) or \(isConsent))
             """)
     }
 

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -8,6 +9,8 @@ struct FamilyChanges: Sendable {
     struct Entry: Sendable, Decodable {
         var id: Int64
         let child: UUID
+        /// The announcement, the note of absence or the meal.
+        let about: UUID
         let by: UUID
         let author: String?
         let teacher: String?
@@ -20,6 +23,11 @@ struct FamilyChanges: Sendable {
 
         func phrase(_ words: Words) -> String { deed.phrase(teacher: teacher ?? words.tr("a former member"), words) }
 
+        /// Returns the present sentence of its trip, and for any other change its phrase.
+        func sentence(among trips: [TripStory.Told], _ words: Words) -> String {
+            trips.first { $0.story.id == about && $0.story.childID == child }?.sentence ?? phrase(words)
+        }
+
         func authorName(_ words: Words) -> String {
             deed.isSecret ? words.tr("your family") : author ?? words.tr("a former member")
         }
@@ -29,12 +37,28 @@ struct FamilyChanges: Sendable {
 
     private(set) var entries: [Entry] = []
 
+    /// The entries without those that a later one about the same trip or note of absence has outdated.
+    var present: [Entry] {
+        entries.filter { entry in
+            !entry.deed.isStep || entries.last { $0.about == entry.about && $0.child == entry.child }?.id == entry.id
+        }
+    }
+
+    /// Returns the stories of the trips that the entries are about, in a reader's words. Without such entries it reads nothing.
+    func trips(for reader: UUID, on today: Day, _ words: Words, in tx: borrowing Transaction) throws -> [TripStory.Told] {
+        let children: [UUID] = entries.filter(\.deed.isOfTrip).map(\.child).withoutRepeats
+        let stories: [TripStory] = try TripStory.all(of: children, from: today, in: tx)
+        guard !stories.isEmpty else { return [] }
+        let paying: [UUID] = try Directory.grants(of: [reader], on: today, in: tx).filter { $0.topics.contains(.money) }.map(\.childID)
+        return stories.flatMap { [$0].told(to: reader, seesMoney: paying.contains($0.childID), words) }
+    }
+
     /// Returns an expression with the JSON text of a reader's changes `c` that meet a condition.
     static func json(of reader: UUID, on today: Day, where condition: SQL) -> SQL {
         """
         (select coalesce(jsonb_agg(jsonb_build_object(
-                'id', c.id, 'child', c.child_id, 'by', c.changed_by, 'deed', c.deed, 'path', c.path, 'isRead', c.is_read,
-                'seconds', extract(epoch from c.changed_at),
+                'id', c.id, 'child', c.child_id, 'about', c.about, 'by', c.changed_by, 'deed', c.deed, 'path', c.path,
+                'isRead', c.is_read, 'seconds', extract(epoch from c.changed_at),
                 'author', (select listed from \(Directory.names) n where n.person_id = c.changed_by),
                 'teacher', (select listed from \(Directory.names) n where n.person_id = (c.deed -> 'meeting' ->> 'teacher')::uuid)
             ) order by c.changed_at, c.id), '[]')::text

@@ -13,6 +13,8 @@ struct FamilyChangesPage: Page {
         let when: String
         let address: String
         let isNew: Bool
+        /// The present sentence of a coming trip, beside its latest answer.
+        let state: String?
     }
 
     static let template: String = "family/changes"
@@ -24,21 +26,26 @@ struct FamilyChangesPage: Page {
 extension FamilyChangesPage {
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let reader: UUID = visit.viewer.personID
-        let (entries, children): ([FamilyChanges.Entry], [ChildRecord]) = try await database.read { tx in
-            let entries: [FamilyChanges.Entry] = try FamilyChanges.of(reader, on: visit.today, where: "true", in: tx).entries
-            return (entries, try Directory.children(entries.map(\.child).withoutRepeats, in: tx))
+        let words: Words = visit.words(catalogue)
+        let (changes, children, trips): (FamilyChanges, [ChildRecord], [TripStory.Told]) = try await database.read { tx in
+            let changes: FamilyChanges = try FamilyChanges.of(reader, on: visit.today, where: "true", in: tx)
+            let children: [ChildRecord] = try Directory.children(changes.entries.map(\.child).withoutRepeats, in: tx)
+            return (changes, children, try changes.trips(for: reader, on: visit.today, words, in: tx))
         }
+        let entries: [FamilyChanges.Entry] = changes.entries
+        let latest: Set<Int64> = Set(changes.present.map(\.id))
         if visit.method != .head, let newest = entries.filter({ !$0.isRead }).map(\.id).max() {
             try await FamilyChanges.markRead(by: reader, upTo: newest, database)
         }
-        let words: Words = visit.words(catalogue)
         self.init(
             title: visit.tr("What the family has changed"),
             rows: entries.reversed().map { entry in
                 let child: String? = children.first { $0.id == entry.child }?.name?.given
+                let trip: TripStory.Told? = trips.first { $0.story.id == entry.about && $0.story.childID == entry.child }
                 return Row(
                     text: [child, entry.phrase(words)].compactMap(\.self).joined(separator: ": "), author: entry.authorName(words),
-                    when: visit.format.moment(entry.at, now: visit.now), address: entry.path, isNew: !entry.isRead)
+                    when: visit.format.moment(entry.at, now: visit.now), address: entry.path, isNew: !entry.isRead,
+                    state: latest.contains(entry.id) ? trip.map { "\(child ?? "") \($0.sentence)" } : nil)
             })
     }
 }

@@ -46,6 +46,16 @@ enum FamilyDeed: Sendable, Equatable, Codable {
     /// Whether it is shown in the portal only, because the traces of an alert would show who has voted.
     var isSecret: Bool { if case .anonymousPollAnswered = self { true } else { false } }
 
+    var isOfTrip: Bool {
+        switch self {
+        case .tripAnswered, .tripPaper: true
+        default: false
+        }
+    }
+
+    /// Whether it is a step of a trip or an illness, whose later steps outdate it.
+    var isStep: Bool { if case .absenceNote = self { true } else { isOfTrip } }
+
     var mealName: String? {
         switch self {
         case .meal(let name, _, _), .standingMeal(let name, _, _): name

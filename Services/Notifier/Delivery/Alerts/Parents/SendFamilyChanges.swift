@@ -39,16 +39,18 @@ struct SendFamilyChanges: ScheduledJob {
         let taken: [Int64] = try tx.rows(
             "update family_change set due_at = \(later) where person_id = \(reader) and due_at is not null returning id", as: Int64.self)
         guard later == nil, !taken.isEmpty else { return }
-        let all: [FamilyChanges.Entry] = try FamilyChanges.of(reader, on: zone.day(of: now), where: "c.id = any(\(taken))", in: tx).entries
+        let changes: FamilyChanges = try FamilyChanges.of(reader, on: zone.day(of: now), where: "c.id = any(\(taken))", in: tx)
+        let all: [FamilyChanges.Entry] = changes.present
         let children: [UUID] = all.map(\.child).withoutRepeats
         let consents: LetterConsents = try LetterConsents(of: [reader] + children, in: tx)
         let language: Language = try Language.ofReaders([reader], in: tx)[reader] ?? .russian
         let words: Words = Words(catalogue: copies.pages.catalogue, language: language, zone: zone)
+        let trips: [TripStory.Told] = try changes.trips(for: reader, on: zone.day(of: now), words, in: tx)
         for child in try Directory.children(children, in: tx) where !consents.stop(lettersAbout: child.id, to: reader) {
             let own: [FamilyChanges.Entry] = all.filter { $0.child == child.id }
             var said: SendCopies.Said = SendCopies.Said(
-                id: .v7(at: now), kind: .announcement, title: words.headline(of: own),
-                text: own.map { "\($0.authorName(words)): \($0.phrase(words))." }.joined(separator: "\n"),
+                id: .v7(at: now), kind: .announcement, title: words.headline(of: own, trips),
+                text: own.map { words.line(of: $0, about: child, trips) }.joined(separator: "\n"),
                 from: child.name?.given ?? words.tr("Zvonok"), school: child.schoolID, place: FamilyChanges.address)
             said.body = { [text = said.text] _, words in SendCopies.Body(text: text, title: words.tr("What the family has changed")) }
             try copies.send(said, to: [reader], at: now, in: tx)
@@ -63,11 +65,19 @@ extension SendFamilyChanges {
 }
 
 extension Words {
+    /// Returns a change after its author. A trip's sentence follows the child's name, because it may differ from what the author did.
+    fileprivate func line(of entry: FamilyChanges.Entry, about child: ChildRecord, _ trips: [TripStory.Told]) -> String {
+        let sentence: String = entry.sentence(among: trips, self)
+        guard sentence != entry.phrase(self), let name = child.name?.given else { return "\(entry.authorName(self)): \(sentence)." }
+        return "\(name) \(sentence). \(tr("Latest answer: %@", entry.authorName(self)))."
+    }
+
     /// Returns the newest change with its author and the number of the others. A poll's answer stays off a locked screen.
-    fileprivate func headline(of entries: [FamilyChanges.Entry]) -> String {
+    fileprivate func headline(of entries: [FamilyChanges.Entry], _ trips: [TripStory.Told]) -> String {
         guard let last = entries.last else { return "" }
-        var phrase: String = last.phrase(self)
+        var phrase: String = last.sentence(among: trips, self)
+        let author: String = phrase == last.phrase(self) ? " — \(last.authorName(self))" : ""
         if case .pollAnswered(let title, _) = last.deed { phrase = tr("answered the poll “%@”", title) }
-        return "\(phrase) — \(last.authorName(self))" + (entries.count > 1 ? "; " + tr("other changes: %@", entries.count - 1) : "")
+        return phrase + author + (entries.count > 1 ? "; " + tr("other changes: %@", entries.count - 1) : "")
     }
 }

@@ -43,6 +43,9 @@ struct PingText: Sendable, Equatable {
         case .remark, .comment: words.tr("A teacher has written to you: read it in your account")
         case .answer: words.tr("The canteen has answered you: read it in your account")
         case .entered, .left: "\(words.line(notice, isWoman: isWoman, showsMoney: true)), \(words.format.time(notice.at))"
+        // No alert is sent for a lesson that a note covers, unless the teacher has entered «н/п».
+        case .absence where notice.attendance?.state == .absent && notice.attendance?.isWithoutValidReason == false:
+            "\(words.lineWithValue(notice, isWoman: isWoman)); \(words.tr("the school has had no note or explanation"))"
         default: words.lineWithValue(notice, isWoman: isWoman)
         }
     }

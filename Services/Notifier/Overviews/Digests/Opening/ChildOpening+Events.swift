@@ -10,6 +10,7 @@ extension ChildOpening {
     /// - Parameter today: the day that needs no date.
     func clause(of matter: Matter, today: Day?) -> Clause? {
         guard let headline = matter.headline else { return nil }
+        if matter.isOfTrip { return maker.state(matter.weight, headline) }
         switch matter.weight {
         case .failingResult, .result, .mark, .failingTerm, .remark, .praise, .lateness: return nil
         case .unexplainedAbsence, .excusedAbsence: return absence(matter, today: today)
@@ -35,29 +36,34 @@ extension ChildOpening {
             noun: words.tr("a late arrival for %@", what))
     }
 
-    /// Returns «урок алгебры» or «3 урока».
+    /// Returns «урок алгебры», «3 урока» or «занятие «Керамика»».
     private func lessons(_ entries: [Notice.Attendance]) -> String {
         switch entries.count {
         case 0: words.tr("some lessons")
-        case 1: words.lesson(of: entries[0].subject)
+        case 1: words.meeting(entries[0].subject, number: entries[0].lessonNumber) ?? words.lesson(of: entries[0].subject)
         default: words.trn(entries.count, "%d lesson", "%d lessons")
         }
     }
 
     private func absence(_ matter: Matter, today: Day?) -> Clause {
-        let entries: [Notice.Attendance] = matter.notices.compactMap(\.attendance)
+        let all: [Notice.Attendance] = matter.notices.compactMap(\.attendance)
+        let ofLessons: [Notice.Attendance] = all.filter { words.meeting($0.subject, number: $0.lessonNumber) == nil }
+        // A club is no lesson, so beside lessons it is not counted.
+        let entries: [Notice.Attendance] = ofLessons.isEmpty && all.count == 1 ? all : ofLessons
         let days: [Day] = Set(matter.notices.filter { $0.topic != .meals }.map(\.day)).sorted()
-        let isAccepted: Bool = !entries.isEmpty && entries.allSatisfy { $0.state == .excused }
+        let isAccepted: Bool = !all.isEmpty && all.allSatisfy { $0.state == .excused }
         let explained: String = isAccepted ? words.tr("for a valid reason") : words.tr("with a note from home")
         let preposition: String = words.language == .english ? "on " : ""
         let date: String = days.allSatisfy { $0 == today } || days.count > 2 ? "" : "\(preposition)\(words.dates(days)) "
-        let why: String = date + (matter.weight == .excusedAbsence ? explained : words.tr("with no reason given"))
+        let isRejected: Bool = !all.isEmpty && all.allSatisfy(\.isWithoutValidReason)
+        let unexplained: String = isRejected ? words.tr("with no valid reason") : words.tr("with no reason given")
+        let why: String = date + (matter.weight == .excusedAbsence ? explained : unexplained)
         let counted: [Notice.Attendance] = matter.weight == .excusedAbsence && !partlyRecordedDays.isDisjoint(with: days) ? [] : entries
         let what: String = "\(lessons(counted)) \(why)"
         let noun: String =
             counted.count > 1
             ? words.trn(counted.count, "%d lesson missed", "%d lessons missed")
-            : counted.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(counted))
+            : counted.isEmpty || ofLessons.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(counted))
         return maker.deed(
             matter.weight, he: words.tr("missed (he) %@", what), she: words.tr("missed (she) %@", what), noun: "\(noun) \(why)")
     }
@@ -69,7 +75,10 @@ extension ChildOpening {
         } else if let subject = matter.subject ?? matter.only?.lesson?.subject, let day = matter.day ?? matter.only?.lesson?.day {
             let date: String = words.format.date(day)
             guard matter.weight != .work else { return classTest(in: subject, on: date) }
-            text = words.tr("on %@ %@ is cancelled", date, words.lesson(of: subject))
+            let meeting: String? = words.meeting(subject, number: matter.only?.lesson?.number)
+            text =
+                meeting.map { words.tr("%@ on %@ is called off", $0, date) }
+                ?? words.tr("on %@ %@ is cancelled", date, words.lesson(of: subject))
         }
         let isPlanned: Bool = matter.weight == .calendar && matter.notices.isEmpty
         var clause: Clause = isPlanned ? maker.possession(.calendar, text) : maker.circumstance(matter.weight, text)
@@ -81,7 +90,7 @@ extension ChildOpening {
         let isOfCalendar: Bool = matter.begins != nil || matter.only?.kind == .unusualDay
         let ofAll: String = (isPlanned ? words.tr("your children have %@", text) : words.tr("for your children, %@", text)).asSentence
         clause.common = LetterContent.Lead(
-            weight: matter.weight.rawValue, headline: isOfCalendar ? text.asSentence : ofAll, sentence: isOfCalendar ? matter.line : ofAll)
+            weight: matter.weight.rawValue, headline: text, sentence: isOfCalendar ? matter.line : ofAll)
         clause.isOfCalendar = isOfCalendar
         return clause
     }
@@ -90,7 +99,7 @@ extension ChildOpening {
         let place: String = words.inSubjects([subject])
         var clause: Clause = maker.possession(.work, words.tr("a class test %@ on %@", place, date))
         let ofAll: String = words.tr("Your children have a class test %@ on %@", place, date)
-        clause.common = LetterContent.Lead(weight: clause.weight.rawValue, headline: ofAll, sentence: ofAll)
+        clause.common = LetterContent.Lead(weight: clause.weight.rawValue, headline: clause.bare, sentence: ofAll)
         return clause
     }
 
@@ -134,8 +143,7 @@ extension ChildOpening {
             let why: String = words.reason(reason, bannedGoods: banned)
             return maker.deed(
                 weight, he: words.tr("had (he) a canteen purchase declined (%@)", why),
-                she: words.tr("had (she) a canteen purchase declined (%@)", why), noun: words.tr("a declined canteen purchase (%@)", why)
-            ).toned(.bad)
+                she: words.tr("had (she) a canteen purchase declined (%@)", why), noun: words.tr("a declined canteen purchase (%@)", why))
         case .mealChangedByPupil(let meal, let day, let isStanding, let isWanted):
             let date: String = words.format.date(day)
             let what: String = words.meal(meal) + " " + (isStanding ? words.tr("every day from %@ on", date) : words.tr("on %@ only", date))
@@ -146,16 +154,14 @@ extension ChildOpening {
         case .loanReminder(.overdue, let title, _):
             return maker.deed(
                 weight, he: words.tr("is (he) late returning «%@» to the library", title),
-                she: words.tr("is (she) late returning «%@» to the library", title), noun: words.tr("an overdue library book, «%@»", title)
-            ).toned(.bad)
+                she: words.tr("is (she) late returning «%@» to the library", title), noun: words.tr("an overdue library book, «%@»", title))
         case .enrolment(.enrolled, let programme, _):
             return maker.deed(
                 weight, he: words.tr("was (he) enrolled in «%@»", programme), she: words.tr("was (she) enrolled in «%@»", programme),
-                noun: words.tr("a place in «%@»", programme)
-            ).toned(.good)
+                noun: words.tr("a place in «%@»", programme))
         case .transfer(.confirmed, let place, let day?):
-            let text: String = words.tr("moves to a new class on %@: %@", words.format.date(day), place)
-            return maker.deed(weight, he: text, she: text, noun: headline)
+            return maker.state(weight, words.tr("moves to a new class on %@: %@", words.format.date(day), place))
+        case .transfer(.done, let place, _): return maker.state(weight, words.tr("now learns in a new class: %@", place))
         case .newYear: return maker.circumstance(weight, words.tr("a new school year is beginning"))
         case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service, .mealsCancelled,
             .pickupList, .lesson, .refund, .recount, .returnedWork:

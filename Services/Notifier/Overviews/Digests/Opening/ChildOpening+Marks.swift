@@ -6,17 +6,13 @@ import Web
 /// Marks of lessons and periods, and what teachers have written.
 extension ChildOpening {
     /// Returns the failing marks, the corrections and the other marks. Beside a period's marks the others would only confuse.
-    func marks(_ notices: [Notice], week: ClosedRange<Day>?, besideResults: Bool, besideRemarks: Bool) -> [Clause] {
+    func marks(_ notices: [Notice], week: ClosedRange<Day>?, besideResults: Bool) -> [Clause] {
         func isCorrection(_ notice: Notice) -> Bool { notice.mark?.previousValue != nil && week?.contains(notice.day) != true }
         let new: [Notice.Mark] = notices.filter { !isCorrection($0) }.compactMap(\.mark)
         let failing: [Notice.Mark] = new.filter { MarkValue.hasFailing($0.value) }
         let others: [Notice.Mark] = besideResults ? [] : new.filter { !MarkValue.hasFailing($0.value) }
-        // A few marks in one subject share a clause, which names the subject once.
-        let isJoint: Bool = !failing.isEmpty && !others.isEmpty && !besideRemarks && new.count <= 3 && Set(new.map(\.subject)).count == 1
         var clauses: [Clause] = []
-        if isJoint {
-            clauses.append(got(.remark) { named(failing + others, isObject: $0) })
-        } else if !failing.isEmpty {
+        if !failing.isEmpty {
             clauses.append(
                 got(.remark) { isObject in
                     let subjects: String = failing.count > 3 ? " " + words.inSubjects(failing.map(\.subject)) : ""
@@ -24,7 +20,7 @@ extension ChildOpening {
                     return !besideResults ? text : failing.count == 1 ? words.tr("%@ in a lesson", text) : words.tr("%@ in class", text)
                 })
         }
-        if !others.isEmpty, !isJoint { clauses.append(praising(others, in: got(.mark) { named(others, isObject: $0) })) }
+        if !others.isEmpty { clauses.append(got(.mark) { named(others, isObject: $0) }) }
         let corrected: [Notice.Mark] = notices.filter(isCorrection).compactMap(\.mark)
         guard !corrected.isEmpty else { return clauses }
         return clauses + [correction(corrected, corrected.contains { MarkValue.hasFailing($0.value) } ? .remark : .mark)]
@@ -36,26 +32,18 @@ extension ChildOpening {
         let title: String? = marks.first?.work
         if matter.weight == .result {
             if marks.allSatisfy({ $0.previousValue != nil }) { return correction(marks, .result) }
-            if let whole = card?.complete(title), let clause = finished(title, whole) { return praising(whole, in: clause) }
+            if let whole = card?.complete(title), let clause = finished(title, whole) { return clause }
         }
         let isListed: Bool = matter.weight == .failingResult || marks.count <= 3
         let graded: [String] = marks.map(\.value).filter { MarkValue($0)?.scale == .five }
         if matter.weight == .result, followsFailing, !isListed, !graded.isEmpty {
             return maker.event(.failingResult, words.tr("the other final marks are %@", words.counted(marks: graded, isObject: false)))
         }
-        let clause: Clause = got(matter.weight) { isObject in
+        return got(matter.weight) { isObject in
             let period: String = words.forPeriod(title)
             let what: String = isListed || graded.isEmpty ? listed(marks) : words.counted(marks: graded, isObject: isObject)
             return words.language == .russian && !period.hasPrefix("(") ? "\(period) \(what)" : "\(what) \(period)"
         }
-        return praising(marks, in: clause)
-    }
-
-    /// Returns the clause as good news if its marks on the five-point scale are all fours and fives.
-    private func praising(_ marks: [Notice.Mark], in clause: Clause) -> Clause {
-        let values: [String] = marks.filter { MarkValue($0.value)?.scale == .five }.map { MarkValue.plain($0.value) }
-        let isGood: Bool = clause.tone == .neutral && !values.isEmpty && values.allSatisfy { $0 == "4" || $0 == "5" }
-        return isGood ? clause.toned(.good) : clause
     }
 
     /// Returns «закончил четверть на одни четвёрки»; nil for an exam, and if any mark of the period is failing.
@@ -96,31 +84,26 @@ extension ChildOpening {
         return maker.deed(.failingTerm, he: text, she: text, noun: text)
     }
 
-    /// Says in one clause that teachers left remarks and comments. The subject of the one failing mark among `earlier` is not named again.
-    func writings(remarks: [Notice], comments: [Notice], beside earlier: [Notice]) -> Clause? {
-        let remarked: [String] = subjects(ofWritings: remarks)
-        let commented: [String] = subjects(ofWritings: comments)
-        let comment: String = comments.count > 1 ? words.trn(comments.count, "%d comment", "%d comments") : words.tr("a comment")
-        let commentPlace: String = commented.isEmpty || commented.count < comments.count ? "" : " " + words.inSubjects(commented)
-        guard !remarks.isEmpty else {
-            guard !comments.isEmpty else { return nil }
-            // Only its text says whether a comment is praise, so the sentence says where to read it.
-            let what: String = comment + commentPlace
-            let text: String = comments.count > 1 ? words.tr("teachers left %@", what) : words.tr("the teacher left %@", what)
-            return maker.event(.praise, words.tr("%@ (see the diary)", text)) { words.tr("%@ (see %@'s diary)", text, $0) }
-        }
-        let remark: String = remarks.count > 1 ? words.trn(remarks.count, "%d remark", "%d remarks") : words.tr("a remark")
-        let place: String = remarked.count == remarks.count ? " " + words.inSubjects(remarked) : ""
-        let isOnePlace: Bool = comments.isEmpty || commentPlace == place
-        let besides: [String] = comments.isEmpty ? [] : [isOnePlace ? comment : comment + commentPlace]
-        let whole: String = words.list([remark + place] + besides)
-        var clause: Clause = got(.remark) { _ in whole }
+    /// Says that teachers left remarks. After a failing mark in the same subject, the sentence names the teacher.
+    func remarks(_ notices: [Notice], beside earlier: [Notice]) -> Clause? {
+        guard !notices.isEmpty else { return nil }
+        let remarked: [String] = subjects(ofWritings: notices)
+        let remark: String = notices.count > 1 ? words.trn(notices.count, "%d remark", "%d remarks") : words.tr("a remark")
+        let place: String = remarked.count == notices.count ? " " + words.inSubjects(remarked) : ""
+        var clause: Clause = got(.remark) { _ in remark + place }
         let failed: [String] = earlier.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)
-        guard remarks.count == 1 else { return clause }
-        let left: String = failed == remarked && isOnePlace ? words.list([remark] + besides) : whole
-        clause.again = isOnePlace ? words.tr("the teacher left %@", left) : words.tr("teachers left %@", left)
-        clause.form = .event
+        if notices.count == 1, !place.isEmpty, failed == remarked { clause.afterSameVerb = words.tr("the teacher left %@", remark + place) }
         return clause
+    }
+
+    /// Says that teachers left comments. Only its text says whether a comment is praise, so the child is not said to have "got" it.
+    func comments(_ notices: [Notice]) -> Clause? {
+        guard !notices.isEmpty else { return nil }
+        let commented: [String] = subjects(ofWritings: notices)
+        let comment: String = notices.count > 1 ? words.trn(notices.count, "%d comment", "%d comments") : words.tr("a comment")
+        let what: String = comment + (commented.count == notices.count ? " " + words.inSubjects(commented) : "")
+        let text: String = notices.count > 1 ? words.tr("teachers left %@", what) : words.tr("the teacher left %@", what)
+        return maker.event(.praise, text) { words.tr("%@ in %@'s diary", text, $0) }
     }
 
     private func subjects(ofWritings notices: [Notice]) -> [String] {

@@ -43,8 +43,8 @@ extension ChildOpening {
         let movement: [String] = [
             rose.isEmpty ? nil : words.tr("rose %@", words.inSubjects(rose)),
             fell.isEmpty ? nil : words.tr("fell %@", words.inSubjects(fell)),
-        ].compactMap(\.self)
+        ].compactMap(\.self).reversed()
         guard !movement.isEmpty, !clauses.contains(where: { [.failingResult, .result].contains($0.weight) }) else { return found }
-        return found + [maker.circumstance(.passage, words.tr("the average %@", words.list(movement)))]
+        return found + movement.map { maker.circumstance(.passage, words.tr("the average %@", $0)) }
     }
 }

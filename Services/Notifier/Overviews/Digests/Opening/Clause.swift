@@ -1,35 +1,31 @@
 import Kernel
 import Web
 
-/// One fact of a letter's opening, worded for each place that it may take in a sentence.
+/// One fact of a letter's opening. It makes one short sentence, which is worded for the place that it takes.
 struct Clause: Sendable, Equatable {
-    /// Two deeds can be joined by «и», because the child is the subject of both.
-    enum Form: Sendable { case deed, event }
-
-    /// What kind of news a deed is, which decides the word that joins it to another.
-    enum Tone: Sendable { case good, bad, neutral }
-
-    let weight: Matter.Weight
-    var form: Form
+    var weight: Matter.Weight
     /// The wording with the child's name: «Маша получила 5».
     let named: String
     /// The wording after the child has been named: «она получила 5».
     var again: String
-    /// The wording after «и»: «получила 5».
+    /// The wording without the child: «получила 5».
     let bare: String
+    /// The wording after a sentence with the same verb: «у неё пятёрка».
+    var afterSameVerb: String?
     /// What is said instead, once, if it holds for all children of the family.
     var common: LetterContent.Lead?
     /// Whether it tells of holidays, bells or days at home, which concern the family even if it has one child.
     var isOfCalendar: Bool = false
-    var tone: Tone = .neutral
+    /// Whether it is a request or a low balance that can wait for the next letter, and so never goes first.
+    var canWait: Bool = false
 
-    func toned(_ tone: Tone) -> Clause {
-        var clause: Clause = self
-        clause.tone = tone
-        return clause
+    /// Returns its wording as a child's second sentence.
+    func wording(after first: Clause) -> String {
+        // After «учитель оставил комментарий», «он» would be the teacher.
+        if first.weight == .praise { return named }
+        let verb: Substring = first.bare.prefix { $0 != " " }
+        return bare.hasPrefix("\(verb) ") ? afterSameVerb ?? again : again
     }
-
-    func contrasts(with other: Clause) -> Bool { tone != other.tone && tone != .neutral && other.tone != .neutral }
 }
 
 /// Makes clauses about one child, in the child's gender and with the name in the right case.
@@ -60,9 +56,21 @@ struct ClauseMaker: Sendable {
         let text: String = gender == .female ? she : he
         let named: String = "\(name) \(text)"
         let again: String = gender == nil ? named : gender == .female ? words.tr("she %@", text) : words.tr("he %@", text)
-        let troubles: [Matter.Weight] = [.failingResult, .unexplainedAbsence, .failingTerm, .mismatch, .remark, .lateness]
-        let tone: Clause.Tone = troubles.contains(weight) ? .bad : .neutral
-        return Clause(weight: weight, form: .deed, named: named, again: again, bare: text, tone: tone)
+        let also: String = again.replacing(" \(text)", with: " also \(text)")
+        let varied: String? = words.language == .russian ? possession(weight, noun).again : text.hasPrefix("got ") ? also : nil
+        return Clause(weight: weight, named: named, again: again, bare: text, afterSameVerb: varied)
+    }
+
+    /// Says what the child does at present, which needs no gender.
+    func state(_ weight: Matter.Weight, _ text: String) -> Clause {
+        guard gender == nil else { return deed(weight, he: text, she: text, noun: text) }
+        return Clause(weight: weight, named: "\(name) \(text)", again: "\(name) \(text)", bare: text)
+    }
+
+    /// Returns a clause as it begins a subject line: with the child's name, or with «у» and the name.
+    func headline(_ clause: Clause) -> String {
+        let beginsWithChild: Bool = clause.named.hasPrefix(name) || genitive.map { clause.named.hasPrefix("у \($0) ") } == true
+        return (beginsWithChild ? clause.named : "\(name): \(clause.bare)").asSentence
     }
 
     /// Says what the child has: «у Маши контрольная».
@@ -72,14 +80,14 @@ struct ClauseMaker: Sendable {
             gender == nil
             ? words.tr("there is also %@", noun) : gender == .female ? words.tr("she has %@", noun) : words.tr("he has %@", noun)
         let repeatsName: Bool = gender == nil && words.language == .english
-        return Clause(weight: weight, form: .event, named: named, again: repeatsName ? named : again, bare: noun)
+        return Clause(weight: weight, named: named, again: repeatsName ? named : again, bare: noun)
     }
 
     /// Says something that has a subject of its own.
     ///
     /// - Parameter named: words it with the genitive of the child's name. Otherwise the name precedes a colon.
     func event(_ weight: Matter.Weight, _ text: String, named: (String) -> String? = { _ in nil }) -> Clause {
-        Clause(weight: weight, form: .event, named: named(owner) ?? "\(name): \(text)", again: text, bare: text)
+        Clause(weight: weight, named: named(owner) ?? "\(name): \(text)", again: text, bare: text)
     }
 
     /// Says something that can follow «у Маши» as well as stand alone.

@@ -46,6 +46,14 @@ extension Words {
         return tr("the %@ lesson", language == .russian ? genitive.joined(separator: " ") : String(known.english.trimmingPrefix("the ")))
     }
 
+    /// Returns «занятие «Керамика»» for a club or an extended-day group, and nil for a lesson in a subject.
+    func meeting(_ subject: String, number: Int?) -> String? {
+        let name: String = subject.lowercased()
+        if name.hasPrefix("гпд") || name.contains("продлён") || name.contains("продлен") { return tr("the extended-day group's session") }
+        guard number.map(LessonNumber.isOfMeeting) == true, Self.spokenSubjects[name] == nil else { return nil }
+        return tr("the %@ session", subject.hasPrefix("«") ? subject : "«\(subject)»")
+    }
+
     private func withPreposition(_ subjects: String) -> String { (language == .russian ? "по " : "in ") + subjects }
 
     /// Returns «за контрольную» for a usual kind of work. Any other title is the teacher's own text, which no subject line may show.
