@@ -14,7 +14,9 @@ struct NotifierRoutes {
     var book: RouteBook {
         let database = parts.database
         let pages = parts.pages
-        let (letters, unsubscribing) = (LetterForm(database: database), Unsubscribing(database: database))
+        let (push, gateway) = (PushService(parts.configuration), Gateway(parts.configuration))
+        let offered = OfferedChannels(push, gateway)
+        let (letters, unsubscribing) = (LetterForm(database: database, channels: offered.all), Unsubscribing(database: database))
         let outbox: Outbox = parts.outbox
         var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
         book.installedStart(at: "/notifier/installed", leadingTo: "/")
@@ -46,12 +48,13 @@ struct NotifierRoutes {
             try await YearChangeLine(for: $0, database)
         }
         let isMailOff: Bool = MailSettings(parts.configuration) == nil
-        book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved) {
-            var page: LettersPage = try await LettersPage(for: $0, database)
+        let first: Input<Bool> = FirstQuestions.isAsked
+        book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved.and(first, FirstQuestions.returnPath)) {
+            var page: LettersPage = try await LettersPage(for: $0, database, askingBy: $0.isAsked(first) ? offered.all : nil)
             page.isMailOff = isMailOff
             return page
         }
-        book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.inputs) { try await letters.choose($0) }
+        book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.described) { try await letters.choose($0) }
         book.page("/notifier/letters/next", .chooseAlerts, about: .oneself, inputs: LetterPage.query) {
             try await LetterPage(nextFor: $0, database, pages.catalogue)
         }
@@ -79,8 +82,6 @@ struct NotifierRoutes {
         HelpRoutes.add(to: &book)
         MessageRoutes(database: database, copies: copies).add(to: &book)
         AppealRoutes(database: database, copies: copies).add(to: &book)
-        let (push, gateway) = (PushService(parts.configuration), Gateway(parts.configuration))
-        let offered = OfferedChannels(push, gateway)
         ApplicationRoutes(database: database, offered: offered).add(to: &book)
         let (choosing, devices) = (ChooseAlerts(database: database, channels: offered.all), ChooseDevices(database: database, push: push))
         book.page("/notifier/subscription", .readMessages, about: .oneself, inputs: SubscriptionPage.saved) {

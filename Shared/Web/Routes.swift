@@ -81,6 +81,14 @@ public struct ReturnPath: AddressValue {
     public var keepsSlashes: Bool { true }
 
     public init(_ address: String) { addressText = address }
+
+    /// Returns the path if it is one of this site; nil for anything that could lead to another site.
+    public static func local(_ path: String?) -> String? {
+        guard let path, path.hasPrefix("/"), !path.hasPrefix("//"), !path.contains("\\"),
+            path.unicodeScalars.allSatisfy({ $0.value > 0x20 && $0.value != 0x7F }), path.utf8.count <= 2000
+        else { return nil }
+        return path
+    }
 }
 
 extension String: AddressValue {

@@ -41,10 +41,10 @@ struct StatePage: Page {
     }
 
     /// Rights have just changed and the change has not arrived here.
-    static func updating(_ visit: Visit) -> StatePage {
+    static func updating(_ visit: Visit, query: String?) -> StatePage {
         StatePage(
             visit.tr("Access is being updated"), visit.tr("Your rights changed a moment ago. This usually takes a minute."),
-            link: visit.path, linkTitle: visit.tr("Check again"))
+            link: visit.path + (query.map { "?\($0)" } ?? ""), linkTitle: visit.tr("Check again"))
     }
 
     static func notEntitled(_ visit: Visit, _ topic: Topic) -> StatePage {

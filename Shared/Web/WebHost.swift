@@ -289,7 +289,8 @@ public struct WebHost: Sendable {
         case .allowed: nil
         case .notFound: notFound(visit)
         case .signedOut: signIn(request, visit, expired: false)
-        case .updating: try respond(to: visit, .page(StatePage.updating(visit), .serviceUnavailable).with(.retryAfter, "2"))
+        case .updating:
+            try respond(to: visit, .page(StatePage.updating(visit, query: request.uri.query), .serviceUnavailable).with(.retryAfter, "2"))
         case .notEntitled(let topic): try respond(to: visit, .page(StatePage.notEntitled(visit, topic), .forbidden))
         }
     }

@@ -180,9 +180,24 @@ def test_registration_by_code_with_two_children(visitor, demo):
         box.check()
     page.locator("main button").last.click()
     page.wait_for_url(re.compile("/identity/profile/confirmation"))
+    registered = page.url
     # She is signed in. Both children are hers as soon as all services know of it.
     wait_for(lambda: page.goto("/").status == 200, "the family's home")
     expect(page.locator("main article")).to_have_count(2)
+    # Her registration ends with the two questions about e-mails.
+    page.goto(registered)
+    page.get_by_role("link", name="Дальше").click()
+    expect(page.get_by_role("group", name="Письмо каждый вечер или раз в неделю?")).to_be_visible()
+    by_mail = page.get_by_role("group", name="Сообщать, когда пришёл и ушёл?").get_by_label("Да, письмом на почту")
+    expect(by_mail).not_to_be_checked()
+    by_mail.check()
+    page.get_by_label("Раз в неделю").check()
+    with page.expect_navigation():
+        page.get_by_role("button", name="Сохранить").click()
+    expect(page.locator("main article")).to_have_count(2)
+    page.goto("/notifier/subscription")
+    expect(page.locator("main")).to_contain_text("раз в неделю")
+    expect(page.locator("input[value$=' passages email']:checked")).to_have_count(2)
     # ID-14, ID-16: the address is hers once she has pressed the link that came to it.
     link = re.search(r"https://\S+/identity/confirmation/\S+", body(letter_to(demo, f"{login}@example.org"), "plain")).group(0)
     page = visitor(size=PHONE).go(link)

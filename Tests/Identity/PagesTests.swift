@@ -69,10 +69,14 @@ import Web
                     "phone": "+79161234567", "email": "olga@example.org", "own-consent": words, "child-consent": words,
                 ])
             // ID-14, ID-16: she is signed in, and sees first what is to be confirmed, with every section open.
-            #expect(done.location == "/identity/profile/confirmation?to=/")
+            #expect(done.location == "/identity/profile/confirmation?to=/notifier/letters%3Ffirst%3D1")
             let own = try await browser.get(done.location ?? "")
             #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("куратор"))
             for text in ["olga@example.org", "получаса", "Спам", "Дальше"] { #expect(own.body.contains(text), "\(text)") }
+            // The way on leads to the questions about e-mails, also after she has asked for the letter again.
+            for page in [own, try await browser.post(done.location ?? "")] {
+                #expect(page.body.contains("href=\"/notifier/letters?first=1\""))
+            }
             try await expectEqual(story.signIn(browser, "olga").location, "/")
             let profile = try await browser.get("/identity/profile")
             #expect(profile.status == .ok)

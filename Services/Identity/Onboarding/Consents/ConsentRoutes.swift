@@ -35,10 +35,11 @@ struct ConsentRoutes: Sendable {
             let child = try visit.uuid("child")
             return try await decide(visit, about: child, child: child)
         }
-        book.page("/identity/family/consents", .seeOneself, about: .oneself, inputs: LetterConsentsPage.saved) {
+        let next: Input<String> = LetterConsentsPage.returnPath
+        book.page("/identity/family/consents", .seeOneself, about: .oneself, inputs: LetterConsentsPage.saved.and(next)) {
             try await LetterConsentsPage(for: $0, cabinet.database)
         }
-        book.post("/identity/family/consents", .seeOneself, about: .oneself, inputs: LetterConsentsForm.shown) {
+        book.post("/identity/family/consents", .seeOneself, about: .oneself, inputs: LetterConsentsForm.shown.and(next.inQuery)) {
             try await LetterConsentsForm(database: cabinet.database, outbox: cabinet.outbox).give($0)
         }
         book.page("/identity/consents", .seeConsents, about: .anySchool) { visit in

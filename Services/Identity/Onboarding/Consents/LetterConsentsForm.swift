@@ -31,6 +31,6 @@ struct LetterConsentsForm: Sendable {
             let notice: String = visit.tr("The text has changed meanwhile. Read it before you decide.")
             return .page(try await LetterConsentsPage(for: visit, database, notice: notice), .conflict)
         }
-        return .seeOther("/identity/family/consents?saved=1")
+        return .seeOther(ReturnPath.local(visit.query(LetterConsentsPage.returnPath)) ?? "/identity/family/consents?saved=1")
     }
 }

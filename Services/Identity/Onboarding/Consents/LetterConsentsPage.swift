@@ -50,17 +50,24 @@ struct LetterConsentsPage: Page {
 
     static let template = "consents/letters"
     static let saved: Input<Bool> = Input.tick("saved", value: "1")
+    static let returnPath: Input<String> = Input.raw("to")
 
     let title: String
     let section = "letters"
     let notice: String?
     let rows: [Row]
+    /// Where a new parent goes on, with the consents or without them; nil on any other visit.
+    let next: String?
+    /// The form's address, which keeps ``next``.
+    let action: String
 
     init(for visit: Visit, _ database: Database, notice: String? = nil) async throws {
         guard !visit.viewer.isPupil else { throw Problem.notFound }
         let reader: UUID = visit.viewer.personID
         let missing: [LetterConsent] = try await database.read { try LetterConsent.missing(for: reader, in: $0) }
         title = visit.tr("Consents for e-mails")
+        next = ReturnPath.local(visit.query(Self.returnPath))
+        action = Routes.address("/identity/family/consents", query: ["to": next.map(ReturnPath.init)])
         self.notice = notice ?? (visit.isAsked(Self.saved) ? visit.tr("Decision saved.") : nil)
         rows = missing.map { consent in
             let isOwn: Bool = consent.person == reader

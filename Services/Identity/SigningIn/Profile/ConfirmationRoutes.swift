@@ -35,6 +35,8 @@ struct OwnAddressPage: Page {
     let hasCurator: Bool
     /// Whether registering has led here.
     let isNew: Bool
+    /// Where the form asks for another letter; it keeps the way on.
+    let action: String
 }
 
 /// Addresses are confirmed: by the link of the letter without signing in, and the letter once more from the profile.
@@ -89,11 +91,13 @@ struct ConfirmationRoutes: Sendable {
         guard let (profile, isSent) = found else { throw Problem.notFound }
         let isAlone: Bool = try await cabinet.database.read { try OutOfReach.isOfEveryCurator(id, in: $0) }
         let isMailOff: Bool = try await cabinet.database.read { try MailSetting.isOff(in: $0) }
+        let next: String? = SignInRoutes.local(visit.query(SignInRoutes.returnPath))
         return OwnAddressPage(
             title: visit.tr("Confirm your data"), login: profile.login ?? "", email: profile.newEmail ?? profile.email,
             waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent && !isMailOff,
             isMailOff: isMailOff,
-            next: SignInRoutes.local(visit.query(SignInRoutes.returnPath)) ?? "/", notice: isMailOff ? nil : notice,
-            hasCurator: !isAlone, isNew: visit.query(SignInRoutes.returnPath) != nil)
+            next: next ?? "/", notice: isMailOff ? nil : notice,
+            hasCurator: !isAlone, isNew: visit.query(SignInRoutes.returnPath) != nil,
+            action: Routes.address("/identity/profile/confirmation", query: ["to": next.map(ReturnPath.init)]))
     }
 }

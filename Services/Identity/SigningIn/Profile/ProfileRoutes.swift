@@ -68,7 +68,7 @@ struct ProfileRoutes: Sendable {
             }
         }
         book.post("/identity/profile/children", .seeOneself, about: .oneself, inputs: inputs.childCode) { visit in
-            try await change(visit, "child", keeping: [inputs.childCode]) { form in
+            try await change(visit, "child", keeping: [inputs.childCode], makesParent: visit.viewer.children.isEmpty) { form in
                 let command = AddChild(
                     guardianID: visit.viewer.personID, code: form[inputs.childCode] ?? "", address: visit.address,
                     now: visit.now)
@@ -123,8 +123,11 @@ struct ProfileRoutes: Sendable {
 
     /// Makes a change; when it is refused the page comes again with what was typed. After it the token is renewed,
     /// because name, children and language stand in it.
+    ///
+    /// - Parameter makesParent: whether the change gives the user a first child, so that ``Welcome`` follows it.
     private func change(
-        _ visit: Visit, _ what: String, keeping fields: [Input<String>], _ act: (FormReader) async throws -> Void
+        _ visit: Visit, _ what: String, keeping fields: [Input<String>], makesParent: Bool = false,
+        _ act: (FormReader) async throws -> Void
     ) async throws -> Answer {
         let form = try await visit.formReader()
         do {
@@ -137,7 +140,8 @@ struct ProfileRoutes: Sendable {
             throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
         let back = Routes.address("/identity/profile", query: ["done": what])
-        return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(back)]))
+        let next: String = makesParent ? Welcome(next: back).throughConsents : back
+        return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(next)]))
     }
 
     private func page(

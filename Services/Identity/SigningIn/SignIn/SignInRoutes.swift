@@ -38,12 +38,7 @@ struct SignInRoutes: Sendable {
     }
 
     /// A path of ours to go to; nothing that leads to another site.
-    static func local(_ path: String?) -> String? {
-        guard let path, path.hasPrefix("/"), !path.hasPrefix("//"), !path.contains("\\"),
-            path.unicodeScalars.allSatisfy({ $0.value > 0x20 && $0.value != 0x7F }), path.utf8.count <= 2000
-        else { return nil }
-        return path
-    }
+    static func local(_ path: String?) -> String? { ReturnPath.local(path) }
 
     private func show(_ visit: Visit) async throws -> Answer {
         // A browser that slept has lost the short cookie and kept the long one.
@@ -202,14 +197,12 @@ struct SignInRoutes: Sendable {
         let wanted = to == "/" && !person.children.isEmpty ? nil : to
         let isOffered = try await cabinet.database.read { try !RoleOffer.waiting(for: personID, now: now, in: $0).isEmpty }
         let next = isOffered && (to ?? "/") == "/" ? "/identity/profile" : wanted ?? StaffSections.start(of: person, at: schools)
-        // ID-14: after registration the first thing seen is what is to be confirmed; every section is open all the same.
         let outbox = cabinet.outbox
-        let confirms = try await cabinet.database.transaction { transaction in
+        let place: String = try await cabinet.database.transaction { transaction in
             try ConsentFacts.sayUndecided(of: personID, at: now, to: outbox, in: transaction)
-            return try transaction.execute(
-                "update login set confirms_data = false where person_id = \(personID) and confirms_data") == 1
+            return try Welcome(next: next).begin(for: person, in: transaction)
         }
-        return (person, confirms ? Routes.address("/identity/profile/confirmation", query: ["to": ReturnPath(next)]) : next)
+        return (person, place)
     }
 
     func cookies(

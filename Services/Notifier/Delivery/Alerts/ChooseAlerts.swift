@@ -65,12 +65,16 @@ struct ChooseAlerts: Sendable {
     ///
     /// What is not offered is not chosen away either: it holds again when the school connects it.
     private func ticks(of visit: Visit, in tx: borrowing Transaction) throws -> [Tick] {
+        try ([(visit.viewer.personID, AlertKind.ofOneself)] + Self.offered(to: visit, in: tx)).flatMap { about, kinds in
+            kinds.flatMap { kind in channels.map { (child: about, kind: kind, channel: $0) } }
+        }
+    }
+
+    /// Returns the kinds of alert that the reader is offered about each child.
+    static func offered(to visit: Visit, in tx: borrowing Transaction) throws -> [(about: UUID, kinds: [AlertKind])] {
         let children = try SubscriptionPage.children(of: visit, in: tx)
         let modules = try ConnectedModules.of(children.map(\.schoolID), in: tx)
         let sharings = try SubscriptionPage.sharings(of: visit, in: tx)
-        let offered = children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules, sharings)) }
-        return ([(visit.viewer.personID, AlertKind.ofOneself)] + offered).flatMap { about, kinds in
-            kinds.flatMap { kind in channels.map { (child: about, kind: kind, channel: $0) } }
-        }
+        return children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules, sharings)) }
     }
 }

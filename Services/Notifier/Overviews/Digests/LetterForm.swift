@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Saves how often and when a guardian's letter comes.
+/// Saves how often and when a guardian's letter comes, and the other answer of ``FirstQuestions``.
 struct LetterForm: Sendable {
     struct Fields: Inputs {
         let rhythm = Input.choice("rhythm", of: Rhythm.allCases)
@@ -15,7 +15,9 @@ struct LetterForm: Sendable {
     }
 
     static let inputs = Fields()
+    static let described: any Inputs = inputs.and(FirstQuestions.passages.conditional, FirstQuestions.returnPath.conditional)
     let database: Database
+    let channels: [AlertChannel]
 
     func choose(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), Self.inputs)
@@ -25,6 +27,7 @@ struct LetterForm: Sendable {
             return .page(page, .unprocessableContent)
         }
         let person = visit.viewer.personID
+        let way: PassageChoice.Way? = reader[FirstQuestions.passages]
         try await database.transaction { tx in
             _ = try tx.execute(
                 """
@@ -34,7 +37,8 @@ struct LetterForm: Sendable {
                     weekday = excluded.weekday, changed_at = now()
                 """)
             if rhythm == .never { try QueuedDigests.withdraw(from: [person], in: tx) }
+            if let way { try PassageChoice(of: visit, by: channels, in: tx)?.choose(way, in: tx) }
         }
-        return .seeOther("/notifier/letters?saved=1")
+        return .seeOther(ReturnPath.local(reader[FirstQuestions.returnPath]) ?? "/notifier/letters?saved=1")
     }
 }

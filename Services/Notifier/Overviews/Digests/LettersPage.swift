@@ -34,6 +34,8 @@ struct LettersPage: Page {
     let past: [Past]
     let hasPast: Bool
     var isMailOff: Bool = false
+    /// The short form that is shown in place of the whole page; nil unless registration has led here.
+    var questions: FirstQuestions?
 
     struct Past: Encodable, Sendable {
         let href: String
@@ -42,12 +44,13 @@ struct LettersPage: Page {
 }
 
 extension LettersPage {
-    init(for visit: Visit, _ database: Database, error: String? = nil) async throws {
+    /// - Parameter channels: the installation's alert channels, for the short form; nil for the whole page.
+    init(for visit: Visit, _ database: Database, error: String? = nil, askingBy channels: [AlertChannel]? = nil) async throws {
         let person = visit.viewer.personID
         let (choice, isSilent, missing, past, contact, stopped) = try await database.read { tx in
             (
                 try LetterChoice.of(person, in: tx), try LetterConsents(of: [person], in: tx).stop(lettersTo: person),
-                try MissingConsent.all(for: visit, in: tx), try Self.past(of: visit, in: tx),
+                try MissingConsent.all(for: visit, in: tx), try channels == nil ? Self.past(of: visit, in: tx) : [],
                 try tx.first(
                     "select \(ContactAddress.listed), case when not (email_confirmed or email_from_school) then email end, new_email from contact c where person_id = \(person)",
                     as: String?.self, String?.self, String?.self),
@@ -75,6 +78,7 @@ extension LettersPage {
                 return Choice(value: "\(number)", label: visit.format.weekday(day), isChosen: number == choice.weekday)
             }, email: email, addressNote: note, stopped: stopped.map { $0.words(visit) }, missing: missing, hasWithdrawn: isSilent,
             isSaved: visit.isAsked(.saved), error: error, past: past, hasPast: !past.isEmpty)
+        if let channels { questions = try await database.read { try FirstQuestions(for: visit, choice, by: channels, in: $0) } }
     }
 
     private static func past(of visit: Visit, in tx: borrowing Transaction) throws -> [Past] {

@@ -27,6 +27,8 @@ struct PortalStory: Sendable {
             let snils = try #require(Snils(text))
             try await school.database.transaction { try SnilsBook(secret: Esia.key).enter(snils, for: id, by: nil, now: now, in: $0) }
         }
+        // The stories begin after a parent's first sign-in, which takes another way.
+        try await school.database.execute("update person set is_welcomed = true")
         try await Application(router: router).test(.router) { client in try await tell(Browser(client)) }
     }
 
@@ -70,6 +72,22 @@ struct PortalStory: Sendable {
             try await expectEqual(browser.get("/identity/session/renewal?to=/").location, "/")
             try await expectEqual(browser.post("/identity/sign-out").status, .seeOther)
             try await expectEqual(browser.get("/identity/profile").status, .seeOther)
+        }
+    }
+
+    @Test("A parent's first sign-in leads through the consents to the questions about e-mails; a pupil's does not")
+    func firstSignIn() async throws {
+        try await story { browser, esia in
+            try await school.database.execute("update person set is_welcomed = false")
+            let questions: String = "/notifier/letters?first=1&to=/journal/diary"
+            let first: String = try await come(browser, esia, as: "+79160000001", to: "/journal/diary").location ?? ""
+            expectEqual(first, Routes.address("/identity/family/consents", query: ["to": ReturnPath(questions)]))
+            let page: String = try await browser.get(first).body
+            #expect(page.contains("href=\"\(questions.replacing("&", with: "&amp;"))\""))
+            let shown: [(String, String)] = page.matches(of: /name="consent" value="([^"]+)"/).map { ("consent", String($0.1)) }
+            try await expectEqual(browser.post(first, fields: shown).location, questions)
+            try await expectEqual(come(browser, esia, as: "+79160000001").location, "/")
+            try await expectEqual(come(browser, esia, as: "petr@example.org").location, "/")
         }
     }
 

@@ -102,7 +102,7 @@ import Web
             let phones: [String] = try await school.database.rows(
                 "select phone from contact join login using (person_id) where name = 'nina'", as: String.self)
             #expect(phones == ["+79160000077"])
-            #expect(done.status == .seeOther)
+            #expect(done.status == .seeOther && done.location?.hasSuffix("?to=/notifier/letters%3Ffirst%3D1") == true)
             _ = try await nina.post("/identity/sign-in", ["login": "nina", "password": "gz7mtk4q"])
             for accept in ["text/html", "application/json"] {
                 for path in ["/identity/family", "/identity/profile"] {
