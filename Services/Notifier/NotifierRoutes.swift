@@ -18,12 +18,15 @@ struct NotifierRoutes {
         let offered = OfferedChannels(push, gateway)
         let (letters, unsubscribing) = (LetterForm(database: database, channels: offered.all), Unsubscribing(database: database))
         let outbox: Outbox = parts.outbox
+        let isMailOff: Bool = MailSettings(parts.configuration) == nil
         var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
         book.installedStart(at: "/notifier/installed", leadingTo: "/")
-        book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) { try await HomePage(for: $0, database, pages.catalogue) }
+        book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) {
+            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff)
+        }
         // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
         book.page("/notifier/children", .seeHome, about: .oneself, inputs: HomePage.askedDay) {
-            try await HomePage(for: $0, database, pages.catalogue)
+            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff)
         }
         book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/family-changes", .seeHome, about: .oneself) { try await FamilyChangesPage(for: $0, database, pages.catalogue) }
@@ -47,7 +50,6 @@ struct NotifierRoutes {
         book.page("/notifier/schools/{school}/year-change/line", .changeYear, about: .school(parameter: "school")) {
             try await YearChangeLine(for: $0, database)
         }
-        let isMailOff: Bool = MailSettings(parts.configuration) == nil
         let first: Input<Bool> = FirstQuestions.isAsked
         book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved.and(first, FirstQuestions.returnPath)) {
             var page: LettersPage = try await LettersPage(for: $0, database, askingBy: $0.isAsked(first) ? offered.all : nil)

@@ -194,7 +194,7 @@ struct HomePage: Page {
     let isAwaited: Bool
     /// The three lists as the page shows them.
     let awaited: Awaited?
-    /// The offer to confirm the address from the school's list. It stands below the children and is never folded.
+    /// The request to enter or confirm an e-mail address. It stands below the children and is never folded.
     let addressOffer: Awaited.Line?
     /// Nil in the holidays.
     let term: String?
@@ -249,7 +249,7 @@ extension HomePage {
         return family.filter { !gone.contains($0.id) }
     }
 
-    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
+    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue, sendsMail: Bool) async throws {
         let version: String = LiveFeed.changes.version()
         let read = try await database.read(keepingPlans: true) { tx -> Read in
             // This brings a pupil's own record along.
@@ -308,7 +308,7 @@ extension HomePage {
             waits: waits, diets: visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil, news: read.news,
             isAwaited: !(read.missing.isEmpty && waits.isEmpty && read.news.isEmpty),
             awaited: Awaited(waits: waits, missing: read.missing, news: read.news, rows: 4, visit),
-            addressOffer: read.unreached.addressOffer(visit),
+            addressOffer: read.unreached.addressOffer(visit, couldBeMailed: sendsMail && !kids.isEmpty),
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),
