@@ -72,7 +72,10 @@ enum WhatIsKept {
         // What waits to be sent may hold a way in.
         KeptTable(
             "letter", about: ["person_id"],
-            hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in", "grounds"],
+            hides: [
+                "body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in", "grounds",
+                "reply_path", "in_reply_to",
+            ],
             owner: "person_id", .deleted),
         // Copies of what the family's notices say.
         KeptTable("home_days_told", about: ["child_id"], owner: "child_id", .deleted),

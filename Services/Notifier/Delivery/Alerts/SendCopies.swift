@@ -119,7 +119,7 @@ struct SendCopies: Sendable {
                 html: pages.render(sheet, template: "alert/said", language: reader.language) ?? "",
                 name: "\(said.kind.rawValue).\(said.id.text).\(person.text)", unsubscribeToken: reader.token,
                 expiresAt: min(hours.opening(person).addingTimeInterval(7 * 86_400), said.answerBy ?? .distantFuture),
-                notBefore: hours.due(person, in: zone))
+                notBefore: hours.due(person, in: zone), replyPath: said.kind == .message ? said.path : nil)
         }
         func mail(_ letter: QueuedLetter) -> SharedAddresses.Mail {
             let language: Language = readers[letter.personID]?.language ?? .russian
@@ -167,6 +167,8 @@ private struct SaidLetter: Sendable {
     /// The text split into lines, because Outlook drops a text's own line breaks.
     let lines: [String]
     let note: String?
+    /// The warning that a reply by e-mail reaches nobody; only for a message.
+    let replyWarning: String?
     let button: String
     let address: String
     let links: [SendCopies.Link]
@@ -182,6 +184,7 @@ private struct SaidLetter: Sendable {
         title = body?.title ?? subject
         from = said.from
         note = said.note(words)
+        replyWarning = said.kind == .message ? words.tr("Do not reply to this e-mail: nobody will read the reply. Use this link.") : nil
         let answer: String = said.kind == .message && text.isEmpty ? words.tr("Read and reply") : words.tr("Answer in your account")
         button = said.kind == .message || said.answerBy != nil ? answer : words.tr("Open in your account")
         address = site + path

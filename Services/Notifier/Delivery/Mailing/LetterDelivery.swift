@@ -18,6 +18,8 @@ struct LetterDelivery: Sendable {
     var width = 4
     /// The address for bounces; if nil, they go to the sender's own address, without a token.
     var returns: ReturnAddress?
+    /// Whether Notifier reads the mailbox of returns, so that a reply sent there gets an answer.
+    var collectsReturns: Bool = false
     /// The rate limit per recipient domain; nil for no limit.
     var pace: LetterPace?
     /// Nil where the relay sets no daily limit.
@@ -45,6 +47,7 @@ struct LetterDelivery: Sendable {
             database: parts.database, outbox: parts.outbox, mailer: Mailer(relay, signedBy: settings.key, logger: parts.logger),
             from: settings.from, publicAddress: parts.publicAddress, logger: parts.logger, width: relay.connections)
         (returns, pace, quota) = (settings.returnAddress, settings.pace, settings.quota)
+        collectsReturns = settings.returns != nil
     }
 
     /// Sends queued e-mails in batches, until none is due or the server stops accepting them.
@@ -119,7 +122,13 @@ struct LetterDelivery: Sendable {
 
     /// Builds the message for a queued e-mail; every attempt gets the same content and Message-ID.
     func letter(_ queued: QueuedLetter, at now: Date) -> Letter {
-        var fields = [("Auto-Submitted", "auto-generated"), (ReturnAddress.field, ReturnAddress.mark(queued.returnToken))]
+        let origin: String = queued.inReplyTo == nil ? "auto-generated" : "auto-replied"
+        var fields = [("Auto-Submitted", origin), (ReturnAddress.field, ReturnAddress.mark(queued.returnToken))]
+        if let answered = queued.inReplyTo, !answered.isEmpty { fields += [("In-Reply-To", answered), ("References", answered)] }
+        // Without an address for returns, the mailbox that is read is the sender's own.
+        if queued.replyPath != nil, collectsReturns, let returns {
+            fields.append(("Reply-To", "<\(returns.address(for: queued.returnToken))>"))
+        }
         if let token = queued.unsubscribeToken {
             fields += [
                 // RFC 8058: one address over TLS, acted upon by a POST without any other context.

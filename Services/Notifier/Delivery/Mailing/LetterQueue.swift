@@ -19,15 +19,17 @@ enum LetterQueue {
         try tx.execute(
             """
             insert into letter (id, person_id, kind, urgency, email, subject, body_text, body_html, name, unsubscribe_token, expires_at,
-                return_token, queued_at, try_after, state, attempts, claimed_until, claimed_by, grounds)
+                return_token, queued_at, try_after, state, attempts, claimed_until, claimed_by, grounds, reply_path, in_reply_to)
             select id, person, kind, urgency, email, subject, body, html, name, token, expires, back, \(now), coalesce(not_before, \(now)),
                 \(worker == nil ? "waiting" : "sending"), \(worker == nil ? 0 : 1)::integer,
                 \(worker == nil ? nil : now.addingTimeInterval(term)), \(worker),
-                \(DeliveryGrounds.stored("t.grounds", for: "t.person", at: now))
+                \(DeliveryGrounds.stored("t.grounds", for: "t.person", at: now)), reply_path, in_reply_to
             from unnest(\(letters.map(\.id)), \(letters.map(\.personID)), \(letters.map(\.kind.rawValue)), \(letters.map(\.kind.urgency)),
                 \(letters.map(\.email)), \(letters.map(\.subject)), \(letters.map(\.text)), \(letters.map(\.html)), \(letters.map(\.name)),
                 \(letters.map(\.unsubscribeToken)), \(letters.map(\.expiresAt)), \(letters.map(\.notBefore)), \(letters.map(\.returnToken)),
-                \(grounds)) as t (id, person, kind, urgency, email, subject, body, html, name, token, expires, not_before, back, grounds)
+                \(grounds), \(letters.map(\.replyPath)), \(letters.map(\.inReplyTo)))
+                as t (id, person, kind, urgency, email, subject, body, html, name, token, expires, not_before, back, grounds, reply_path,
+                    in_reply_to)
             on conflict (id) do nothing
             """)
     }
@@ -53,14 +55,16 @@ enum LetterQueue {
                     and urgency = any(\(kinds.map(\.urgency))) and try_after <= \(now)
                     and (claimed_until is null or claimed_until <= \(now))
                 order by urgency, try_after, id limit \(limit) for update skip locked)
-            returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts, return_token
+            returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts, return_token,
+                reply_path, in_reply_to
             """
         ) { row -> QueuedLetter? in
             guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }
             return try QueuedLetter(
                 id: row["id"], personID: row["person_id"], kind: kind, email: row["email"], subject: row["subject"], text: row["body_text"],
                 html: row["body_html"], name: row["name"], unsubscribeToken: row["unsubscribe_token"], expiresAt: row["expires_at"],
-                attempts: row["attempts"], returnToken: row["return_token", as: UUID?.self] ?? UUID())
+                attempts: row["attempts"], returnToken: row["return_token", as: UUID?.self] ?? UUID(), replyPath: row["reply_path"],
+                inReplyTo: row["in_reply_to"])
         }.compactMap(\.self).sorted { ($0.kind.urgency, $0.attempts, $0.id.uuidString) < ($1.kind.urgency, $1.attempts, $1.id.uuidString) }
     }
 

@@ -61,4 +61,8 @@ struct QueuedLetter: Sendable, Equatable, Identifiable {
     var returnToken = UUID()
     /// The rights that the recipient must still have when it is sent. A sign-in e-mail needs none, whatever stands here.
     var grounds: DeliveryGrounds = .presentRights
+    /// The page on which the recipient can answer the message that this e-mail tells of; nil for other e-mails.
+    var replyPath: String?
+    /// Only in an automatic answer: the Message-ID of the reply that it answers, or an empty text if that had none.
+    var inReplyTo: String?
 }

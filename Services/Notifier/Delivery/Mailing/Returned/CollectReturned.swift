@@ -5,18 +5,21 @@ import Mail
 import Postgres
 import Service
 
-/// Reads the mailbox to which letters come back, and notes what became of each.
+/// Reads the mailbox to which letters come back, notes what became of each, and answers replies to messages.
 struct CollectReturned: ScheduledJob {
     static let name = "returned letters"
 
     let context: JobContext
     let mailbox: MailCollector
+    /// Nil leaves replies unanswered.
+    var replies: AnswerReplies?
     var pause: Duration { .seconds(60) }
 
     /// Nil where no mailbox is configured.
     init?(_ parts: Parts) {
         guard let mailbox = MailSettings(parts.configuration)?.returns else { return nil }
         self.init(context: JobContext(parts), mailbox: mailbox)
+        replies = AnswerReplies(pages: parts.pages, publicAddress: parts.publicAddress)
     }
 
     init(context: JobContext, mailbox: MailCollector) {
@@ -39,7 +42,7 @@ struct CollectReturned: ScheduledJob {
                 var isNew: Bool?
                 let digest = SHA256.hash(data: letter).prefix(8).map { String(format: "%02x", $0) }.joined()
                 try await round.attempt("letter \(digest)") {
-                    isNew = try await database.transaction { try Self.take(letter, at: Date(), in: $0) }
+                    isNew = try await database.transaction { try Self.take(letter, answering: replies, at: Date(), in: $0) }
                     return isNew == true ? 1 : 0
                 }
                 return isNew
@@ -50,9 +53,11 @@ struct CollectReturned: ScheduledJob {
     /// Processes one message of the bounce mailbox, and stores it for the operator if it is not understood.
     ///
     /// - Returns: whether it reports a bounce that was not known before.
-    static func take(_ bytes: Data, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+    static func take(_ bytes: Data, answering replies: AnswerReplies? = nil, at now: Date, in tx: borrowing Transaction) throws -> Bool {
         let received = ReceivedLetter(bytes)
         guard let report = DeliveryReport(received) else {
+            // What a parent meant for a teacher is not for the operator to read.
+            if try replies?.take(received, at: now, in: tx) == true { return false }
             if !received.isAutomaticReply { try UnclearReturn.keep(bytes, received, .noBounce, of: nil, at: now, in: tx) }
             return false
         }

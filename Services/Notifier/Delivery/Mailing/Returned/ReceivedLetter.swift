@@ -31,6 +31,24 @@ struct ReceivedLetter: Sendable {
     /// Whether this is an out-of-office reply (RFC 3834); a mail server's bounce with the same header is not.
     var isAutomaticReply: Bool { fields["auto-submitted"]?.lowercased().hasPrefix("auto-replied") == true && !isOfServer && report.isEmpty }
 
+    /// Whether anything shows that a program sent this, so that it must get no automatic answer (RFC 3834).
+    var isFromProgram: Bool {
+        func value(_ name: String) -> String { fields[name]?.lowercased() ?? "" }
+        let subject: String = readable("subject")?.lowercased() ?? ""
+        let hasNullSender: Bool = fields["return-path"].map { !$0.contains("@") } ?? false
+        return hasNullSender || isOfServer || !report.isEmpty || value("content-type").hasPrefix("multipart/report")
+            || !["", "no"].contains(value("auto-submitted").prefix(while: \.isLetter))
+            || ["bulk", "list", "junk", "auto_reply"].contains(value("precedence"))
+            || fields.keys.contains { $0.hasPrefix("list-") || Self.responderFields.contains($0) }
+            || Self.responderSubjects.contains(where: subject.hasPrefix)
+    }
+
+    /// The header fields and the beginnings of subjects by which vacation responders without `Auto-Submitted` are known.
+    private static let responderFields: Set<String> = ["x-autoreply", "x-autorespond", "x-auto-response-suppress"]
+    private static let responderSubjects: [String] = [
+        "auto:", "autoreply", "auto-reply", "auto reply", "automatic reply", "out of office", "автоответ", "автоматический ответ",
+    ]
+
     /// Whether the sender is a mail server's own address, such as `mailer-daemon` or `postmaster`.
     var isOfServer: Bool { ["mailer-daemon", "mailer daemon", "postmaster"].contains(where: (fields["from"] ?? "").lowercased().contains) }
 
