@@ -78,7 +78,11 @@ extension Digests {
             let material = try LetterMaterial(of: guardians, on: guardians[0].day, week: guardians[0].week, until: until, now: now, in: tx)
             for guardian in guardians {
                 let token = tokens[guardian.personID] ?? UUID()
-                let written = guardian.at(addresses[guardian.personID] ?? Addresses()).compactMap { write($0, token, material, styles, at: now) }
+                var written: [Written] = []
+                for reader in guardian.at(addresses[guardian.personID] ?? Addresses()) {
+                    let stored: UUID? = written.first?.letter.id
+                    if let one = write(reader, token, material, styles, storedAs: stored, at: now) { written.append(one) }
+                }
                 guard var first = written.first else {
                     empty.append(guardian)
                     continue
@@ -145,24 +149,28 @@ extension Digests {
     }
 
     /// Nil when there is nothing to tell.
-    private func write(_ guardian: DueGuardian, _ token: UUID, _ material: LetterMaterial, _ styles: LetterStyles, at now: Date) -> Written? {
+    ///
+    /// - Parameter digest: the letter to the guardian's first address, under whose ID the cabinet keeps the day's digest; nil for that one.
+    private func write(
+        _ guardian: DueGuardian, _ token: UUID, _ material: LetterMaterial, _ styles: LetterStyles, storedAs digest: UUID? = nil,
+        at now: Date
+    ) -> Written? {
         let words = Words(catalogue: pages.catalogue, language: guardian.language, zone: guardian.zone)
         guard var content = LetterContent(for: guardian, from: material, now: now, words) else { return nil }
-        let sheet = LetterSheet(
-            content: content, language: words.language, site: publicAddress,
+        let id: UUID = .v7(at: now)
+        let shorten: ShortenDigest = ShortenDigest(
+            pages: pages, styles: styles, language: words.language, site: publicAddress,
             unsubscribe: publicAddress + Unsubscribing.path(token, .digest))
-        guard let html = pages.render(sheet, template: "letter/html", language: words.language),
-            let text = pages.render(sheet, template: "letter/text", language: words.language)
-        else { return nil }
+        guard let (html, text) = shorten.render(content, storedAs: digest ?? id) else { return nil }
         // The stored copy names nobody outside the children's parts, where an erasure would miss the name.
         content.actions = LetterContent.familyActions(among: material.openMatters(of: guardian, words))
         let name = [Self.name(guardian.personID, guardian.kind.rawValue, guardian.day), guardian.schools?.min()?.text]
         return Written(
             guardian: guardian, content: content,
             letter: QueuedLetter(
-                id: .v7(at: now), personID: guardian.personID, kind: .digest, email: guardian.email,
+                id: id, personID: guardian.personID, kind: .digest, email: guardian.email,
                 subject: content.mailSubject, text: text,
-                html: styles.inlined(html), name: name.compactMap(\.self).joined(separator: "."), unsubscribeToken: token,
+                html: html, name: name.compactMap(\.self).joined(separator: "."), unsubscribeToken: token,
                 expiresAt: now.addingTimeInterval(Self.remembered), attempts: 1))
     }
 

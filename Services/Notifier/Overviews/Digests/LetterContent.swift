@@ -56,7 +56,7 @@ struct LetterContent: Sendable, Codable {
         let isAlarm: Bool
         /// The whole report as a list, for programs; what a letter shows that was stored without `told`.
         let groups: [Group]
-        let homeworkTitle: String?
+        var homeworkTitle: String?
         let homework: String
         /// Worksheets and the like; nil in letters from before they were told of.
         let files: [File]?
@@ -91,7 +91,7 @@ struct LetterContent: Sendable, Codable {
     struct Announced: Sendable, Codable, Equatable {
         let title: String
         let time: String
-        let text: String
+        var text: String
         /// In the cabinet.
         let path: String
         let asksConfirmation: Bool

@@ -129,6 +129,8 @@ struct LetterSheet: Encodable, Sendable {
     let occasion: String
     /// Whether all that follows the opening is folded. Only the portal may fold it, because mail programs cannot.
     let isFolded: Bool
+    /// Nil unless ``ShortenDigest`` has left something out of the e-mail.
+    var shortening: Shortening?
 
     init(content: LetterContent, language: Language, site: String, unsubscribe: String?, isFolded: Bool = false) {
         self.isFolded = isFolded

@@ -42,7 +42,7 @@ struct LetterWeek: Sendable, Codable, Equatable {
     struct Subject: Sendable, Codable, Equatable {
         let name: String
         /// Topics, works and corrections.
-        let note: String?
+        var note: String?
         let rows: [MarkRow]
         let average: String?
         /// The change of the average, such as «▲ был 4,00».
@@ -77,7 +77,7 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let isAlarm: Bool
         /// How many days of meals the balance covers, as text.
         let outlook: String?
-        let spent: String?
+        var spent: String?
         let topUpPath: String?
     }
 
@@ -92,23 +92,23 @@ struct LetterWeek: Sendable, Codable, Equatable {
     /// The week in one or two sentences.
     var summary: String?
     let actions: [Action]
-    let columns: [Column]
+    var columns: [Column]
     let legend: String
     /// Above the averages: «средний балл, 2-я четверть».
     let averageTitle: String?
-    let subjects: [Subject]
+    var subjects: [Subject]
     /// Marks of periods and years.
     var results: [Item]
     /// The week's lesson topics of the subjects without a mark.
-    let topics: [Item]
-    let missed: [Dated]
+    var topics: [Item]
+    var missed: [Dated]
     var quotes: [Quote]
     /// Whether to state that there were no remarks; only for a recipient who may see remarks.
     let hasNoRemarks: Bool
     var ahead: [Dated]
     /// Whatever else happened.
     var others: [Dated]
-    let purse: Purse?
+    var purse: Purse?
 
     func with(_ repeats: Repeats?) -> LetterWeek {
         guard let repeats else { return self }
