@@ -184,7 +184,7 @@ private struct SaidLetter: Sendable {
         title = body?.title ?? subject
         from = said.from
         note = said.note(words)
-        replyWarning = said.kind == .message ? words.tr("Do not reply to this e-mail: nobody will read the reply. Use this link.") : nil
+        replyWarning = said.kind == .message ? words.tr("Nobody will read a reply to this e-mail. Answer by the link below.") : nil
         let answer: String = said.kind == .message && text.isEmpty ? words.tr("Read and reply") : words.tr("Answer in your account")
         button = said.kind == .message || said.answerBy != nil ? answer : words.tr("Open in your account")
         address = site + path

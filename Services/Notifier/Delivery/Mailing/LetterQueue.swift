@@ -55,8 +55,8 @@ enum LetterQueue {
                     and urgency = any(\(kinds.map(\.urgency))) and try_after <= \(now)
                     and (claimed_until is null or claimed_until <= \(now))
                 order by urgency, try_after, id limit \(limit) for update skip locked)
-            returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts, return_token,
-                reply_path, in_reply_to
+            returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts,
+                return_token, reply_path, in_reply_to
             """
         ) { row -> QueuedLetter? in
             guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }

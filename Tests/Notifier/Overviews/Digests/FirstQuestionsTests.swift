@@ -1,6 +1,8 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
+import Kernel
 import Postgres
 import Service
 import Support
