@@ -14,14 +14,19 @@ struct NotifierRoutes {
     var book: RouteBook {
         let database = parts.database
         let pages = parts.pages
-        let (letters, unsubscribing) = (LetterForm(database: database), Unsubscribing(database: database))
+        let (push, gateway) = (PushService(parts.configuration), Gateway(parts.configuration))
+        let offered = OfferedChannels(push, gateway)
+        let (letters, unsubscribing) = (LetterForm(database: database, channels: offered.all), Unsubscribing(database: database))
         let outbox: Outbox = parts.outbox
+        let isMailOff: Bool = MailSettings(parts.configuration) == nil
         var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
         book.installedStart(at: "/notifier/installed", leadingTo: "/")
-        book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) { try await HomePage(for: $0, database, pages.catalogue) }
+        book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) {
+            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff)
+        }
         // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
         book.page("/notifier/children", .seeHome, about: .oneself, inputs: HomePage.askedDay) {
-            try await HomePage(for: $0, database, pages.catalogue)
+            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff)
         }
         book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/family-changes", .seeHome, about: .oneself) { try await FamilyChangesPage(for: $0, database, pages.catalogue) }
@@ -45,13 +50,13 @@ struct NotifierRoutes {
         book.page("/notifier/schools/{school}/year-change/line", .changeYear, about: .school(parameter: "school")) {
             try await YearChangeLine(for: $0, database)
         }
-        let isMailOff: Bool = MailSettings(parts.configuration) == nil
-        book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved) {
-            var page: LettersPage = try await LettersPage(for: $0, database)
+        let first: Input<Bool> = FirstQuestions.isAsked
+        book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved.and(first, FirstQuestions.returnPath)) {
+            var page: LettersPage = try await LettersPage(for: $0, database, askingBy: $0.isAsked(first) ? offered.all : nil)
             page.isMailOff = isMailOff
             return page
         }
-        book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.inputs) { try await letters.choose($0) }
+        book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.described) { try await letters.choose($0) }
         book.page("/notifier/letters/next", .chooseAlerts, about: .oneself, inputs: LetterPage.query) {
             try await LetterPage(nextFor: $0, database, pages.catalogue)
         }
@@ -79,8 +84,6 @@ struct NotifierRoutes {
         HelpRoutes.add(to: &book)
         MessageRoutes(database: database, copies: copies).add(to: &book)
         AppealRoutes(database: database, copies: copies).add(to: &book)
-        let (push, gateway) = (PushService(parts.configuration), Gateway(parts.configuration))
-        let offered = OfferedChannels(push, gateway)
         ApplicationRoutes(database: database, offered: offered).add(to: &book)
         let (choosing, devices) = (ChooseAlerts(database: database, channels: offered.all), ChooseDevices(database: database, push: push))
         book.page("/notifier/subscription", .readMessages, about: .oneself, inputs: SubscriptionPage.saved) {
