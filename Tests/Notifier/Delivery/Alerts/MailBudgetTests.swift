@@ -2,6 +2,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Service
 import Support
 import Testing
 

@@ -262,7 +262,7 @@ import Web
         expectEqual(words.line(holidays).unbound.replacing("\u{2060}", with: ""), "Дополнительные каникулы 20–23 ноября")
     }
 
-    @Test("a question leads when it closes before the next letter, and what lies ahead is in the order of days") func timing() async throws {
+    @Test("a question leads if it closes before the next letter, and plans are in the order of days") func timing() async throws {
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let question: OpenMatter = OpenMatter(
             kind: .question, headline: "Музей", link: Matter.Link(title: "", path: "/"), since: week.at(0, 12), due: week.at(5, 0))
