@@ -24,30 +24,3 @@ public struct RetentionTerm: Sendable {
         reader.int(forKey: ConfigKey(setting.key)).flatMap { $0 > 0 ? $0 : nil }
     }
 }
-
-/// Deletes many rows in short transactions, so that no lock is held long and a standby keeps up.
-public struct BatchDeletion: Sendable {
-    /// One round ends after so many batches; the next round goes on.
-    private static let maximumBatches = 1000
-    private static let pause = Duration.milliseconds(50)
-
-    private let size: Int
-
-    /// - Parameter size: rows in one batch.
-    public init(size: Int = 1000) { self.size = size }
-
-    /// Repeats `batch` until it finds fewer rows than it may take.
-    ///
-    /// - Parameter batch: deletes at most the given number of rows, skipping locked ones, and returns how many.
-    /// - Returns: how many rows were deleted.
-    public func run(_ batch: (Int) async throws -> Int) async throws -> Int {
-        var total = 0
-        for _ in 0..<Self.maximumBatches {
-            let deleted = try await batch(size)
-            total += deleted
-            if deleted < size { break }
-            try await Task.sleep(for: Self.pause)
-        }
-        return total
-    }
-}

@@ -42,6 +42,14 @@ public final class Round: Sendable {
         }
     }
 
+    /// Does one clean-up, which commits its own batches and whose changes are not counted.
+    public func cleanUp(_ name: String, _ work: () async throws -> Void) async throws {
+        try await attempt(name) {
+            try await work()
+            return 0
+        }
+    }
+
     /// Does the items one after another, each under the name «`kind` `id`».
     public func each<Item>(_ kind: String, of items: [Item], id: (Item) -> UUID, _ work: (Item) async throws -> Int) async throws {
         for item in items { try await attempt("\(kind) \(id(item).text)") { try await work(item) } }

@@ -23,12 +23,12 @@ struct SweepGateRecords: ScheduledJob {
 
     let context: JobContext
     var pause: Duration { .seconds(600) }
-    private let batches: BatchDeletion
+    private let batches: Batches
     private let rawReadingDays: Int?
     private let readingDays: Int?
     private let passageDays: Int?
 
-    init(_ parts: Parts, batches: BatchDeletion = BatchDeletion()) {
+    init(_ parts: Parts, batches: Batches = Batches()) {
         context = JobContext(parts)
         self.batches = batches
         rawReadingDays = Self.rawReadings.days(in: parts.configuration)
@@ -56,13 +56,7 @@ struct SweepGateRecords: ScheduledJob {
     }
 
     private func sweepRawReadings(before cutoff: Date) async throws -> Int {
-        try await batches.run { limit in
-            try await database.execute(
-                """
-                delete from raw_reading where id in (
-                    select id from raw_reading where received_at < \(cutoff) order by received_at limit \(limit) for update skip locked)
-                """)
-        }
+        try await batches.delete(from: "raw_reading", where: "received_at < \(cutoff)", orderedBy: "received_at", in: database)
     }
 
     private func sweepReadings(before cutoff: Date) async throws -> Int {
@@ -77,14 +71,8 @@ struct SweepGateRecords: ScheduledJob {
         var count = 0
         let firstKept = try await database.read { try Directory.zone(of: school, in: $0) }.day(of: now) - days
         for table in tables {
-            count += try await batches.run { limit in
-                try await database.execute(
-                    """
-                    delete from \(unescaped: table) where ctid = any(array(
-                        select ctid from \(unescaped: table) where school_id = \(school) and day < \(firstKept)
-                        order by day limit \(limit) for update skip locked))
-                    """)
-            }
+            count += try await batches.delete(
+                from: "\(unescaped: table)", where: "school_id = \(school) and day < \(firstKept)", orderedBy: "day", in: database)
         }
         return count
     }

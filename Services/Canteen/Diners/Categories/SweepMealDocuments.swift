@@ -31,19 +31,19 @@ struct SweepMealDocuments: ScheduledJob {
         guard let days else { return 0 }
         // The term is far longer than the difference between two schools' clocks.
         let oldest = SchoolZone.moscow.day(of: now) - days
-        let documents = try await BatchDeletion().run { limit in
+        let documents = try await Batches().run { limit in
             try await database.transaction { try delete(before: oldest, limit: limit, in: $0) }
         }
         // A dash still says that the day was struck out, which corrections go by.
         let month = SheetMonth(of: oldest).first
-        let closed = try await database.execute(
-            """
-            update compensated_day set document = '', reason = case when reason = '' then '' else '—' end
-            where month < \(month) and (document <> '' or reason not in ('', '—'))
-            """)
-        let struck = try await database.execute("update struck_day set reason = '—' where day < \(month) and reason <> '—'")
-        let corrected = try await database.execute(
-            "update corrected_day set document = '', reason = '—' where month < \(month) and reason not in ('', '—')")
+        let closed: Int = try await Batches().update(
+            "compensated_day", set: "document = '', reason = case when reason = '' then '' else '—' end",
+            where: "month < \(month) and (document <> '' or reason not in ('', '—'))", orderedBy: "month", in: database)
+        let struck: Int = try await Batches().update(
+            "struck_day", set: "reason = '—'", where: "day < \(month) and reason <> '—'", orderedBy: "day", in: database)
+        let corrected: Int = try await Batches().update(
+            "corrected_day", set: "document = '', reason = '—'", where: "month < \(month) and reason not in ('', '—')", orderedBy: "month",
+            in: database)
         return documents + closed + struck + corrected
     }
 

@@ -18,10 +18,10 @@ struct SweepNotices: ScheduledJob {
 
     let context: JobContext
     var pause: Duration { .seconds(600) }
-    private let batches: BatchDeletion
+    private let batches: Batches
     private let days: Int?
 
-    init(_ parts: Parts, batches: BatchDeletion = BatchDeletion()) {
+    init(_ parts: Parts, batches: Batches = Batches()) {
         context = JobContext(parts)
         self.batches = batches
         days = Self.term.days(in: parts.configuration)

@@ -12,7 +12,7 @@ import Testing
     let gate = GateOfTests()
 
     private func sweeper(_ settings: [String: String] = [:], batch: Int = 1000) async throws -> SweepGateRecords {
-        SweepGateRecords(try await AccessService.parts(database: gate.database, settings: settings), batches: BatchDeletion(size: batch))
+        SweepGateRecords(try await AccessService.parts(database: gate.database, settings: settings), batches: Batches(size: batch))
     }
 
     /// How many raw readings, readings and passages there are.

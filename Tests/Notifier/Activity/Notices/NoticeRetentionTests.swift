@@ -18,7 +18,7 @@ import Testing
     private func sweeper(days: Int?, batch: Int = 1000) async throws -> SweepNotices {
         let settings = days.map { ["retention.noticeDays": "\($0)"] } ?? [:]
         return SweepNotices(
-            try await NotifierService.parts(database: school.database, settings: settings), batches: BatchDeletion(size: batch))
+            try await NotifierService.parts(database: school.database, settings: settings), batches: Batches(size: batch))
     }
 
     private func mark(_ value: String) -> Notice.Facts { .mark(Notice.Mark(subject: "Алгебра", value: value)) }
