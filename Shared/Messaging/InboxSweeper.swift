@@ -14,23 +14,11 @@ public struct InboxSweeper: Sendable {
     /// - Returns: how many messages were forgotten.
     @discardableResult
     public func sweep(slice: Int = 5000) async throws -> Int {
-        var count = 0
-        while true {
-            let some = try await database.execute(
-                """
-                delete from inbox where ctid in (
-                    select ctid from inbox where seen_at < now() - make_interval(days => \(Int32(Self.keptDays))) limit \(slice))
-                """)
-            count += some
-            if some < slice { break }
-        }
-        try await database.execute("delete from attempted where last_at < now() - interval '7 days'")
-        try await database.execute(
-            """
-            delete from republished where run_id in (
-                select run_id from republished group by run_id
-                having min(seen_at) < now() - make_interval(days => \(Int32(Self.keptDays))))
-            """)
+        let batches: Batches = Batches(size: slice)
+        let isOld: SQL = "seen_at < now() - make_interval(days => \(Int32(Self.keptDays)))"
+        let count: Int = try await batches.delete(from: "inbox", where: isOld, in: database)
+        try await batches.delete(from: "attempted", where: "last_at < now() - interval '7 days'", in: database)
+        try await RepublishedNames.sweep(runsWhere: isOld, batches, in: database)
         return count
     }
 }

@@ -166,7 +166,7 @@ public struct Republication: Sendable {
         let subscription = hearing.subscriptions.first { $0.name == closed.event }
         try subscription?.endUnnamed?(closed.run, transaction)
         try subscription?.dropForgotten(before: marker.epoch, in: transaction)
-        try transaction.execute("delete from republished where run_id = \(closed.run) and queue = \(key)")
+        try RepublishedNames.discard(run: closed.run, queue: key, in: transaction)
     }
 }
 

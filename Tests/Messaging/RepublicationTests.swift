@@ -29,6 +29,23 @@ import Testing
         }
     }
 
+    @Test("a large run deletes one batch of its names when it closes, and the sweeper deletes the rest") func large() async throws {
+        let school = try School()
+        let finished: UUID = .v7()
+        let running: UUID = .v7()
+        try await school.database.execute(
+            """
+            insert into republished (run_id, queue, aggregate_id)
+            select \(finished), 'q', gen_random_uuid() from generate_series(1, \(RepublishedNames.deletedAtOnce + 25))
+            union all values (\(finished), 'other', gen_random_uuid()), (\(running), 'q', gen_random_uuid())
+            """)
+        try await school.database.transaction { try RepublishedNames.discard(run: finished, queue: "q", in: $0) }
+        try await expectEqual(school.count("select count(*) from republished where isfinite(seen_at)"), 27)
+        try await InboxSweeper(school.database).sweep(slice: 10)
+        try await expectEqual(school.count("select count(*) from republished where run_id = \(finished) and queue = 'q'"), 0)
+        try await expectEqual(school.count("select count(*) from republished"), 2)
+    }
+
     @Test("what is brought in as history is heard by all, marked as said again, and belongs to no run") func history() async throws {
         let school = try School()
         try await school.run([bells()]) {

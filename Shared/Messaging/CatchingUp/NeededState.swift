@@ -127,7 +127,8 @@ public struct NeededState: Sendable {
             try subscription.endUnnamed?(row.run, transaction)
             try subscription.dropForgotten(before: row.epoch, in: transaction)
         }
-        try transaction.pipeline(["delete \(applied)", "update needed_state set done_at = now() where \(isThis)"])
+        try RepublishedNames.discard(run: row.run, queue: key, in: transaction)
+        try transaction.execute("update needed_state set done_at = now() where \(isThis)")
         return (row.sent, missing)
     }
 }
