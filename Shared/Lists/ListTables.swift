@@ -25,8 +25,9 @@ public struct DeleteOldLists: ScheduledJob {
     public func round(at now: Date) async throws -> Int {
         let end = now - ImportEndpoint.usualLife
         try await DeferredResponses(database).deleteOld()
-        _ = try await database.execute("delete from list_loading where seen_at < \(end)")
-        return try await database.execute(
-            "delete from brought_list where brought_at < \(end) and (kept_until is null or kept_until < \(now))")
+        try await Batches().delete(from: "list_loading", where: "seen_at < \(end)", in: database)
+        return try await Batches(size: 100).delete(
+            from: "brought_list", where: "brought_at < \(end) and (kept_until is null or kept_until < \(now))", orderedBy: "brought_at",
+            in: database)
     }
 }

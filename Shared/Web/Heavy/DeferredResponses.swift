@@ -35,7 +35,7 @@ public struct DeferredResponses: Sendable {
 
     /// Deletes the responses that are older than an hour, since they may name people.
     public func deleteOld() async throws {
-        try await database.execute("delete from web_deferred_response where seen_at < now() - interval '1 hour'")
+        try await Batches(size: 100).delete(from: "web_deferred_response", where: "seen_at < now() - interval '1 hour'", in: database)
     }
 
     /// Records that a request will be answered later, and returns the identifier of its response.
