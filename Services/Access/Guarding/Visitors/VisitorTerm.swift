@@ -38,7 +38,7 @@ struct EraseVisitors: ScheduledJob {
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let outbox = outbox
             let today = school.zone.day(of: now)
-            return try await database.transaction { tx -> Int in
+            let (ended, days): (Int, Int) = try await database.transaction { tx in
                 let over = try tx.rows(
                     """
                     update visit set is_forgotten = true, version = version + 1
@@ -46,10 +46,12 @@ struct EraseVisitors: ScheduledJob {
                     """, as: UUID.self)
                 // Whoever was told of them forgets their names.
                 try outbox.publish(try Visitor.visits(over, in: tx), in: tx)
-                let days = try VisitorTerm.days(of: school.id, in: tx)
-                let forgotten = try tx.execute("delete from visitor where school_id = \(school.id) and until_on < \(today - days)")
-                return over.count + forgotten
+                return (over.count, try VisitorTerm.days(of: school.id, in: tx))
             }
+            // A shortened period makes years of visitors due at once, and their visits go with them.
+            let forgotten: Int = try await Batches(size: 100).delete(
+                from: "visitor", where: "school_id = \(school.id) and until_on < \(today - days)", orderedBy: "until_on", in: database)
+            return ended + forgotten
         }
     }
 }

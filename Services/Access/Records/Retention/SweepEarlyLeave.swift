@@ -26,13 +26,18 @@ struct SweepEarlyLeave: ScheduledJob {
     func round(at now: Date) async throws -> Int {
         // Every term is longer than the difference between two schools' clocks.
         let today = SchoolZone.moscow.day(of: now)
-        var count = try await database.execute("delete from class_hours where day < \(today - Self.copyDays)")
-        count += try await database.execute("delete from noted_absence where until_on < \(today - Self.copyDays)")
-        count += try await database.execute("delete from trip_place where until_on < \(today - Self.copyDays)")
-        count += try await database.execute("delete from noted_pickup where day < \(today - Self.copyDays)")
-        count += try await database.execute("delete from noted_attendance where day < \(today - WhenHoursChange.attendanceDays)")
-        count += try await database.execute("delete from presence_report where day < \(today - WhenHoursChange.attendanceDays)")
-        if let permissionDays { count += try await database.execute("delete from leave_permission where day < \(today - permissionDays)") }
+        var terms: [(table: SQL, column: SQL, days: Int)] = [
+            ("class_hours", "day", Self.copyDays), ("noted_absence", "until_on", Self.copyDays), ("trip_place", "until_on", Self.copyDays),
+            ("noted_pickup", "day", Self.copyDays), ("noted_attendance", "day", WhenHoursChange.attendanceDays),
+            ("presence_report", "day", WhenHoursChange.attendanceDays),
+        ]
+        if let permissionDays { terms.append(("leave_permission", "day", permissionDays)) }
+        // The people of a report go first, or one batch of reports would cascade to all of them.
+        try await Batches().delete(from: "noted_presence", where: "day < \(today - WhenHoursChange.attendanceDays)", in: database)
+        var count: Int = 0
+        for (table, column, days) in terms {
+            count += try await Batches().delete(from: table, where: "\(column) < \(today - days)", in: database)
+        }
         return count
     }
 }

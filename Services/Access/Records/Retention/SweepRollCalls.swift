@@ -34,6 +34,13 @@ struct SweepRollCalls: ScheduledJob {
             }
         }
         guard let days else { return 0 }
-        return try await database.execute("delete from roll_call_start where began_at < \(now - Double(days) * 86_400)")
+        let isOld: SQL = "began_at < \(now - Double(days) * 86_400)"
+        // The lists go first, or one batch of starts would cascade to all pupils of many schools.
+        let lists: [SQL] = ["roll_call_tick", "roll_call_expected", "roll_call_sighted"]
+        for table in lists {
+            try await Batches().delete(
+                from: table, where: "(school_id, start_id) in (select school_id, id from roll_call_start where \(isOld))", in: database)
+        }
+        return try await Batches().delete(from: "roll_call_start", where: isOld, orderedBy: "began_at", in: database)
     }
 }

@@ -13,6 +13,7 @@ struct SweepWaitingCards: ScheduledJob {
 
     /// - Returns: how many lines were deleted.
     func round(at now: Date) async throws -> Int {
-        try await database.execute("delete from waiting_card where arrived_at < \(now - Self.days * 86_400)")
+        try await Batches().delete(
+            from: "waiting_card", where: "arrived_at < \(now - Self.days * 86_400)", orderedBy: "arrived_at", in: database)
     }
 }

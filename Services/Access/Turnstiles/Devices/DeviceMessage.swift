@@ -97,15 +97,18 @@ struct DeviceMessage: Sendable, Equatable {
     }
 
     /// Deletes what newer messages have replaced or what is past its term, and empties old texts.
-    static func sweep(at now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute(
-            """
-            delete from device_message where id in (
+    static func sweep(at now: Date, in database: Database) async throws {
+        let isReplaced: SQL = """
+            id in (
                 select id from (
-                    select id, received_at, row_number() over (partition by device_id, kind, fault order by received_at desc, id desc) as place
+                    select id, received_at,
+                        row_number() over (partition by device_id, kind, fault order by received_at desc, id desc) as place
                     from device_message
                 ) numbered where place > \(mostOfOneSort) or (place > 1 and received_at < \(now - term)))
-            """)
-        try transaction.execute("update device_message set body = '' where body <> '' and received_at < \(now - bodyTerm)")
+            """
+        // The batches are large, because each numbers the whole table.
+        let batches: Batches = Batches(size: 5000)
+        try await batches.delete(from: "device_message", where: isReplaced, in: database)
+        try await batches.update("device_message", set: "body = ''", where: "body <> '' and received_at < \(now - bodyTerm)", in: database)
     }
 }

@@ -24,9 +24,11 @@ enum Silence {
         let since: Date
     }
 
-    /// Publishes a silence for each device newly silent, and returns how many.
+    /// Publishes a silence for at most `limit` devices that are newly silent, and returns how many.
     /// One never heard is still being installed.
-    static func begin(at now: Date, of devices: ItemFilter = .all, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    static func begin(
+        at now: Date, of devices: ItemFilter = .all, limit: Int = Batches.defaultSize, in transaction: borrowing Transaction, outbox: Outbox
+    ) throws -> Int {
         let quiet = try transaction.records(
             """
             select id, school_id, settings, since from (select *, \(DeviceHealth.heard) as since from device where not ended) d
@@ -45,7 +47,7 @@ enum Silence {
             silent += devices.filter { expected.contains($0.device) }
         }
         guard !silent.isEmpty else { return 0 }
-        silent.sort { $0.device < $1.device }
+        silent = Array(silent.sorted { $0.device < $1.device }.prefix(limit))
         let begun = try transaction.rows(
             """
             insert into device_silence as known (device_id, id, since)
@@ -56,14 +58,17 @@ enum Silence {
         return try publish(begun, in: transaction, outbox: outbox)
     }
 
-    /// Ends the silences of devices that have spoken or left service; gives how many.
-    static func end(of devices: ItemFilter = .all, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    /// Ends at most `limit` silences of devices that have spoken or left service; gives how many.
+    static func end(
+        of devices: ItemFilter = .all, limit: Int = Batches.defaultSize, in transaction: borrowing Transaction, outbox: Outbox
+    ) throws -> Int {
         let ended = try transaction.rows(
             """
-            update device_silence s set ended = true, version = s.version + 1 from device
-            where device.id = s.device_id and not s.ended and (device.ended or \(DeviceHealth.heard) > s.since)
-                and \(devices.allows("device.id"))
-            returning s.id
+            update device_silence set ended = true, version = version + 1 where device_id = any(array(
+                select s.device_id from device_silence s join device on device.id = s.device_id
+                where not s.ended and (device.ended or \(DeviceHealth.heard) > s.since) and \(devices.allows("device.id"))
+                order by s.device_id limit \(limit) for no key update of s))
+            returning id
             """, as: UUID.self)
         return try publish(ended, in: transaction, outbox: outbox)
     }

@@ -16,7 +16,9 @@ struct NoticeSilentDevices: ScheduledJob {
     func round(at now: Date) async throws -> Int {
         guard now > startedAt + Self.catchingUp else { return 0 }
         return try await Round.together("device", due: "select id from device where not ended", in: database) { devices in
-            try await database.transaction { [outbox] in try Silence.begin(at: now, of: devices, in: $0, outbox: outbox) }
+            try await Batches().run { limit in
+                try await database.transaction { try Silence.begin(at: now, of: devices, limit: limit, in: $0, outbox: outbox) }
+            }
         }
     }
 }
@@ -30,9 +32,11 @@ struct ReviewDeviceMessages: ScheduledJob {
 
     func round(at now: Date) async throws -> Int {
         try await Round.run(in: database) { round in
-            try await round.step("old messages") { try DeviceMessage.sweep(at: now, in: $0) }
+            try await round.cleanUp("old messages") { try await DeviceMessage.sweep(at: now, in: database) }
             try await round.together("device", due: "select device_id from device_silence where not ended") { devices in
-                try await database.transaction { [outbox] in try Silence.end(of: devices, in: $0, outbox: outbox) }
+                try await Batches().run { limit in
+                    try await database.transaction { try Silence.end(of: devices, limit: limit, in: $0, outbox: outbox) }
+                }
             }
         }
     }

@@ -251,7 +251,9 @@ import Testing
                     try DeviceMessage.note(
                         [DeviceMessage(device: "gate-1", kind: .status, receivedAt: now - Double(second), body: body)], in: tx)
                 }
-                try DeviceMessage.sweep(at: now, in: tx)
+            }
+            try await DeviceMessage.sweep(at: now, in: school.database)
+            try await school.database.transaction { tx in
                 let kept = try DeviceMessage.last(of: gate, in: tx)
                 expect(kept.map(\.body.count) == [401, 401, 401, 401, 401, 0] && kept.last?.fault == .notJSON)
                 try DeviceMessage.forget(masha, in: tx)

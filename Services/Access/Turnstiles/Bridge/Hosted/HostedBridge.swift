@@ -38,6 +38,6 @@ struct TendBridge: ScheduledJob {
 
     func round(at now: Date) async throws -> Int {
         try await link?.readAllDevices()
-        return try await database.transaction { try StoredMemory.sweep(at: now, in: $0) }
+        return try await StoredMemory.sweep(at: now, in: database)
     }
 }

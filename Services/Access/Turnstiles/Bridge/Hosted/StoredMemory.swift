@@ -58,9 +58,10 @@ struct StoredMemory: Sendable {
     }
 
     /// Deletes the memories of devices that are retired or long silent.
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws -> Int {
-        try tx.execute(
-            "delete from controller_memory m using device d where d.id = m.device_id and (d.ended or m.changed_at < \(now - term))")
+    static func sweep(at now: Date, in database: Database) async throws -> Int {
+        try await Batches().delete(
+            from: "controller_memory", where: "changed_at < \(now - term) or device_id in (select id from device where ended)",
+            in: database)
     }
 
     /// Deletes all memories after a restore from backup, when controllers hold cards that the database does not know.

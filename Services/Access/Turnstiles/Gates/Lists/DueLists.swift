@@ -16,20 +16,23 @@ enum DueLists {
             """
         let found = try await database.rows("\(due) union all (select null::uuid from list_change limit 1)", as: UUID?.self)
         guard found.contains(nil) else { return found.compactMap(\.self) }
-        try await database.transaction { tx in
-            _ = try tx.execute(
+        try await Batches().run { limit in
+            try await database.rows(
                 """
-                with taken as (delete from list_change returning school_id, card_id),
+                with taken as (\(SQL.deleteBatch(from: "list_change", where: "true", limit: limit)) returning school_id, card_id),
                 concerned as (
                     select school_id from taken
                     union select school_id from list_user where card_id = any(array(select card_id from taken))
                     union select p.school_id from \(Directory.peopleOfSchools) p
-                    where p.person_id = any(array(select person_id from card where id = any(array(select card_id from taken)))))
-                insert into list_school (school_id, review_at)
-                select school_id, 'epoch'::timestamptz from concerned c
-                where exists (select from device d where d.school_id = c.school_id) order by school_id
-                on conflict (school_id) do update set review_at = excluded.review_at
-                """)
+                    where p.person_id = any(array(select person_id from card where id = any(array(select card_id from taken))))),
+                noted as (
+                    insert into list_school (school_id, review_at)
+                    select school_id, 'epoch'::timestamptz from concerned c
+                    where exists (select from device d where d.school_id = c.school_id) order by school_id
+                    on conflict (school_id) do update set review_at = excluded.review_at)
+                select count(*) from taken
+                """, as: Int.self
+            ).first ?? 0
         }
         return try await database.rows(due, as: UUID.self)
     }
