@@ -17,12 +17,12 @@ struct WarnOfEndingDocuments: ScheduledJob {
 
     /// - Returns: how many warnings were published.
     func round(at now: Date) async throws -> Int {
-        try await Round.together("school", due: "select distinct school_id from meal_entitlement", in: database) {
-            try await warn($0, at: now)
+        try await Round.together("school", due: "select distinct school_id from meal_entitlement", in: database) { schools in
+            try await Batches().run { try await warn(schools, limit: $0, at: now) }
         }
     }
 
-    private func warn(_ chosen: ItemFilter, at now: Date) async throws -> Int {
+    private func warn(_ chosen: ItemFilter, limit: Int, at now: Date) async throws -> Int {
         let roughly = SchoolZone.moscow.day(of: now)
         let ahead = MealEntitlement.daysOfWarning
         return try await database.transaction { [outbox] tx in
@@ -35,19 +35,23 @@ struct WarnOfEndingDocuments: ScheduledJob {
             let schools = try Directory.schools(ids, in: tx)
             let warnings = try tx.records(
                 """
-                update meal_entitlement e set warned_of = e.valid_until
-                from meal_category c, unnest(\(schools.map(\.id)), \(schools.map { $0.zone.day(of: now) })) as s (id, today)
-                where \(isDue)
-                    and c.id = e.category_id and s.id = e.school_id and c.valid_until is distinct from e.valid_until
-                    and e.valid_until - s.today between 0 and \(ahead)
-                    and exists (
-                        select from entitled held
-                        where held.person_id = e.person_id and held.entitlement_id = e.id and held.until_on = e.valid_until offset 0)
-                    and not exists (
-                        select from meal_entitlement later
-                        where later.person_id = e.person_id and later.category_id = e.category_id and not later.ended
-                            and later.valid_from = e.valid_until + 1)
-                returning e.id, e.person_id, e.school_id, c.title, e.valid_until
+                with due as materialized (
+                    select e.id, c.title
+                    from meal_entitlement e, meal_category c,
+                        unnest(\(schools.map(\.id)), \(schools.map { $0.zone.day(of: now) })) as s (id, today)
+                    where \(isDue)
+                        and c.id = e.category_id and s.id = e.school_id and c.valid_until is distinct from e.valid_until
+                        and e.valid_until - s.today between 0 and \(ahead)
+                        and exists (
+                            select from entitled held
+                            where held.person_id = e.person_id and held.entitlement_id = e.id and held.until_on = e.valid_until offset 0)
+                        and not exists (
+                            select from meal_entitlement later
+                            where later.person_id = e.person_id and later.category_id = e.category_id and not later.ended
+                                and later.valid_from = e.valid_until + 1)
+                    limit \(limit) for no key update of e skip locked)
+                update meal_entitlement e set warned_of = e.valid_until from due where e.id = due.id
+                returning e.id, e.person_id, e.school_id, due.title, e.valid_until
                 """
             ) { row in
                 try MealEntitlementEnding(
