@@ -20,19 +20,21 @@ struct Housekeeping: ScheduledJob {
             }
             let limited: SQL = "select guardian_id from guardianship where not ended and until_on is not null"
             try await round.together("guardian", due: limited) { guardians in
-                try await database.transaction { try EndRunOutGrants(now: now, chosen: guardians).run(in: $0, outbox) }
+                try await Batches().run { limit in
+                    try await database.transaction { try EndRunOutGrants(now: now, chosen: guardians, limit: limit).run(in: $0, outbox) }
+                }
                 return 0
             }
-            try await round.step("old rows") { transaction in
-                try Guessing.sweep(now: now, in: transaction)
-                try LetterToken.sweep(now: now, in: transaction)
-                try EndSessions.sweep(now: now, in: transaction)
-                try TouchVisit.sweep(now: now, in: transaction)
-                try WhoLooked.sweep(now: now, in: transaction)
-                try RoleOffer.sweep(now: now, in: transaction)
-                try Merging.sweep(now: now, in: transaction)
-                try DueYearChanges.sweep(now: now, in: transaction)
-                try ListUpload.sweep(now: now, in: transaction)
+            try await round.cleanUp("old rows") {
+                try await Guessing.sweep(now: now, in: database)
+                try await LetterToken.sweep(now: now, in: database)
+                try await EndSessions.sweep(now: now, in: database)
+                try await TouchVisit.sweep(now: now, in: database)
+                try await WhoLooked.sweep(now: now, in: database)
+                try await RoleOffer.sweep(now: now, in: database)
+                try await Merging.sweep(now: now, in: database)
+                try await DueYearChanges.sweep(now: now, in: database)
+                try await ListUpload.sweep(now: now, in: database)
             }
             try await round.attempt("deletions") { try await CarryOutDeletions(now: now).run(database, outbox) }
         }

@@ -27,7 +27,8 @@ extension ListUpload {
     }
 
     /// Deletes the uploads of earlier versions that nobody has opened within their day.
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute("delete from list_upload where uploaded_at < \(now - ImportEndpoint.usualLife)")
+    static func sweep(now: Date, in database: Database) async throws {
+        try await Batches(size: 100).delete(
+            from: "list_upload", where: "uploaded_at < \(now - ImportEndpoint.usualLife)", orderedBy: "uploaded_at", in: database)
     }
 }

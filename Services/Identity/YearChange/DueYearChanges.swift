@@ -74,13 +74,11 @@ struct DueYearChanges: ScheduledJob {
     }
 
     /// Deletes newcomers, decisions and results of changes that can be neither applied nor undone. Their orders stay.
-    static func sweep(now: Date, in tx: borrowing Transaction) throws {
+    static func sweep(now: Date, in database: Database) async throws {
         let over: SQL =
             "select id from year_change where state <> 'scheduled' and year < \(YearChange.year(on: SchoolZone.moscow.day(of: now) - 1))"
-        try tx.pipeline([
-            "delete from year_change_newcomer where change_id in (\(over))",
-            "delete from year_change_decision where change_id in (\(over))",
-            "update year_change set results = null where results is not null and id in (\(over))",
-        ])
+        try await Batches().delete(from: "year_change_newcomer", where: "change_id in (\(over))", in: database)
+        try await Batches().delete(from: "year_change_decision", where: "change_id in (\(over))", in: database)
+        try await Batches().update("year_change", set: "results = null", where: "results is not null and id in (\(over))", in: database)
     }
 }

@@ -81,7 +81,7 @@ enum LetterToken {
             "delete from letter_token where person_id = \(personID) and purpose = \(purpose.rawValue)")
     }
 
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute("delete from letter_token where expires_at < \(now)")
+    static func sweep(now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "letter_token", where: "expires_at < \(now)", in: database)
     }
 }

@@ -72,7 +72,7 @@ struct RoleOffer: Sendable {
             .roleOffered, by: given.by, school: given.school, detail: ["role": given.role.rawValue], at: given.now, in: transaction)
     }
 
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute("delete from role_offer where expires_at <= \(now)")
+    static func sweep(now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "role_offer", where: "expires_at <= \(now)", in: database)
     }
 }

@@ -187,15 +187,15 @@ enum EndSessions {
     }
 
     /// Forgets sessions that are over for longer than anybody asks about them.
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        let old = now.addingTimeInterval(-35 * 86_400)
-        try transaction.execute("delete from session where least(ended_at, expires_at) < \(old)")
-        // Of a living session only tokens young enough to come back matter; a day's worth is kept.
-        try transaction.execute(
-            "delete from renewal where used_at < \(now.addingTimeInterval(-SessionLife.family))")
-        try transaction.execute("delete from password_ticket where expires_at < \(now)")
-        try transaction.execute("delete from factor_ticket where expires_at < \(now)")
-        try transaction.execute("delete from device where seen_at < \(now.addingTimeInterval(-365 * 86_400))")
+    static func sweep(now: Date, in database: Database) async throws {
+        // Of a living session only tokens young enough to come back matter. They go first, so that sessions cascade to few of them.
+        try await Batches().delete(from: "renewal", where: "used_at < \(now - SessionLife.family)", orderedBy: "used_at", in: database)
+        try await Batches().delete(
+            from: "session", where: "least(ended_at, expires_at) < \(now - 35 * 86_400)", orderedBy: "least(ended_at, expires_at)",
+            in: database)
+        try await Batches().delete(from: "password_ticket", where: "expires_at < \(now)", in: database)
+        try await Batches().delete(from: "factor_ticket", where: "expires_at < \(now)", in: database)
+        try await Batches().delete(from: "device", where: "seen_at < \(now - 365 * 86_400)", orderedBy: "seen_at", in: database)
     }
 
     private static func end(

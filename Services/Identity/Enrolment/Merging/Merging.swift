@@ -42,9 +42,9 @@ struct Merging: Sendable, Equatable {
     }
 
     /// Forgets what could be taken back when it no longer can: it holds an old contact.
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute(
-            "update merging set trace = null where trace is not null and (undo_until < \(now) or undone_at is not null)")
+    static func sweep(now: Date, in database: Database) async throws {
+        try await Batches().update(
+            "merging", set: "trace = null", where: "trace is not null and (undo_until < \(now) or undone_at is not null)", in: database)
     }
 }
 

@@ -67,17 +67,25 @@ struct EndRunOutGrants: Sendable {
     let now: Date
     /// Which guardians.
     var chosen: ItemFilter = .all
+    /// The most grants that one run ends.
+    var limit: Int = Batches.defaultSize
 
-    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+    /// - Returns: how many grants have ended.
+    @discardableResult
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Int {
         let guardians = try transaction.rows(
             """
+            with due as materialized (
+                select g.guardian_id, g.child_id from guardianship g
+                join pupil u on u.person_id = g.child_id join school s on s.id = u.school_id
+                where not g.ended and g.until_on < (\(now) at time zone s.time_zone)::date and \(chosen.allows("g.guardian_id"))
+                limit \(limit) for no key update of g)
             update guardianship g set ended = true, ended_by = 'term', is_primary = false
-            from pupil u join school s on s.id = u.school_id
-            where u.person_id = g.child_id and not g.ended and g.until_on < (\(now) at time zone s.time_zone)::date
-                and \(chosen.allows("g.guardian_id"))
+            from due where (g.guardian_id, g.child_id) = (due.guardian_id, due.child_id)
             returning g.guardian_id
             """, as: UUID.self)
         try RightsOf.changed(Set(guardians), in: transaction, outbox)
+        return guardians.count
     }
 }
 

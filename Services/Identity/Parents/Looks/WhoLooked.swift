@@ -49,9 +49,9 @@ struct WhoLooked: Sendable {
         try transaction.first("select min(day_on) from look where child_id = \(child)", as: Day?.self) ?? nil
     }
 
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
+    static func sweep(now: Date, in database: Database) async throws {
         let last = SchoolZone.moscow.day(of: now) - keptDays
-        try transaction.execute("delete from look where day_on < \(last)")
+        try await Batches().delete(from: "look", where: "day_on < \(last)", orderedBy: "day_on", in: database)
     }
 }
 

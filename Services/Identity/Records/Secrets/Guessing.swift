@@ -217,8 +217,8 @@ enum Guessing {
     }
 
     /// Removes windows that are over.
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute("delete from guess where window_ends_at < \(now)")
+    static func sweep(now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "guess", where: "window_ends_at < \(now)", orderedBy: "window_ends_at", in: database)
     }
 
     /// What attempts in a window mean: pure, so that the boundary can be tested.

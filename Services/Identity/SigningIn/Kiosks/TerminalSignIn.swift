@@ -67,8 +67,8 @@ struct TouchVisit: Sendable {
     let now: Date
 
     /// Forgets visits that are long over.
-    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute("delete from terminal_visit where touched_at < \(now.addingTimeInterval(-35 * 86_400))")
+    static func sweep(now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "terminal_visit", where: "touched_at < \(now - 35 * 86_400)", in: database)
     }
 
     /// - Returns: whether the visit goes on.

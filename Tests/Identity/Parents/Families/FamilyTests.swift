@@ -185,7 +185,7 @@ extension School {
         try await expectEqual(seen(last), 0)
         let outbox = school.outbox
         func sweep(_ moment: Date) async throws {
-            try await school.database.transaction { try EndRunOutGrants(now: moment).run(in: $0, outbox) }
+            _ = try await school.database.transaction { try EndRunOutGrants(now: moment).run(in: $0, outbox) }
         }
         try await school.forget()
         try await sweep(last.addingTimeInterval(-1))

@@ -79,7 +79,7 @@ import Testing
             case 6:
                 now = now.addingTimeInterval(Double(1 + dice.below(3)) * 86_400)
             default:
-                try await database.transaction { try EndRunOutGrants(now: moment).run(in: $0, outbox) }
+                _ = try await database.transaction { try EndRunOutGrants(now: moment).run(in: $0, outbox) }
             }
             let day = SchoolZone.moscow.day(of: now)
             let answers = try await database.read { transaction -> [[UUID]: [Decision]] in

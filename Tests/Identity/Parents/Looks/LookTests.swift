@@ -39,7 +39,7 @@ import Testing
         #expect(looks[1].firstAt == noon.addingTimeInterval(-600) && looks[1].lastAt == noon.addingTimeInterval(3000))
         #expect(looks[1].roles == [.classTeacher, .subjectTeacher] && looks[2].roles == [])
         let late = noon.addingTimeInterval(Double(WhoLooked.keptDays + 1) * 86_400)
-        try await school.database.transaction { try WhoLooked.sweep(now: late, in: $0) }
+        try await WhoLooked.sweep(now: late, in: school.database)
         let left = try await school.database.read { try WhoLooked(childID: anna, days: days).read(in: $0) }
         #expect(left.map(\.day.iso) == ["2026-11-19"])
     }
