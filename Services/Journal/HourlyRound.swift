@@ -23,8 +23,8 @@ struct HourlyRound: ScheduledJob {
             for school in try await database.rows("select distinct school_id from study_group where told_version < version", as: UUID.self) {
                 try await round.step("school \(school.text)") { _ = try GroupStates.tell(of: school, in: $0, outbox: outbox) }
             }
-            try await round.step("old presses") { try LessonPress.sweep(at: now, in: $0) }
-            try await round.step("old exit alarms") { try ExitAlarms.sweep(at: now, in: $0) }
+            try await round.cleanUp("old presses") { try await LessonPress.sweep(at: now, in: database) }
+            try await round.cleanUp("old exit alarms") { try await ExitAlarms.sweep(at: now, in: database) }
         }
     }
 

@@ -28,18 +28,24 @@ struct RegionStanding: Sendable, Equatable {
     }
 
     /// Ranks a grade's pupils across all schools by their stored sums of marks, and stores the ranks.
-    static func rank(grade: Int, in transaction: borrowing Transaction) throws {
+    ///
+    /// - Returns: how many ranks have changed, at most `limit`.
+    @discardableResult
+    static func rank(grade: Int, limit: Int = Batches.defaultSize, in transaction: borrowing Transaction) throws -> Int {
         try lock(in: transaction)
         // Division of doubles rounds correctly, so equal fractions share a place, and those of a term's size never collide.
-        try transaction.execute(
+        return try transaction.execute(
             """
-            update term_standing own set better = ranked.better, among = ranked.among, has_other_schools = ranked.has_other_schools
-            from (
-                select person_id, week, rank() over (peers order by marks::float8 / weights desc) - 1 as better,
-                    count(*) over peers as among, min(school_id::text) over peers <> max(school_id::text) over peers as has_other_schools
-                from term_standing where grade = \(grade) window peers as (partition by week)) ranked
-            where own.grade = \(grade) and (own.person_id, own.week) = (ranked.person_id, ranked.week)
-                and (own.better, own.among, own.has_other_schools) is distinct from (ranked.better, ranked.among, ranked.has_other_schools)
+            with changed as materialized (
+                select * from (
+                    select person_id, week, better, among, has_other_schools,
+                        rank() over (peers order by marks::float8 / weights desc) - 1 as new_better, count(*) over peers as new_among,
+                        min(school_id::text) over peers <> max(school_id::text) over peers as new_has_other_schools
+                    from term_standing where grade = \(grade) window peers as (partition by week)) ranked
+                where (better, among, has_other_schools) is distinct from (new_better, new_among, new_has_other_schools)
+                limit \(limit))
+            update term_standing own set better = new_better, among = new_among, has_other_schools = new_has_other_schools
+            from changed where (own.person_id, own.week) = (changed.person_id, changed.week)
             """)
     }
 
@@ -96,7 +102,12 @@ package struct StandingRound: ScheduledJob {
                 try await database.transaction { try CountStandings(school: school).run(at: now, in: $0) }
             }
             for grade in try await database.rows("select distinct grade from term_standing", as: Int.self) {
-                try await round.step("grade \(grade)") { try RegionStanding.rank(grade: grade, in: $0) }
+                try await round.cleanUp("grade \(grade)") {
+                    // The batches are large, because each ranks the whole grade.
+                    try await Batches(size: 5000).run { limit in
+                        try await database.transaction { try RegionStanding.rank(grade: grade, limit: limit, in: $0) }
+                    }
+                }
             }
         }
     }

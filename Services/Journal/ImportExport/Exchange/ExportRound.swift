@@ -27,8 +27,9 @@ struct ExportRound: ScheduledJob {
     /// Deletes expired exports, builds the waiting ones, and returns how many were deleted or built.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        let deleted = try await database.execute(
-            "delete from school_export where coalesce(made_at, asked_at) <= \(now - SchoolExport.life)")
+        // The batches are small, because the pieces of an export's files go with it.
+        let deleted: Int = try await Batches(size: 10).delete(
+            from: "school_export", where: "coalesce(made_at, asked_at) <= \(now - SchoolExport.life)", in: database)
         let began = ContinuousClock.now
         let waiting = try await database.rows(
             "select id from school_export where \(Self.isWaiting) order by attempts, asked_at", as: UUID.self)

@@ -94,8 +94,8 @@ package struct LessonPress: Sendable {
         try tx.executeLater("update lesson_press set undone = true where lesson_id = \(lesson) and step = any(\(steps))")
     }
 
-    package static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute("delete from lesson_press where pressed_at < \(now - life)")
+    package static func sweep(at now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "lesson_press", where: "pressed_at < \(now - life)", orderedBy: "pressed_at", in: database)
     }
 }
 

@@ -20,12 +20,18 @@ package struct ReminderRound: ScheduledJob {
     @discardableResult
     package func round(at now: Date) async throws -> Int {
         // The notes go before anything is counted: a change that commits later leaves its own.
-        try await database.execute(
-            """
-            with noted as (delete from stale_reminder where id in (select id from stale_reminder for update skip locked) returning reminder_id)
-            update gradebook_reminder set checks_at = \(now) where id = any(array(
-                select id from gradebook_reminder where id = any(array(select reminder_id from noted)) and not ended order by id for update))
-            """)
+        try await Batches().run { limit in
+            try await database.rows(
+                """
+                with noted as (\(SQL.deleteBatch(from: "stale_reminder", where: "true", limit: limit)) returning reminder_id),
+                due as (
+                    update gradebook_reminder set checks_at = \(now) where id = any(array(
+                        select id from gradebook_reminder where id = any(array(select reminder_id from noted)) and not ended
+                        order by id for update)))
+                select count(*) from noted
+                """, as: Int.self
+            ).first ?? 0
+        }
         let periods = try await database.rows(
             "select distinct school_id, year, part from gradebook_reminder where not ended and checks_at <= \(now)", as: UUID.self,
             Int.self,

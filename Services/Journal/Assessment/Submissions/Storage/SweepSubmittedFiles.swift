@@ -28,18 +28,8 @@ package struct SweepSubmittedFiles: ScheduledJob {
 
     private func sweep(_ school: UUID, at now: Date) async throws -> Int {
         let expired: [UUID] = try await database.read { try Self.expiredTasks(at: school, now, in: $0) }
-        let deletion: SQL = """
-            delete from submission_file where id in (
-                select id from submission_file
-                where school_id = \(school) and (task_id = any(\(expired)) or not is_kept and changed_at < \(now - Self.day))
-                limit \(Self.batch) for update skip locked)
-            """
-        var total: Int = 0
-        var deleted: Int = Self.batch
-        while deleted == Self.batch {
-            deleted = try await database.transaction { try $0.execute(deletion) }
-            total += deleted
-        }
+        let isDue: SQL = "school_id = \(school) and (task_id = any(\(expired)) or not is_kept and changed_at < \(now - Self.day))"
+        let total: Int = try await Batches(size: Self.batch).delete(from: "submission_file", where: isDue, in: database)
         try await Self.measure(school, database)
         return total
     }

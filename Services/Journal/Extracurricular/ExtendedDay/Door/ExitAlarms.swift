@@ -82,7 +82,8 @@ package enum ExitAlarms {
         try events(page.rows(by: "id"), in: tx)
     }
 
-    package static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute("delete from exit_alarm where day < \(SchoolZone.moscow.day(of: now) - WhenSomebodyPasses.kept)")
+    package static func sweep(at now: Date, in database: Database) async throws {
+        try await Batches().delete(
+            from: "exit_alarm", where: "day < \(SchoolZone.moscow.day(of: now) - WhenSomebodyPasses.kept)", orderedBy: "day", in: database)
     }
 }
