@@ -9,18 +9,31 @@ import Service
 /// themselves, up to a number.
 struct RollUpOrganisations: ScheduledJob {
     static let name = "organisations' balances"
+    /// How many movements one transaction takes.
+    private static let batch: Int = 5000
     let context: JobContext
     var pause = Duration.seconds(10)
 
-    func round(at now: Date) async throws -> Int { try await database.transaction { try Self.rollUp(in: $0, at: now) } }
+    /// - Returns: how many times an organisation's balance changed.
+    func round(at now: Date) async throws -> Int {
+        var changed: Int = 0
+        try await Batches(size: Self.batch).run { _ in
+            let rolled: (movements: Int, balances: Int) = try await database.transaction { try Self.rollUp(in: $0, at: now) }
+            changed += rolled.balances
+            return rolled.movements
+        }
+        return changed
+    }
 
-    /// - Returns: how many organisations' balances changed; 0 also when another copy is at it.
-    static func rollUp(in transaction: borrowing Transaction, at now: Date) throws -> Int {
+    /// Adds one batch of the waiting movements, and the new charges, to the balances.
+    ///
+    /// - Returns: how many movements it took and how many balances changed; none also when another copy is at it.
+    static func rollUp(in transaction: borrowing Transaction, at now: Date) throws -> (movements: Int, balances: Int) {
         guard
             let (mine) = try transaction.first(
                 "select pg_try_advisory_xact_lock(hashtext(current_schema() || '.organisation_balance'))", as: Bool.self),
             mine
-        else { return 0 }
+        else { return (0, 0) }
         // Read before this transaction has a number of its own, which is then higher than that of anybody who has drawn one of these.
         let look = try transaction.first(
             """
@@ -33,22 +46,25 @@ struct RollUpOrganisations: ScheduledJob {
             where before.next_after <= pg_snapshot_xmin(pg_current_snapshot())
             returning before.number, r.number
             """, as: Int64.self, Int64.self) ?? (0, 0)
-        let changed = try transaction.rows(
+        let counts: (Int, Int)? = try transaction.first(
             """
             with appended as (
-                delete from organisation_movement returning account_id, amount
+                \(SQL.deleteBatch(from: "organisation_movement", where: "true", orderedBy: "number", limit: batch))
+                returning account_id, amount
             ), written as (
                 select account_id, amount from appended
                 union all
                 select payee_id, amount from charge
                 where \(rolledNow > rolledBefore) and number > \(rolledBefore) and number <= \(rolledNow) and payee_id is not null
+            ), balances as (
+                insert into organisation_balance as b (account_id, balance, rolled_at)
+                select account_id, sum(amount)::bigint, \(now) from written group by account_id
+                on conflict (account_id) do update
+                set balance = b.balance + excluded.balance, rolled_at = excluded.rolled_at
+                returning account_id
             )
-            insert into organisation_balance as b (account_id, balance, rolled_at)
-            select account_id, sum(amount)::bigint, \(now) from written group by account_id
-            on conflict (account_id) do update
-            set balance = b.balance + excluded.balance, rolled_at = excluded.rolled_at
-            returning account_id
-            """, as: UUID.self)
+            select (select count(*) from appended), (select count(*) from balances)
+            """, as: Int.self, Int.self)
         if let (drawn, isFresh) = look, isFresh {
             // After a restore into another server what is remembered of the old one's transactions means nothing.
             try transaction.execute(
@@ -57,6 +73,6 @@ struct RollUpOrganisations: ScheduledJob {
                 where next_after is null or next_after > pg_current_xact_id()
                 """)
         }
-        return changed.count
+        return counts ?? (0, 0)
     }
 }

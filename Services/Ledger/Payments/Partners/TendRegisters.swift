@@ -8,30 +8,42 @@ struct TendRegisters: ScheduledJob {
     let context: JobContext
     var pause: Duration = .seconds(300)
 
-    func round(at now: Date) async throws -> Int { try await database.transaction { try Self.tend(in: $0, at: now) } }
+    func round(at now: Date) async throws -> Int {
+        try await Batches().run { limit in try await database.transaction { try Self.tend(in: $0, at: now, limit: limit) } }
+    }
 
-    /// - Returns: how many rows changed.
-    static func tend(in tx: borrowing Transaction, at now: Date) throws -> Int {
+    /// Changes at most `limit` rows in each statement.
+    ///
+    /// - Returns: how many rows changed; fewer than `limit` when nothing is left.
+    static func tend(in tx: borrowing Transaction, at now: Date, limit: Int = Batches.defaultSize) throws -> Int {
         try tx.lockRegisters()
         let words: Int = try tx.execute(
-            "update statement_payment set payer = null, purpose = null, words_until = null where words_until <= \(now)")
+            .updateBatch(
+                "statement_payment", set: "payer = null, purpose = null, words_until = null", where: "words_until <= \(now)",
+                orderedBy: "words_until", limit: limit))
         let digests: Int = try tx.execute(
-            """
-            update statement_payment set payer_digest = '', purpose_digest = ''
-            where (payer_digest <> '' or purpose_digest <> '') and brought_at <= \(now - PayerWords.longestLife)
-            """)
-        return try words + digests + placeLines(in: tx)
+            .updateBatch(
+                "statement_payment", set: "payer_digest = '', purpose_digest = ''",
+                where: "(payer_digest <> '' or purpose_digest <> '') and brought_at <= \(now - PayerWords.longestLife)",
+                orderedBy: "brought_at", limit: limit))
+        return try words + digests + placeLines(in: tx, limit: limit)
     }
 
     /// Gives a line without a school to its account's. If nobody has the account, it goes to the school with most
     /// lines in that register, else with most payments by that partner, else to the only school there is.
+    ///
+    /// - Parameter limit: the most lines that one statement changes; nil for all.
     @discardableResult
-    static func placeLines(in tx: borrowing Transaction) throws -> Int {
+    static func placeLines(in tx: borrowing Transaction, limit: Int? = nil) throws -> Int {
         let ofAccounts: Int = try tx.execute(
             """
-            update register_line l set school_id = m.school_id
-            from meals_account m where l.school_id is null and m.number = l.account_number
+            update register_line l set school_id = known.school_id from (
+                select o.partner_id, o.number, m.school_id from register_line o join meals_account m on m.number = o.account_number
+                where o.school_id is null limit \(limit)) known
+            where l.school_id is null and (l.partner_id, l.number) = (known.partner_id, known.number)
             """)
+        // No school is guessed while a line of a known account may be left.
+        guard ofAccounts != limit else { return ofAccounts }
         let guessed: Int = try tx.execute(
             """
             with guess as materialized (
@@ -45,8 +57,10 @@ struct TendRegisters: ScheduledJob {
                         having count(distinct school_id) = 1)) as school_id
                 from (select distinct partner_id, day from register_line where school_id is null) d
             )
-            update register_line l set school_id = g.school_id from guess g
-            where l.school_id is null and l.partner_id = g.partner_id and l.day = g.day and g.school_id is not null
+            update register_line l set school_id = guessed.school_id from (
+                select o.partner_id, o.number, g.school_id from register_line o join guess g using (partner_id, day)
+                where o.school_id is null and g.school_id is not null limit \(limit)) guessed
+            where l.school_id is null and (l.partner_id, l.number) = (guessed.partner_id, guessed.number)
             """)
         return ofAccounts + guessed
     }

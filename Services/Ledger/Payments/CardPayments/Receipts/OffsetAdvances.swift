@@ -25,11 +25,9 @@ struct OffsetAdvances: ScheduledJob {
             try await round.each("account", of: accounts) { account in
                 try await database.transaction { try CardAdvance.offset(of: account, in: $0, at: now) }
             }
-            try await database.execute(
-                """
-                update card_offset set receipt = null
-                where receipt is not null and asked_at < \(now - Self.addressWaits)
-                """)
+            try await Batches().update(
+                "card_offset", set: "receipt = null", where: "receipt is not null and asked_at < \(now - Self.addressWaits)",
+                orderedBy: "asked_at", in: database)
             let offsets: [UUID] = try await database.rows(
                 "select id from card_offset where ask_at <= \(now) order by ask_at limit 500", as: UUID.self)
             try await round.each("offset", of: offsets) { try await advance($0, at: now) }
