@@ -18,18 +18,21 @@ struct LettersOfBefore: ScheduledJob {
     /// - Returns: how many letters were taken over.
     func round(at now: Date) async throws -> Int {
         let access = access
-        return try await database.transaction { tx in
-            try Self.digests(at: now, in: tx) + Self.accessLetters(access, at: now, in: tx)
+        return try await Batches().run { limit in
+            try await database.transaction { tx in
+                try Self.digests(at: now, limit: limit, in: tx) + Self.accessLetters(access, at: now, limit: limit, in: tx)
+            }
         }
     }
 
-    private static func digests(at now: Date, in tx: borrowing Transaction) throws -> Int {
+    private static func digests(at now: Date, limit: Int, in tx: borrowing Transaction) throws -> Int {
         let letters = try tx.records(
             """
             update digest d set state = 'queued', body_text = '', body_html = '', claimed_until = null, claimed_by = null
             from (
                 select id, body_text, body_html from digest where state in ('frozen', 'sending')
-                    and (claimed_until is null or claimed_until <= \(now)) for update skip locked) as o, letter_choice l
+                    and (claimed_until is null or claimed_until <= \(now)) and person_id in (select person_id from letter_choice)
+                limit \(limit) for update skip locked) as o, letter_choice l
             where d.id = o.id and l.person_id = d.person_id
             returning d.id, d.person_id, d.email, d.subject, o.body_text, o.body_html, d.day, d.rhythm, l.unsubscribe_token
             """
@@ -43,12 +46,12 @@ struct LettersOfBefore: ScheduledJob {
         return letters.count
     }
 
-    private static func accessLetters(_ access: AccessLetters, at now: Date, in tx: borrowing Transaction) throws -> Int {
+    private static func accessLetters(_ access: AccessLetters, at now: Date, limit: Int, in tx: borrowing Transaction) throws -> Int {
         let commands = try tx.records(
             """
             delete from access_letter where id in (
                 select id from access_letter where state in ('waiting', 'sending')
-                    and (claimed_until is null or claimed_until <= \(now)) for update skip locked)
+                    and (claimed_until is null or claimed_until <= \(now)) limit \(limit) for update skip locked)
             returning id, person_id, kind, email, language, greeting, about, link, expires_at
             """
         ) { row -> SendAccessLetter? in

@@ -16,6 +16,8 @@ struct CountDownProlongations: ScheduledJob {
     private static let daysOpen = 21
     /// The earliest hour for reminders: not at night, and in time for that day's digest.
     private static let firstHour = 9
+    /// How many contracts one transaction takes. Each may plan an alert for every parent and channel.
+    private static let portion: Int = 500
 
     let context: JobContext
     var pause: Duration { .seconds(900) }
@@ -28,10 +30,18 @@ struct CountDownProlongations: ScheduledJob {
     }
 
     private func remind(of pupils: ItemFilter, at now: Date) async throws -> Int {
+        let first: Day = SchoolZone.moscow.day(of: now) - Self.daysOpen
+        let ids: [UUID] = try await database.read { try Notice.prolongations(of: pupils, since: first, in: $0) }
+        var count: Int = 0
+        for start in stride(from: 0, to: ids.count, by: Self.portion) {
+            count += try await remind(about: Array(ids[start...].prefix(Self.portion)), at: now)
+        }
+        return count
+    }
+
+    private func remind(about prolongations: [UUID], at now: Date) async throws -> Int {
         try await database.transaction { tx in
-            let waiting = try Notice.prolongations(
-                of: pupils, since: SchoolZone.moscow.day(of: now) - Self.daysOpen, in: tx)
-            guard !waiting.isEmpty else { return 0 }
+            let waiting: [Notice] = try Notice.these(prolongations, in: tx).filter { !$0.isEnded }
             let zones = Dictionary(
                 try Directory.schools(Array(Set(waiting.compactMap(\.schoolID))), in: tx).map { ($0.id, $0.zone) },
                 uniquingKeysWith: { first, _ in first })
@@ -77,13 +87,12 @@ struct CountDownProlongations: ScheduledJob {
 }
 
 extension Notice {
-    /// The notices of prolonged contracts since a day, without their reminders.
-    fileprivate static func prolongations(of pupils: ItemFilter, since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
-        let ids = try transaction.rows(
+    /// The identifiers of the notices of prolonged contracts since a day, without their reminders.
+    fileprivate static func prolongations(of pupils: ItemFilter, since day: Day, in transaction: borrowing Transaction) throws -> [UUID] {
+        try transaction.rows(
             """
             select id from notice where \(StoredFacts.isProlongation) and day >= \(day) and not ended and \(pupils.allows("child_id"))
             order by id
             """, as: UUID.self)
-        return try these(ids, in: transaction)
     }
 }

@@ -35,16 +35,21 @@ enum DueLetters {
     }
 
     /// Leaves one pending check per recipient, since without a mail server the rows would pile up.
-    static func sweep(in tx: borrowing Transaction) throws {
-        try tx.execute(
+    ///
+    /// - Returns: how many checks it has merged, at most `limit`.
+    @discardableResult
+    static func sweep(limit: Int = Batches.defaultSize, in tx: borrowing Transaction) throws -> Int {
+        try tx.first(
             """
             with repeated as (
-                delete from digest_due where id in (
-                    select id from digest_due where quiet_until = 'epoch' and person_id in (
-                        select person_id from digest_due where quiet_until = 'epoch' group by person_id having count(*) > 1)
-                    for update skip locked)
-                returning person_id)
-            insert into digest_due (person_id) select distinct person_id from repeated
-            """)
+                delete from digest_due where id = any(array(
+                    select id from digest_due d where quiet_until = 'epoch' and exists (
+                        select from digest_due other
+                        where other.person_id = d.person_id and other.id <> d.id and other.quiet_until = 'epoch')
+                    order by person_id limit \(limit) for update skip locked))
+                returning person_id),
+            merged as (insert into digest_due (person_id) select distinct person_id from repeated)
+            select count(*) from repeated
+            """, as: Int.self) ?? 0
     }
 }

@@ -38,11 +38,12 @@ enum LetterQueue {
     static func claim(
         _ kinds: [LetterKind] = LetterKind.allCases, at now: Date, by worker: UUID, limit: Int = 100, in tx: borrowing Transaction
     ) throws -> [QueuedLetter] {
+        // After a long outage of the mail server, the following claims end the rest.
         try tx.execute(
-            """
-            update letter set state = 'late', subject = '', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)
-            where state in ('waiting', 'sending') and expires_at <= \(now) and (claimed_until is null or claimed_until <= \(now))
-            """)
+            .updateBatch(
+                "letter", set: "state = 'late', subject = '', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)",
+                where: "state in ('waiting', 'sending') and expires_at <= \(now) and (claimed_until is null or claimed_until <= \(now))",
+                orderedBy: "expires_at", limit: Batches.defaultSize))
         guard !kinds.isEmpty else { return [] }
         return try tx.records(
             """
@@ -51,7 +52,7 @@ enum LetterQueue {
             where id in (
                 select id from letter where state in ('waiting', 'sending') and kind = any(\(kinds.map(\.rawValue)))
                     and urgency = any(\(kinds.map(\.urgency))) and try_after <= \(now)
-                    and (claimed_until is null or claimed_until <= \(now))
+                    and (claimed_until is null or claimed_until <= \(now)) and (expires_at <= \(now)) is not true
                 order by urgency, try_after, id limit \(limit) for update skip locked)
             returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts, return_token
             """
@@ -184,7 +185,7 @@ enum LetterQueue {
     }
 
     /// Deletes the records of e-mails that ended more than 35 days ago.
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute("delete from letter where ended_at < \(now.addingTimeInterval(-35 * 86_400))")
+    static func sweep(at now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "letter", where: "ended_at < \(now - 35 * 86_400)", orderedBy: "ended_at", in: database)
     }
 }

@@ -60,7 +60,7 @@ enum SharedAddresses {
     }
 
     /// Forgets what is older than any letter that can still be written.
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute("delete from mailed where until < \(now.addingTimeInterval(-3 * 86_400))")
+    static func sweep(at now: Date, in database: Database) async throws {
+        try await Batches().delete(from: "mailed", where: "until < \(now - 3 * 86_400)", orderedBy: "until", in: database)
     }
 }

@@ -41,20 +41,17 @@ struct Digests: Sendable {
     }
 
     /// Erases the content of letters that are too old to be read again.
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try DueLetters.sweep(in: tx)
+    static func sweep(at now: Date, in database: Database) async throws {
+        try await Batches().run { limit in try await database.transaction { try DueLetters.sweep(limit: limit, in: $0) } }
         let today = SchoolZone.moscow.day(of: now)
         // A subject names children, who are found by the content alone when they are forgotten.
-        try tx.execute(
-            """
-            update digest set content = null, subject = ''
-            where (content is not null or subject <> '') and day < \(today.adding(days: -keptDays))
-            """)
+        try await Batches().update(
+            "digest", set: "content = null, subject = ''",
+            where: "(content is not null or subject <> '') and day < \(today.adding(days: -keptDays))", orderedBy: "day", in: database)
         // Of the version before, which kept the words here.
-        try tx.execute(
-            """
-            update digest set body_html = '', body_text = ''
-            where body_html <> '' and day < \(today.adding(days: -7)) and state not in ('frozen', 'sending')
-            """)
+        try await Batches().update(
+            "digest", set: "body_html = '', body_text = ''",
+            where: "body_html <> '' and day < \(today.adding(days: -7)) and state not in ('frozen', 'sending')", orderedBy: "day",
+            in: database)
     }
 }

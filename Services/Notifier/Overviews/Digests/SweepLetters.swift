@@ -11,22 +11,18 @@ struct SweepLetters: ScheduledJob {
     var pause: Duration { .seconds(3600) }
 
     func round(at now: Date) async throws -> Int {
-        try await database.transaction { tx in
-            try Digests.sweep(at: now, in: tx)
-            try LetterQueue.sweep(at: now, in: tx)
-            try SharedAddresses.sweep(at: now, in: tx)
-            try ReturnedAddresses.sweep(at: now, in: tx)
-            // Also those that nobody sends, because there is no mail server.
-            try tx.execute(
-                """
-                delete from alert where ended_at < \(now.addingTimeInterval(-7 * 86_400)) or happened_at < \(now.addingTimeInterval(-14 * 86_400))
-                """)
-            try PingQueue.sweep(at: now, in: tx)
-            try PushDevice.sweep(in: tx)
-            try tx.execute("delete from absence_note where until_on < \(SchoolZone.moscow.day(of: now) - 30)")
-            // Of the version before.
-            try tx.execute("delete from access_letter where ended_at < \(now.addingTimeInterval(-35 * 86_400))")
-        }
+        try await Digests.sweep(at: now, in: database)
+        try await LetterQueue.sweep(at: now, in: database)
+        try await SharedAddresses.sweep(at: now, in: database)
+        try await ReturnedAddresses.sweep(at: now, in: database)
+        try await Batches().delete(from: "alert", where: "ended_at < \(now - 7 * 86_400)", orderedBy: "ended_at", in: database)
+        // Also those that nobody sends, because there is no mail server.
+        try await Batches().delete(from: "alert", where: "happened_at < \(now - 14 * 86_400)", orderedBy: "happened_at", in: database)
+        try await PingQueue.sweep(at: now, in: database)
+        try await PushDevice.sweep(in: database)
+        try await Batches().delete(from: "absence_note", where: "until_on < \(SchoolZone.moscow.day(of: now) - 30)", in: database)
+        // Of the version before.
+        try await Batches().delete(from: "access_letter", where: "ended_at < \(now - 35 * 86_400)", orderedBy: "ended_at", in: database)
         return 0
     }
 }

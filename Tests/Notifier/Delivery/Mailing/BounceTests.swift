@@ -120,9 +120,9 @@ import Testing
             try WhatIsKept.book.forget(person, in: tx)
             try expectEqual(UnclearReturn.count(in: tx), 0)
             _ = try CollectReturned.take(Data(others[1].utf8), at: now, in: tx)
-            try ReturnedAddresses.sweep(at: later, in: tx)
-            try expectEqual(UnclearReturn.count(in: tx), 0)
         }
+        try await ReturnedAddresses.sweep(at: later, in: school.database)
+        try await expectEqual(school.database.read { try UnclearReturn.count(in: $0) }, 0)
     }
 
     @Test("encoded text is read, and a warning is no failure") func encoded() throws {

@@ -89,7 +89,7 @@ extension Poll: Record {
             "update poll set answers = answers + 1, totals = \(totals)::integer[] where announcement_id = \(id)")
     }
 
-    /// Forgets who answered the anonymous polls that are over, and their totals too where the answers are too few.
+    /// Forgets who answered one anonymous poll that is over, and its totals too if the answers are too few.
     ///
     /// - Parameter only: one poll, whose question the transaction has locked.
     /// - Returns: how many polls were sealed.
@@ -102,7 +102,7 @@ extension Poll: Record {
             join announcement a on a.id = p.announcement_id
             where p.is_anonymous and not p.is_sealed and (q.closes_at <= \(now) or a.withdrawn_at is not null)
                 and \(isWanted)
-            for no key update of q skip locked
+            limit 1 for no key update of q skip locked
             """, as: UUID.self)
         guard !over.isEmpty else { return 0 }
         try tx.execute("delete from question_answered where announcement_id = any(\(over))")

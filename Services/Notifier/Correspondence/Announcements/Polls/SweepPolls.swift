@@ -10,7 +10,7 @@ struct SweepPolls: ScheduledJob {
     var pause: Duration { .seconds(60) }
 
     func round(at now: Date) async throws -> Int {
-        _ = try await database.transaction { try Poll.seal(at: now, in: $0) }
+        try await Batches(size: 1).run { _ in try await database.transaction { try Poll.seal(at: now, in: $0) } }
         return 0
     }
 }

@@ -17,14 +17,13 @@ struct SendFamilyChanges: ScheduledJob {
 
     /// - Returns: how many parents were served.
     func round(at now: Date) async throws -> Int {
-        let readers: [UUID] = try await database.transaction { tx in
-            try tx.execute("delete from family_change where changed_at < \(now - FamilyChange.lifetime)")
-            return try tx.rows(
-                """
-                select person_id from family_change where due_at is not null
-                group by 1 having max(due_at) <= \(now) or min(due_at) <= \(now - Self.longestDelay) order by 1
-                """, as: UUID.self)
-        }
+        try await Batches().delete(
+            from: "family_change", where: "changed_at < \(now - FamilyChange.lifetime)", orderedBy: "changed_at", in: database)
+        let readers: [UUID] = try await database.rows(
+            """
+            select person_id from family_change where due_at is not null
+            group by 1 having max(due_at) <= \(now) or min(due_at) <= \(now - Self.longestDelay) order by 1
+            """, as: UUID.self)
         return try await Round.each("parent", of: readers, in: database) { reader in
             try await database.transaction { try send(to: reader, at: now, in: $0) }
             return 1

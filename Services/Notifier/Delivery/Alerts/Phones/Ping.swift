@@ -161,12 +161,10 @@ enum PingQueue {
     }
 
     /// Marks expired pings as late, and deletes those that ended over a week ago.
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute(
-            """
-            update ping set state = 'late', title = '', body = '', claimed_until = null, ended_at = \(now)
-            where ended_at is null and expires_at <= \(now)
-            """)
-        try tx.execute("delete from ping where ended_at < \(now.addingTimeInterval(-7 * 86_400))")
+    static func sweep(at now: Date, in database: Database) async throws {
+        try await Batches().update(
+            "ping", set: "state = 'late', title = '', body = '', claimed_until = null, ended_at = \(now)",
+            where: "ended_at is null and expires_at <= \(now)", in: database)
+        try await Batches().delete(from: "ping", where: "ended_at < \(now - 7 * 86_400)", orderedBy: "ended_at", in: database)
     }
 }

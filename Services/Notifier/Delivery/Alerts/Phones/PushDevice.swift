@@ -117,10 +117,13 @@ struct PushDevice: Sendable, Equatable {
     }
 
     /// Deletes the subscriptions of ended sessions, which the directory remembers for a day only, and those that are long gone.
-    static func sweep(in tx: borrowing Transaction) throws {
-        try tx.execute("delete from push_device where gone_at < \(Date().addingTimeInterval(-LostDevices.memory))")
-        let ended = try Directory.endedSessions(in: tx)
-        if !ended.isEmpty { try tx.execute("delete from push_device where session_id = any(\(Array(ended))) and gone_at is null") }
+    static func sweep(in database: Database) async throws {
+        // The batches are small, because a week of pings goes with each subscription.
+        let batches: Batches = Batches(size: 50)
+        try await batches.delete(from: "push_device", where: "gone_at < \(Date() - LostDevices.memory)", orderedBy: "gone_at", in: database)
+        let ended: [UUID] = try await database.read { Array(try Directory.endedSessions(in: $0)) }
+        guard !ended.isEmpty else { return }
+        try await batches.delete(from: "push_device", where: "session_id = any(\(ended)) and gone_at is null", in: database)
     }
 }
 

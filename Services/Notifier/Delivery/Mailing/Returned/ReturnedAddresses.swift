@@ -142,8 +142,9 @@ enum ReturnedAddresses {
     }
 
     /// Deletes old counts that never led to a stop, and old letters that were not understood.
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try UnclearReturn.sweep(at: now, in: tx)
-        try tx.execute("delete from returned_address where stopped_at is null and last_on < \(SchoolZone.moscow.day(of: now) - memory)")
+    static func sweep(at now: Date, in database: Database) async throws {
+        try await UnclearReturn.sweep(at: now, in: database)
+        try await Batches().delete(
+            from: "returned_address", where: "stopped_at is null and last_on < \(SchoolZone.moscow.day(of: now) - memory)", in: database)
     }
 }

@@ -59,11 +59,11 @@ struct UnclearReturn: Sendable, Equatable {
     /// Deletes all stored messages that are linked to no person, since any of them may name an erased person.
     static func forgetUntied(in tx: borrowing Transaction) throws { try tx.execute("delete from unclear_return where person_id is null") }
 
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute(
-            """
-            delete from unclear_return where received_at < \(now.addingTimeInterval(-keptDays * 86_400))
+    static func sweep(at now: Date, in database: Database) async throws {
+        let isDue: SQL = """
+            received_at < \(now.addingTimeInterval(-keptDays * 86_400))
                 or id in (select id from unclear_return order by received_at desc offset \(maximumRows))
-            """)
+            """
+        try await Batches().delete(from: "unclear_return", where: isDue, in: database)
     }
 }
