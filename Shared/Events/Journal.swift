@@ -41,11 +41,15 @@ public struct LessonSlot: Codable, Sendable, Equatable {
     public let insteadOf: String?
     /// True for a lesson that the timetable does not have; else nil.
     public let isAdded: Bool?
+    /// The last earlier day of this school year on which these pupils had the subject, if it lies within four weeks.
+    public let previousDay: Day?
+    /// Whether a lesson of ``previousDay`` should set homework for this one; nil for a meeting, and from an older Journal.
+    public let expectsHomework: Bool?
 
     public init(
         lessonID: UUID, number: Int, startsAt: TimeOfDay, endsAt: TimeOfDay, subject: String, room: String? = nil,
         teacher: String? = nil, teacherIDs: [UUID]? = nil, isCancelled: Bool, isClub: Bool, groupID: UUID? = nil, work: String? = nil,
-        insteadOf: String? = nil, isAdded: Bool? = nil
+        insteadOf: String? = nil, isAdded: Bool? = nil, previousDay: Day? = nil, expectsHomework: Bool? = nil
     ) {
         self.lessonID = lessonID
         self.number = number
@@ -61,6 +65,8 @@ public struct LessonSlot: Codable, Sendable, Equatable {
         self.work = work
         self.insteadOf = insteadOf
         self.isAdded = isAdded
+        self.previousDay = previousDay
+        self.expectsHomework = expectsHomework
     }
 }
 
@@ -110,7 +116,8 @@ public struct ClassDayChanged: VersionedEvent {
             LessonSlot(
             lessonID: Example.lesson, number: 3, startsAt: Example.lessonStart, endsAt: Example.lessonEnd,
             subject: "Алгебра", room: "214", teacher: "Е. С. Кравцова", teacherIDs: [Example.teacher], isCancelled: false, isClub: false,
-            groupID: Example.group, work: "Квадратные уравнения", insteadOf: "Геометрия", isAdded: false)
+            groupID: Example.group, work: "Квадратные уравнения", insteadOf: "Геометрия", isAdded: false,
+            previousDay: Example.day - 2, expectsHomework: true)
             ],
             termName: "2-я четверть", termStarts: Example.day, moves: [.example], ended: false)
     }
@@ -137,13 +144,15 @@ public struct LessonRecorded: VersionedEvent {
     public let files: [HomeworkFile]?
     /// Whether a teacher has written in the lesson since it began; nil from an older Journal. What is entered ahead is only a plan.
     public let wasHeld: Bool?
+    /// Whether its first work weighs double or more, after which no homework is expected; nil from an older Journal.
+    public let hasMajorWork: Bool?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         lessonID: UUID, version: Int64, classID: UUID, day: Day, number: Int, subject: String, topic: String? = nil,
         homework: String? = nil, due: Day? = nil, groupID: UUID? = nil, files: [HomeworkFile]? = nil, wasHeld: Bool? = nil,
-        ended: Bool = false
+        hasMajorWork: Bool? = nil, ended: Bool = false
     ) {
         self.lessonID = lessonID
         self.version = version
@@ -157,6 +166,7 @@ public struct LessonRecorded: VersionedEvent {
         self.groupID = groupID
         self.files = files
         self.wasHeld = wasHeld
+        self.hasMajorWork = hasMajorWork
         self.ended = ended
     }
 
@@ -166,7 +176,7 @@ public struct LessonRecorded: VersionedEvent {
         LessonRecorded(
             lessonID: Example.lesson, version: 2, classID: Example.schoolClass, day: Example.day, number: 3,
             subject: "Алгебра", topic: "Формулы сокращённого умножения", homework: "§ 12, № 214–218", due: Example.day + 3,
-            groupID: Example.group, files: HomeworkChanged.example.files, wasHeld: true, ended: false)
+            groupID: Example.group, files: HomeworkChanged.example.files, wasHeld: true, hasMajorWork: true, ended: false)
     }
 }
 

@@ -67,7 +67,8 @@ def test_the_diary_shows_a_week_and_turns(visitor, demo, family):
     """JR-01, JR-03, ID-27: a week on one spread with its homework and marks, and today in it, be it a Sunday; the pager leads back
     and forth; both children have one, and a button with the name of each leads to it."""
     # Five days or, with lessons on Saturdays, six.
-    days = {max(week, demo.today.isoweekday()) for week in (5, 6)}
+    # The present week also has today, which may be a Sunday. After its last lesson the diary opens on the next week.
+    days = {5, 6, max(6, demo.today.isoweekday())}
     mother = visitor("guardian")
     for child in family:
         page = mother.go(f"/journal/diary?child={child['id']}")

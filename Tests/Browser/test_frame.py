@@ -11,7 +11,8 @@ def follow(page: Page, navigation: str, link: str) -> None:
 
 def test_the_diary_begins_high_and_the_bar_hides_no_focus(visitor):
     page = visitor("guardian", PHONE).go("/journal/diary")
-    assert page.locator(".day--now tbody tr").first.bounding_box()["y"] < PHONE["height"] / 2
+    # After lessons the next school day stands first.
+    assert page.locator(".spread--ahead .next-day, .day--now tbody tr").first.bounding_box()["y"] < PHONE["height"] / 2
     is_clear = """() => {
         const focused = document.activeElement, bar = document.querySelector(".tabs-foot").getBoundingClientRect();
         return !focused.closest("main") || focused.getBoundingClientRect().bottom <= bar.top + 1;

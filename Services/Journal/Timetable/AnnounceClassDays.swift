@@ -52,11 +52,15 @@ package struct AnnounceClassDays {
             // After a summer the class has other pupils.
             let next: Day? =
                 (6...8).contains(today.month) ? nil : ((today + 1)...to).first { !timetable.slots(of: schoolClass.id, on: $0).isEmpty }
+            let expectation: HomeworkExpectation = HomeworkExpectation(of: schoolClass.id, snapshot)
             for day in from...to {
                 let id = UUID.derived(from: schoolClass.id, "day \(day)")
                 guard day <= today + 7 || day == next || known[id] != nil else { continue }
+                let held: [UUID: HomeworkExpectation.Lesson] = Dictionary(
+                    expectation.lessons(on: day).map { ($0.slot.key(in: schoolClass.id, on: day).lessonID, $0) }) { $1 }
                 let lessons = timetable.lessons(of: schoolClass.id, on: day, names).map { lesson in
-                    lesson.with(work: works[day]?.first { $0.isPlanned(for: lesson, of: schoolClass.id, on: day) }?.title)
+                    let work: ControlWork? = works[day]?.first { $0.isPlanned(for: lesson, of: schoolClass.id, on: day) }
+                    return lesson.with(work: work?.title, homework: held[lesson.lessonID])
                 }
                 let present = timetable.calendar.term(on: day, grade: schoolClass.name.grade)
                 let (term, termStarts) = (present?.name, present?.starts)
@@ -105,12 +109,11 @@ package struct AnnounceClassDays {
 }
 
 extension LessonSlot {
-    /// The same with the control work that is planned for it.
-    fileprivate func with(work: String?) -> LessonSlot {
-        guard let work else { return self }
-        return LessonSlot(
+    /// The same with the control work that is planned for it, and with whether homework is expected for it.
+    fileprivate func with(work: String?, homework: HomeworkExpectation.Lesson?) -> LessonSlot {
+        LessonSlot(
             lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, teacher: teacher,
             teacherIDs: teacherIDs, isCancelled: isCancelled, isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf,
-            isAdded: isAdded)
+            isAdded: isAdded, previousDay: homework?.previousDay, expectsHomework: homework?.isExpected)
     }
 }

@@ -114,7 +114,7 @@ import Web
             let short = "/journal/children/\(school.masha.text)/homework-in-short"
             var days: [String] = []
             for day in 21...27 { days.append(try await mother.get("\(short)?day=2026-11-\(day)").body) }
-            expectEqual(days.filter { !$0.isEmpty }.map { $0.contains("§ 13") && $0.contains("✓ сделано") }, [true])
+            expectEqual(days.filter { $0.contains("§ 13") }.map { $0.contains("✓ сделано") }, [true])
             #expect(days.allSatisfy { !$0.contains("<form") })
             try await expect(masha.get("\(short)?day=2026-11-25").body.contains("aria-checked=\"true\""))
             try await expectEqual(masha.post(tick, ["done": "1", "place": "home"]).location, "/notifier/home#set-\(school.masha.text)")

@@ -121,7 +121,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let friday = ["class": school.schoolClass.text, "weekday": "5", "first": "2026-11-09", "shift": "1"]
             try await expectEqual(deputy.post("\(year)/class-hours", friday).status, .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            try await expectEqual(mother.get(school.diary).body.ranges(of: "1-я смена, уроки").count, 1)
+            try await expectEqual(mother.get(school.diary + "?week=2026-11-20").body.ranges(of: "1-я смена, уроки").count, 1)
         }
     }
 

@@ -189,7 +189,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             #expect(page.contains("Уроки по 30 минут") && !page.contains("[["))
             let timetable = try await mother.get("/journal/timetable").body
             for part in ["10:15–10:45", "11:50–12:20", "Уроки по 30 минут", "9:25–10:10"] { #expect(timetable.contains(part), "\(part)") }
-            try await expect(mother.get(school.diary).body.contains("Уроки по 30 минут, до 12:20"))
+            try await expect(mother.get(school.diary + "?week=2026-11-20").body.contains("Уроки по 30 минут, до 12:20"))
             let today = try await terminal.get("/journal/kiosk")
             expect(today.status == .ok && today.body.contains("10:15–10:45") && today.body.contains("Уроки по 30 минут"))
             try await expect(mother.get("/journal/timetable?week=2026-11-23").body.contains("10:30–11:15"))

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Files
 import Foundation
 import HTTPTypes
@@ -108,7 +109,8 @@ package struct GradebookForm: Sendable {
         let offer = TakenOffer(reader)
         let topic = merge.value(of: inputs.topic, now: written?.topic) ?? offer?.topic
         let own = merge.value(of: inputs.homework, now: written?.homework)
-        let homework = own ?? offer?.homework ?? LessonTaskForm.textOfFiles(in: reader)
+        let denial: String? = reader[inputs.nothingSet] == true ? HomeworkText.nothingSet : nil
+        let homework = own ?? offer?.homework ?? LessonTaskForm.textOfFiles(in: reader) ?? denial
         let minutes = merge.value(of: inputs.minutes, now: written?.minutes) ?? (own == nil ? offer?.minutes : nil)
         let due = merge.value(of: inputs.due, now: written?.due)
         var works = merge.works(of: written)

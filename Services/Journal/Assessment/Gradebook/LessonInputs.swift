@@ -69,6 +69,8 @@ package struct LessonInputs: Inputs {
     let subject = Input.storedName("subject").optional
     let topic = Input.line("topic", .tr("Topic"), maximumLength: 500).optional
     let homework = Input.line("homework", .tr("Homework"), maximumLength: 500).optional
+    /// «Не задано»: the teacher says that there is no homework. It fills only an empty field, so it never replaces a task.
+    let nothingSet: Input<Bool> = Input.yesWhenSent("nothing-set", value: "1")
     let due = Input.day("due", .tr("Due on")).explained(dueError).optional
     let minutes = HomeworkMinutes.input
     let task: LessonTaskForm.Fields = LessonTaskForm.inputs

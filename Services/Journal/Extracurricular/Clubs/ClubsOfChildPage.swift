@@ -62,7 +62,7 @@ extension ClubsOfChildPage {
                 let sign = cell?.allMarks ?? attendance.flatMap { RegisterSign.text($0.state, $0.reason) }
                 return Row(
                     day: visit.format.date(lesson.day, thisYear: today.year), topic: lesson.topic ?? "", mark: sign.map { MarkCell($0) },
-                    homework: lesson.homework)
+                    homework: visit.homework(lesson.homework))
             }
             return Club(
                 title: group.title,

@@ -47,7 +47,7 @@ enum SchoolEvents {
         let clubs = (from...to).flatMap(own.plan(on:)).map { meeting -> ICalendar.Event in
             let isOff: Bool = meeting.isCancelled || childDays.isKept(from: meeting)
             let title: String = childDays.title(of: meeting.group, on: meeting.day)
-            let tasks: [String] = homework.tasks(for: meeting.id).map(\.text)
+            let tasks: [String] = homework.tasks(for: meeting.id).filter { $0.missing == nil }.map(\.text)
             return ICalendar.Event(
                 id: meeting.id.text,
                 time: .from(zone.date(meeting.day, meeting.time.starts), to: zone.date(meeting.day, meeting.time.ends)),
@@ -89,7 +89,7 @@ enum SchoolEvents {
                 guard let lesson = timetable.announced(slot, of: schoolClass, on: day, names) else { return nil }
                 var works = (written[lesson.lessonID]?.works ?? [:]).sorted { $0.key < $1.key }.compactMap(\.value.title)
                 if works.isEmpty { works = planned.filter { $0.isWritten(in: slot, on: day) }.map(\.title) }
-                let homework = (due?.tasks(for: slot, on: day) ?? []).map(\.text).joined(separator: "\n")
+                let homework = (due?.tasks(for: slot, on: day) ?? []).filter { $0.missing == nil }.map(\.text).joined(separator: "\n")
                 let title = works.isEmpty ? lesson.subject : "\(lesson.subject): \(works.joined(separator: ", "))"
                 return ICalendar.Event(
                     id: lesson.lessonID.text, time: .from(zone.date(day, lesson.startsAt), to: zone.date(day, lesson.endsAt)),

@@ -83,6 +83,8 @@ package struct DiaryPage: Page {
         let title: String
         let tasks: [Task]
         let isEmpty: Bool
+        /// What the page shows: the real tasks, and a line for each subject that should have one and has none.
+        let subjects: [Task]
     }
 
     struct Said: Encodable, Sendable, Equatable {
@@ -109,8 +111,10 @@ package struct DiaryPage: Page {
     var homePeriods: [String]?
     /// What the week's signs of absence mean; empty where it has none.
     let signs: String
-    /// In the present week alone.
+    /// In the present week and the one that the diary opens on.
     let next: Next?
+    /// Whether today's lessons are over, so that a phone too begins with ``next`` and keeps the days in order.
+    let leadsWithNext: Bool
     /// Where a parent says that the child will not come.
     let absence: String?
     /// How he stands this term.
@@ -131,9 +135,10 @@ extension DiaryPage {
     package init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
-        let monday = (visit.query(Self.week) ?? today).monday
+        let asked: Day? = visit.query(Self.week)?.monday
         let viewer = visit.viewer
-        let read = try await database.read(keepingPlans: true) { tx in try DiaryReading(of: child, week: monday, visit, in: tx) }
+        let read = try await database.read(keepingPlans: true) { tx in try DiaryReading(of: child, week: asked, visit, in: tx) }
+        let monday: Day = read.monday
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, visit: visit)
@@ -155,7 +160,7 @@ extension DiaryPage {
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
                 if !attends { row.change = nil }
                 row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
-                if row.link != nil, day >= today { row.isQuiet = false }
+                if row.link != nil && day >= today || read.opening.isAfterLessons && day == read.next?.day { row.isQuiet = false }
                 return row
             }
             rows = read.rowsOfFormerClasses(on: day, visit) + read.addingOwnLessons(to: rows, on: day, homework, visit)
@@ -215,11 +220,19 @@ extension DiaryPage {
         self.clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
         pickup = read.offersPickup ? Routes.address("/journal/children/{child}/pickup", child) : nil
         calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
-        next = read.next.map { day, tasks in
-            Next(
-                title: day == today + 1
-                    ? visit.tr("For tomorrow") : visit.tr("For %@", "\(visit.format.date(day)), \(visit.format.weekday(day))"),
-                tasks: homework.shown(tasks, for: day, at: "next"), isEmpty: tasks.isEmpty)
-        }
+        next = Next(read, homework)
+        leadsWithNext = read.next != nil && read.opening.isAfterLessons
+    }
+}
+
+extension DiaryPage.Next {
+    fileprivate init?(_ read: DiaryReading, _ homework: DiaryPage.Tasks) {
+        guard let (day, due, everySubject) = read.next else { return nil }
+        let visit: Visit = homework.visit
+        self.init(
+            title: day == visit.today + 1
+                ? visit.tr("For tomorrow") : visit.tr("For %@", "\(visit.format.date(day)), \(visit.format.weekday(day))"),
+            tasks: homework.shown(due, for: day, at: "next"), isEmpty: due.isEmpty,
+            subjects: homework.shown(everySubject, for: day, at: "next"))
     }
 }

@@ -10,6 +10,9 @@ import Web
 struct DiaryReading: Sendable {
     let child: ChildRecord
     let powers: Powers
+    /// The first day of the week that was read.
+    let monday: Day
+    let opening: DiaryOpening
     let clubs: DiaryClubs
     /// The pupil's classes and schools over time; nil for a pupil without a class.
     let places: PupilPlaces?
@@ -24,8 +27,8 @@ struct DiaryReading: Sendable {
     /// The homework due in the week, by class ID.
     private(set) var due: [UUID: DueHomework] = [:]
     private(set) var groupHomework: GroupHomework = GroupHomework()
-    /// What is due on the next school day, in the present week alone.
-    private(set) var next: (day: Day, tasks: [DueHomework.Task])?
+    /// What is due on the next school day, in the present week and the one that the diary opens on.
+    private(set) var next: (day: Day, tasks: [DueHomework.Task], everySubject: [DueHomework.Task])?
     private(set) var hasClubs = false
     private(set) var offersPickup: Bool = false
     private(set) var notes = NotesInShort()
@@ -44,10 +47,10 @@ struct DiaryReading: Sendable {
     /// The two classes of each of the other days.
     private var bothClasses: [Day: (former: ClassRecord, next: ClassRecord)] = [:]
 
-    init(of id: UUID, week monday: Day, _ visit: Visit, in tx: borrowing Transaction) throws {
+    /// - Parameter asked: a Monday; nil for the week that the diary opens on.
+    init(of id: UUID, week asked: Day?, _ visit: Visit, in tx: borrowing Transaction) throws {
         let viewer = visit.viewer
         let today = visit.today
-        let sunday = monday + 6
         // Remarks and absences are topics of their own: the one decision is asked anew for them. This reads the children too.
         powers = try Directory.powers(of: viewer, about: [id], at: visit.now, on: today, in: tx)
         guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
@@ -55,13 +58,17 @@ struct DiaryReading: Sendable {
         seesAbsence = powers.may(.seeAttendance, id)
         let places: PupilPlaces? = try PupilPlaces(of: child, in: tx)
         self.places = places
-        let homes: [PupilPlaces.Place] = places?.places(from: monday, to: sunday) ?? []
-        // The next school day of the present week may lie in next week's class.
-        let coming: [PupilPlaces.Place] = today.monday == monday ? places?.places(from: sunday + 1, to: sunday + 1) ?? [] : []
-        let needed: [PupilPlaces.Place] = homes + coming.filter { $0.schoolID == child.schoolID && $0.classID != id }
         let stays = try OwnStays(of: id, in: tx)
-        let snapshots = try TimetableSnapshot.of(
-            schools: stays.schoolsOfClubs(from: monday, to: sunday).union(needed.map(\.schoolID)), in: tx)
+        // The timetable decides which week opens, so the schools of both weeks are read together.
+        let weeks: [Day] = asked.map { [$0] } ?? [today.monday, today.monday + 7]
+        let schools: [Set<UUID>] = weeks.map { Self.schools(of: child, places, stays, week: $0, today: today) }
+        let known: [UUID: TimetableSnapshot] = try TimetableSnapshot.of(schools: Set(schools.joined()), in: tx)
+        opening = DiaryOpening(of: child, places, stays.groups, known[child.schoolID], visit)
+        let monday: Day = asked ?? opening.week
+        let sunday: Day = monday + 6
+        self.monday = monday
+        let needed: [PupilPlaces.Place] = Self.classes(of: child, places, week: monday, today: today)
+        let snapshots: [UUID: TimetableSnapshot] = known.filter { schools[monday == weeks[0] ? 0 : 1].contains($0.key) }
         moves = try DiaryMoves(of: child, places, week: monday, today: today, in: tx)
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
@@ -79,7 +86,7 @@ struct DiaryReading: Sendable {
         for move in try Directory.moves(of: former.isEmpty ? [] : [id], during: DayRange(from: monday, until: sunday), in: tx) {
             try readMove(move, snapshots, in: tx)
         }
-        try readHomework(of: monday...sunday, visit, in: tx)
+        try readHomework(of: monday...sunday, snapshots, visit, in: tx)
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
         siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
         hasClubs = !child.hasLeft && stays.hasClubs(on: today)
@@ -89,6 +96,19 @@ struct DiaryReading: Sendable {
         if seesAbsence { releases = away.releases }
         notes = try NotesInShort(of: child, monday...sunday, powers, known: childDays, today: today, in: tx)
         if !child.hasLeft, powers.may(.readCalendar, id) { links = try childDays.links(on: monday...sunday, timetables, groups, in: tx) }
+    }
+
+    /// Returns the pupil's classes of a week. The next school day of the present week may lie in next week's class.
+    private static func classes(of child: ChildRecord, _ places: PupilPlaces?, week monday: Day, today: Day) -> [PupilPlaces.Place] {
+        let homes: [PupilPlaces.Place] = places?.places(from: monday, to: monday + 6) ?? []
+        let coming: [PupilPlaces.Place] = today.monday == monday ? places?.places(from: monday + 7, to: monday + 7) ?? [] : []
+        return homes + coming.filter { $0.schoolID == child.schoolID && $0.classID != child.id }
+    }
+
+    private static func schools(
+        of child: ChildRecord, _ places: PupilPlaces?, _ stays: OwnStays, week monday: Day, today: Day
+    ) -> Set<UUID> {
+        stays.schoolsOfClubs(from: monday, to: monday + 6).union(classes(of: child, places, week: monday, today: today).map(\.schoolID))
     }
 
     /// Gives a day on which an order moved him the lessons of the class where he began it, if they are his.
@@ -115,7 +135,10 @@ struct DiaryReading: Sendable {
         }
     }
 
-    private mutating func readHomework(of week: ClosedRange<Day>, _ visit: Visit, in tx: borrowing Transaction) throws {
+    private mutating func readHomework(
+        of week: ClosedRange<Day>, _ snapshots: [UUID: TimetableSnapshot], _ visit: Visit, in tx: borrowing Transaction
+    ) throws {
+        let showsNext: Bool = week.contains(visit.today) || monday == opening.week
         let pupil = child.id
         func link(_ task: UUID, _ file: AttachedFile) -> AttachedLink {
             file.link(at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", pupil, task, file.id), for: visit)
@@ -124,7 +147,7 @@ struct DiaryReading: Sendable {
         for (schoolClass, timetable) in timetables {
             let sight: PupilPlaces.Sight? = places?.sight(of: schoolClass, from: week.lowerBound, to: week.upperBound + 1)
             guard sight != .timetable else { continue }
-            let following = week.contains(visit.today) ? childDays.schoolDay(after: visit.today, in: schoolClass, timetable, groups) : nil
+            let following = showsNext ? childDays.schoolDay(after: visit.today, in: schoolClass, timetable, groups) : nil
             // Beyond a change of year that lies after this week, the class has other pupils.
             let turn = timetable.calendar.scheduledTurn.flatMap { $0.day > week.upperBound ? $0.day : nil }
             let day = following.flatMap { day in
@@ -134,7 +157,12 @@ struct DiaryReading: Sendable {
             let found = try DueHomework.of(
                 pupil, in: schoolClass, during: spans, timetable, groups, isAwaited: sight == .texts, in: tx, link: link)
             due[schoolClass] = found[0]
-            if let day, day < (next?.day ?? day + 1) { next = (day, found[1].tasks(on: day) + groupHomework.tasks(on: day)) }
+            guard let day, day < (next?.day ?? day + 1), let snapshot = snapshots[timetable.school] else { continue }
+            let lessons: [HomeworkExpectation.Lesson] = HomeworkExpectation(of: schoolClass, snapshot).lessons(of: pupil, on: day, groups)
+            next = (
+                day, found[1].tasks(on: day) + groupHomework.tasks(on: day),
+                found[1].everySubject(on: day, lessons) + groupHomework.realTasks(on: day)
+            )
         }
     }
 

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Files
 import Foundation
 import Kernel
@@ -20,6 +21,11 @@ struct DueHomework: Sendable {
         /// Whether the task was set for this pupil individually, not for the whole class or group.
         var isOwn = false
         var handIn: HandIn?
+        /// Whether it only stands in for homework that the teacher has yet to write.
+        var isUnwritten: Bool = false
+
+        /// Why there is nothing to do; nil for a real task.
+        var missing: MissingHomework? { isUnwritten ? .notWritten : HomeworkText.isTask(text) || !files.isEmpty ? nil : .nothingSet }
     }
 
     /// Identifies a lesson within a day. The number is not enough: two groups of a class learn at the same hour.
@@ -49,6 +55,7 @@ struct DueHomework: Sendable {
         let subject: String
         let given: Given?
         let hasFiles: Bool
+        let hasMajorWork: Bool
 
         /// Whether this lesson is later than `other` and has the same group and subject.
         func follows(_ other: Held) -> Bool {
@@ -58,6 +65,8 @@ struct DueHomework: Sendable {
 
     /// The tasks by due day, each with its lesson; `place` is nil if the pupil has no lesson of the subject that day.
     private let tasks: [Day: [(place: Place?, task: Task)]]
+    /// The recorded lessons that were read, among them each subject's last ones before the days asked for.
+    private let held: [Held]
 
     /// Returns the homework that a pupil has due between two days.
     ///
@@ -131,7 +140,7 @@ struct DueHomework: Sendable {
             for (day, due) in tasks {
                 tasks[day] = due.filter { $0.task.isOwn || !timetable.curricula.exempts(pupil, from: $0.task.subject, on: day) }
             }
-            return DueHomework(tasks: tasks)
+            return DueHomework(tasks: tasks, held: held)
         }
     }
 
@@ -204,7 +213,11 @@ struct DueHomework: Sendable {
         // A lesson that a period at home has taken away sets no homework, and that of the lesson before it still holds.
         var source: SQL = "lesson"
         if let isHeld = timetable.isNotSetAside(for: schoolClass) { source = "(select * from lesson where \(isHeld)) lesson" }
-        let columns: SQL = "select id, day, number, subject, homework, due_on, group_id, needs_submission, school_id from \(source)"
+        let columns: SQL = """
+            select id, day, number, subject, homework, due_on, group_id, needs_submission, school_id,
+                \(WrittenLesson.hasMajorWork) as has_major_work
+            from \(source)
+            """
         var held: [Held] = []
         var extra: [(id: UUID, given: Given)] = []
         _ = try transaction.records(
@@ -212,7 +225,7 @@ struct DueHomework: Sendable {
             select id, day, number, subject, homework, due_on, group_id, coalesce(homework = (
                 select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done,
                 null::boolean as is_for_all, null::timestamptz as set_at, id as lesson_id, \(HandIn.column(of: pupil, "given")) as hand_in,
-                exists (select from attached_file where thing_id = given.id offset 0) as has_files
+                exists (select from attached_file where thing_id = given.id offset 0) as has_files, has_major_work
             from (
                 \(columns) where \(isOwn) and day >= \(from) and day < \(to)
                 union all
@@ -227,7 +240,7 @@ struct DueHomework: Sendable {
             ) given
             union all
             select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at, lesson_id,
-                \(HandIn.column(of: pupil, "homework_task")), false
+                \(HandIn.column(of: pupil, "homework_task")), false, false
             from homework_task
             where \(ExtraHomework.mayBeDue(for: pupil, in: schoolClass, from: from, to: to))
             order by day, number, set_at, id
@@ -247,7 +260,7 @@ struct DueHomework: Sendable {
                 let task = try Task(subject: subject, text: text, given: key.day, lesson: row["id"], isDone: row["is_done"], handIn: handIn)
                 return try Given(lesson: key, due: row["due_on"], task: task)
             }
-            held.append(try Held(key: key, subject: subject, given: given, hasFiles: row["has_files"]))
+            held.append(try Held(key: key, subject: subject, given: given, hasFiles: row["has_files"], hasMajorWork: row["has_major_work"]))
         }
         return (held, extra)
     }
@@ -264,5 +277,31 @@ struct DueHomework: Sendable {
     /// Returns all tasks due on a day, in the order of its lessons.
     func tasks(on day: Day) -> [Task] {
         (tasks[day] ?? []).sorted { ($0.place?.number ?? .max, $0.task.given) < ($1.place?.number ?? .max, $1.task.given) }.map(\.task)
+    }
+
+    /// Returns a day's tasks with a line for each subject that should have one and has none, in the order of the lessons.
+    ///
+    /// - Parameter lessons: the pupil's own lessons of that day.
+    func everySubject(on day: Day, _ lessons: [HomeworkExpectation.Lesson]) -> [Task] {
+        let due: [Task] = tasks(on: day)
+        return (lessons.map(\.slot.subject) + due.map(\.subject)).withoutRepeats.flatMap { subject -> [Task] in
+            let written: [Task] = due.filter { $0.subject == subject }
+            let real: [Task] = written.filter { $0.missing == nil }
+            guard real.isEmpty else { return real }
+            let lines: [Task] = lessons.filter { $0.slot.subject == subject }.compactMap { lesson in
+                MissingHomework(isExpected: lesson.isExpected, isDenied: !written.isEmpty, after: previous(to: lesson)).map { _ in
+                    written.first ?? Task(subject: subject, text: "", given: lesson.previousDay ?? day, isUnwritten: true)
+                }
+            }
+            return Array(lines.prefix(1))
+        }
+    }
+
+    private func previous(to lesson: HomeworkExpectation.Lesson) -> MissingHomework.PreviousLessons {
+        let own: [Held] = held.filter {
+            $0.key.day == lesson.previousDay && $0.key.groupID == lesson.slot.part?.id && $0.subject == lesson.slot.subject
+        }
+        return MissingHomework.PreviousLessons(
+            hasHomework: own.contains { $0.given != nil }, hasMajorWork: own.contains(where: \.hasMajorWork))
     }
 }

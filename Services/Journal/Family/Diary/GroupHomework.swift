@@ -80,6 +80,9 @@ struct GroupHomework: Sendable {
 
     func tasks(for meeting: UUID) -> [DueHomework.Task] { all.filter { $0.meeting == meeting }.map(\.task) }
 
+    /// Returns a day's tasks without «не задано», because no homework is expected of a meeting.
+    func realTasks(on day: Day) -> [DueHomework.Task] { tasks(on: day).filter { $0.missing == nil } }
+
     /// Returns a day's tasks, except those for some meetings.
     func tasks(on day: Day, besides meetings: [UUID] = []) -> [DueHomework.Task] {
         all.filter { $0.day == day && $0.meeting.map(meetings.contains) != true }.map(\.task)

@@ -23,7 +23,7 @@ package struct HomeworkInShort: Encodable, Sendable {
         }
     }
 
-    /// Returns the fragment, which is empty without homework.
+    /// Returns the fragment, which is empty if no subject is listed.
     func html(_ visit: Visit, _ pages: Pages) -> String {
         tasks.isEmpty ? "" : pages.render(self, template: "diary/short", language: visit.language) ?? ""
     }
@@ -54,6 +54,8 @@ package struct HomeworkInShort: Encodable, Sendable {
         let shown = DiaryPage.Tasks(child: child.id, today: visit.today, monday: day.monday, isOwn: isOwn, visit: visit)
         let clubs: OwnClubs = stays.clubs(from: day, to: day, [child.schoolID: snapshot])
         let ofGroups: GroupHomework = try GroupHomework(clubs, days, from: day, to: day, linkingFor: visit, in: tx)
-        tasks = shown.shown(due.tasks(on: day) + ofGroups.tasks(on: day), for: day, at: "home")
+        let expectation: HomeworkExpectation = HomeworkExpectation(of: schoolClass, snapshot)
+        let ofClass: [DueHomework.Task] = due.everySubject(on: day, expectation.lessons(of: child.id, on: day, stays.groups))
+        tasks = shown.shown(ofClass + ofGroups.realTasks(on: day), for: day, at: "home")
     }
 }

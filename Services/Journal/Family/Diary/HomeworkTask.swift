@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -35,6 +36,8 @@ extension DiaryPage {
         let tick: Tick?
         /// The way to the work, if the task is handed in through the diary.
         var submission: HandIn.Link?
+        /// What the page says in place of ``text`` if there is nothing to do: «не задано» or «учитель ещё не записал».
+        var missing: String?
     }
 
     /// Turns homework tasks into the rows that one user sees.
@@ -48,13 +51,14 @@ extension DiaryPage {
 
         func shown(_ tasks: [DueHomework.Task], for day: Day, at place: String = "day") -> [Task] {
             tasks.map { task in
-                let lesson = isOwn && day >= today && task.handIn == nil ? task.lesson : nil
+                let lesson = isOwn && day >= today && task.handIn == nil && HomeworkText.isTask(task.text) ? task.lesson : nil
+                let isDone: Bool = task.isDone && task.missing == nil
                 return Task(
                     subject: task.subject, text: task.text, given: task.given, files: task.files, isIndividual: task.isOwn,
-                    isDone: task.isDone, done: task.isDone && lesson == nil ? visit.tr("done") : nil,
+                    isDone: isDone, done: isDone && lesson == nil ? visit.tr("done") : nil,
                     tick: lesson.map {
                         .init(child: child, lesson: $0, next: task.isDone ? "0" : "1", week: monday.iso, place: place)
-                    }, submission: task.handIn?.link(of: child, dueOn: day, visit))
+                    }, submission: task.handIn?.link(of: child, dueOn: day, visit), missing: task.missing?.words(visit))
             }
         }
     }
@@ -86,7 +90,7 @@ package struct TickHomework {
                 return true
             }
             guard let schoolClass = try Directory.child(child, in: tx)?.classID else { return false }
-            return try tx.execute(
+            let ticked: String? = try tx.first(
                 """
                 insert into homework_done (person_id, lesson_id, homework, done_at)
                 select \(child), id, homework, \(visit.now) from lesson
@@ -95,7 +99,11 @@ package struct TickHomework {
                     where p.person_id = \(child) and p.place_id = coalesce(lesson.group_id, lesson.class_id)
                         and lesson.day between coalesce(p.from_on, lesson.day) and coalesce(p.until_on, lesson.day)))
                 on conflict (person_id, lesson_id) do update set homework = excluded.homework, done_at = excluded.done_at
-                """) > 0
+                returning homework
+                """, as: String.self)
+            // «Не задано» cannot be done. The error rolls the tick back.
+            guard HomeworkText.isTask(ticked) else { throw Problem.notFound }
+            return true
         }
         guard isKnown else { throw Problem.notFound }
         let week: Day? = reader[Self.inputs.week]

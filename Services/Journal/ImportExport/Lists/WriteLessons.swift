@@ -127,17 +127,17 @@ struct WriteLessons {
                 coalesce(excluded.topic, written.topic), coalesce(excluded.homework, written.homework),
                 coalesce(excluded.due_on, written.due_on), coalesce(excluded.work, written.work), excluded.weight, excluded.tenths)
             returning id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at is not null as was_held,
-                \(LessonFiles.column(of: "written.id"))
+                \(WrittenLesson.hasMajorWork) as has_major_work, \(LessonFiles.column(of: "written.id"))
             """
         ) { row in
             try LessonRecorded(
                 lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
                 subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"], groupID: row["group_id"],
-                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"])
+                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"], hasMajorWork: row["has_major_work"])
         }
         try time.publish(
-            changed.filter { $0.version > 1 || $0.topic != nil || $0.homework != nil }.map { (day: $0.day, event: $0) }, by: outbox,
-            in: transaction)
+            changed.filter { $0.version > 1 || $0.topic != nil || $0.homework != nil || $0.hasMajorWork == true }
+                .map { (day: $0.day, event: $0) }, by: outbox, in: transaction)
         try saveFurther(after, before, in: transaction)
         var saved = Saved()
         let keys = Dictionary(lessons.map { ($0.id, $0.key) }, uniquingKeysWith: { first, _ in first })

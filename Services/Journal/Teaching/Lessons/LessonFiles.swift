@@ -69,11 +69,13 @@ extension LessonRecorded {
         try tx.records(
             """
             select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at is not null as was_held,
-                \(LessonFiles.column(of: "lesson.id"))
+                has_major_work, \(LessonFiles.column(of: "lesson.id"))
             from (
-                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at from lesson
+                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at,
+                    \(WrittenLesson.hasMajorWork) as has_major_work
+                from lesson
                 union all
-                select id, version, class_id, day, number, subject, null::text, null::text, null::date, group_id, null::timestamptz
+                select id, version, class_id, day, number, subject, null::text, null::text, null::date, group_id, null::timestamptz, false
                 from removed_lesson
             ) lesson where \(condition)
             """
@@ -81,7 +83,7 @@ extension LessonRecorded {
             try LessonRecorded(
                 lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
                 subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"], groupID: row["group_id"],
-                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"])
+                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"], hasMajorWork: row["has_major_work"])
         }
     }
 }

@@ -115,11 +115,13 @@ package struct RecordLesson {
             returning version, called_at is not null, \(LessonFiles.column(of: "written.id"))
             """, as: Int64.self, Bool.self, JSON<[HomeworkFile]>?.self)
         guard let (version, wasHeld, files) = saved else { return false }
-        guard version > 1 || topic != nil || homework != nil else { return false }
+        let hasMajorWork: Bool = first.work.tenths >= HomeworkExpectation.majorWorkTenths
+        guard version > 1 || topic != nil || homework != nil || hasMajorWork else { return false }
         try outbox.publish(
             LessonRecorded(
                 lessonID: id, version: version, classID: slot.classID, day: slot.day, number: slot.number, subject: subject,
-                topic: topic, homework: homework, due: due, groupID: slot.groupID, files: files?.value, wasHeld: wasHeld), in: transaction)
+                topic: topic, homework: homework, due: due, groupID: slot.groupID, files: files?.value, wasHeld: wasHeld,
+                hasMajorWork: hasMajorWork), in: transaction)
         return true
     }
 

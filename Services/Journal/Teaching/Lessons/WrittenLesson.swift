@@ -24,6 +24,9 @@ package struct WrittenLesson: Sendable, Equatable {
     /// What its marks are for, where all of them are for one work.
     package var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
 
+    /// The SQL expression for whether a row of `lesson` has a work after which no homework is expected.
+    package static let hasMajorWork: SQL = "coalesce(coalesce(tenths, weight * 10) >= \(HomeworkExpectation.majorWorkTenths), false)"
+
     private static let columns: SQL = """
         select id, class_id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id,
             homework_minutes,

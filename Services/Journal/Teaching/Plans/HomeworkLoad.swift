@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -38,9 +39,6 @@ enum HomeworkMinutes {
 
 /// The norms of homework. They warn and never refuse.
 enum HomeworkNorms {
-    /// From this grade on homework may be given for days off.
-    static let firstGradeWithWeekends = 7
-
     enum Rest: Sendable { case holidays, weekend }
 
     /// Returns a grade's daily limit of homework in all subjects, in minutes (KT-6).
@@ -72,14 +70,7 @@ enum HomeworkNorms {
         else { return nil }
         // Days off that the calendar names one by one are holidays too, once they fill a week.
         if given.days(until: next) > 7 { return .holidays }
-        return grade < firstGradeWithWeekends && due <= next ? .weekend : nil
-    }
-
-    /// Whether a teacher's words give anything to do: «нет» and «не задано» do not.
-    static func isTask(_ text: String?) -> Bool {
-        guard let words = text?.foldedWords.joined(separator: " ") else { return false }
-        return !["", "нет", "не задано", "без задания", "нет задания", "задания нет", "без дз", "без д з", "без домашнего задания"]
-            .contains(words)
+        return grade < HomeworkExpectation.firstGradeWithWeekends && due <= next ? .weekend : nil
     }
 }
 
@@ -209,7 +200,7 @@ struct HomeworkTime: Encodable, Sendable, Equatable {
 
     init(_ field: Field, was: (name: String, value: String), _ load: HomeworkLoad, homework: String?, _ visit: Visit) {
         (self.field, wasField, self.was) = (field, was.name, was.value)
-        warnings = HomeworkNorms.isTask(homework) ? load.warnings(visit) : []
+        warnings = HomeworkText.isTask(homework) ? load.warnings(visit) : []
         sum = warnings.isEmpty ? load.sum(visit) : nil
     }
 }

@@ -68,13 +68,13 @@ struct ChangeLessons {
             update lesson set day = \(held.day), number = \(held.number), version = version + 1
             where id = \(id) and (day, number) <> (\(held.day), \(held.number))
             returning version, class_id, subject, topic, homework, due_on, group_id, called_at is not null as was_held,
-                \(LessonFiles.column(of: "lesson.id"))
+                \(WrittenLesson.hasMajorWork) as has_major_work, \(LessonFiles.column(of: "lesson.id"))
             """
         ) { row in
             try LessonRecorded(
                 lessonID: id, version: row["version"], classID: row["class_id"], day: held.day, number: held.number,
                 subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"], groupID: row["group_id"],
-                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"])
+                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"], hasMajorWork: row["has_major_work"])
         }
         try outbox.publish(moved, in: transaction)
     }

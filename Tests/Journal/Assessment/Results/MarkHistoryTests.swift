@@ -73,7 +73,7 @@ import Web
             let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all")
             Self.isWhole(card)
             #expect(card.body.contains("оценка 2 убрана") && card.body.contains("<del>2</del>"))
-            try await expect(!mother.get(school.diary).body.contains("<del>2</del>"))
+            try await expect(!mother.get(school.diary + "?week=2026-11-20").body.contains("<del>2</del>"))
             let history = try await mother.get(marks + School.biology)
             Self.isWhole(history)
             #expect(history.body.contains("поставлена оценка 2") && history.body.contains("оценка 2 убрана"))

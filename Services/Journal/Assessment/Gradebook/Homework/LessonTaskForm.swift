@@ -49,11 +49,11 @@ struct LessonTaskForm {
     }
 
     private func needsSubmission(_ task: LessonTask, after before: WrittenLesson?) throws -> Bool {
-        guard HomeworkNorms.isTask(task.homework) else { return false }
+        guard HomeworkText.isTask(task.homework) else { return false }
         guard task.schoolTakesWork else { return task.needsSubmission }
         let tick: HandInTick = HandInTick(key, subject, due: task.due, learners)
         let isTicked: Bool =
-            HomeworkNorms.isTask(before?.homework)
+            HomeworkText.isTask(before?.homework)
             ? HandInTick.inputs.change(in: reader) ?? task.needsSubmission : HandInTick.inputs.choice(in: reader) ?? tick.isUsual()
         if isTicked, !tick.isPossible, !task.needsSubmission || task.due != before?.due { throw HandInTick.refusal(reader.visit) }
         return isTicked

@@ -43,6 +43,8 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
         let wrong: String?
     }
 
+    /// The label of the button that says there is no homework; nil if the lesson is closed or has homework.
+    let nothingSet: String?
     let files: [File]
     /// Nil if the lesson is closed.
     let upload: Field?
@@ -64,6 +66,7 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
         let inputs: LessonTaskForm.Fields = LessonTaskForm.inputs
         let key: LessonKey = classes.key
         let task: LessonTask = classes.source
+        nothingSet = mayWrite && task.homework == nil ? visit.tr("No homework") : nil
         let removed: [UUID] = form.reader?[inputs.removed] ?? []
         files = task.files.map { file in
             let address: String = classes.learners.address(ofFile: file.id, task: key.lessonID, in: key)
@@ -81,7 +84,7 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
             "A file may have %@ at most, and the files of one saving %@.", visit.format.megabytes(largestFile),
             visit.format.megabytes(largestUpload))
         let offersTick: Bool = mayWrite && task.schoolTakesWork
-        let isNew: Bool = offersTick && !HomeworkNorms.isTask(task.homework)
+        let isNew: Bool = offersTick && !HomeworkText.isTask(task.homework)
         let isTicked: Bool = isNew ? HandInTick(key, classes.subject, due: task.due, classes.learners).isUsual() : task.needsSubmission
         handIn = offersTick ? HandInTick.Shown(stored: isTicked, form) : nil
         let hasWork: Bool = task.homework != nil && (task.hasSubmissions || task.needsSubmission && task.schoolTakesWork)

@@ -98,7 +98,7 @@ struct ShareLesson {
     /// A tick that the teacher has set or removed herself goes along. Otherwise the other class has its own default.
     private func needsSubmission(_ there: HandInTick) -> Bool {
         let source: LessonTask = classes.source
-        guard source.schoolTakesWork, there.isPossible, HomeworkNorms.isTask(source.homework) else { return false }
+        guard source.schoolTakesWork, there.isPossible, HomeworkText.isTask(source.homework) else { return false }
         let usual: Bool = HandInTick(classes.key, classes.subject, due: source.due, classes.learners).isUsual()
         return source.needsSubmission == usual ? there.isUsual() : source.needsSubmission
     }

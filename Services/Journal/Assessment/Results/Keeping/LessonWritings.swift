@@ -25,9 +25,6 @@ struct LessonWritings: Sendable {
         let marksAt: Date?
     }
 
-    /// From this grade on homework is also set over a weekend (KT-7).
-    private static let firstGradeWithWeekends = 7
-
     /// The condition of the index `mark_given_late`.
     private static let mayBeLate: SQL = "mark.version = 1 and given_at at time zone 'UTC' > lesson_day + 8"
 
@@ -53,7 +50,7 @@ struct LessonWritings: Sendable {
                 select coalesce(group_id, class_id) as learners, subject collate "C" as subject,
                     array_agg(day) as days, array_agg(number) as numbers, array_agg(topic is not null) as topics,
                     array_agg(
-                        homework is not null or coalesce(tenths, weight * 10) >= 20
+                        homework is not null or \(WrittenLesson.hasMajorWork)
                         or exists (select from homework_task where lesson_id = lesson.id offset 0)) as homework,
                     array_agg(case when topic_at > day + \(KeptLesson.daysForTopic - 1)::integer then topic_at end)
                         as topics_at,
@@ -200,7 +197,7 @@ struct LessonWritings: Sendable {
                 else { return nil }
                 let book = Book(group: slot.part?.id ?? id, subject: slot.subject)
                 let kind: SubjectKind = gradebooks.subjects.kind(of: slot.subject, grade: span.record.name.grade, year: span.days.year)
-                let number: Int? = books[book] ?? (kind.hasAverage && SubjectHabits.hasHomework(slot.subject) ? books.count : nil)
+                let number: Int? = books[book] ?? (HomeworkExpectation.isExpected(in: slot.subject, of: kind) ? books.count : nil)
                 books.updateValue(number, forKey: book)
                 let named: Set<UUID> = Set(slot.teachers)
                 return Line(
@@ -228,7 +225,6 @@ struct LessonWritings: Sendable {
     private static func withoutHomework(_ days: [HeldDay], grade: Int, _ holidays: [SchoolCalendar.Holidays])
         -> Set<Place>
     {
-        guard grade > 1 else { return [] }
         var found: Set<Place> = []
         // Each gradebook's latest lesson so far, and whether one of its lessons of that day needs no homework.
         var latest: [Int: (day: Day, place: Place, isDone: Bool)] = [:]
@@ -239,9 +235,7 @@ struct LessonWritings: Sendable {
                 if let last = latest[book] {
                     if last.day == day {
                         isDone = isDone || last.isDone
-                    } else if !last.isDone, grade >= firstGradeWithWeekends || last.day.monday == day.monday,
-                        !holidays.contains(where: { last.day < $0.last && $0.first < day })
-                    {
+                    } else if !last.isDone, HomeworkExpectation.isExpected(from: last.day, for: day, grade: grade, holidays) {
                         found.insert(last.place)
                     }
                 }

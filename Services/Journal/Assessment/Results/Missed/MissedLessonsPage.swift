@@ -81,6 +81,7 @@ extension MissedLessonsPage {
             }
         return Lesson(
             number: entry.number, subject: lesson.subject, topic: seesDiary ? lesson.topic : nil,
-            homework: seesDiary ? lesson.homework : nil, sign: RegisterSign.text(entry.state, entry.reason) ?? "", words: words)
+            homework: seesDiary ? visit.homework(lesson.homework) : nil,
+            sign: RegisterSign.text(entry.state, entry.reason) ?? "", words: words)
     }
 }
