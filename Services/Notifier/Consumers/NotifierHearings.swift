@@ -216,26 +216,28 @@ enum NotifierHearings {
         }
     }
 
-    static func remember(lessons: [Received<LessonRecorded>], in tx: borrowing Transaction) throws {
+    static func remember(lessons: [Received<LessonRecorded>], at now: Date = Date(), in tx: borrowing Transaction) throws {
         let newest = newest(lessons.map { ($0.event.lessonID, $0.version, ($0.event, $0.isRepublished)) })
         guard !newest.isEmpty else { return }
         let events = newest.map(\.value.0)
+        let news: NewsOfHomework = try followHomework(of: lessons, at: now, in: tx)
         try tx.execute(
             """
             insert into lesson_record as known
-                (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on, files, was_held)
+                (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on, files, was_held, has_major_work)
             select * from unnest(\(events.map(\.lessonID)), \(events.map(\.classID)), \(events.map(\.day)),
                 \(events.map(\.number)), \(events.map(\.subject)), \(events.map { $0.ended ? nil : $0.topic }),
                 \(events.map { $0.ended ? nil : $0.homework }), \(newest.map(\.version)), \(events.map(\.groupID)),
                 \(events.map(\.due)), array(select jsonb_array_elements(\(JSON(events.map { $0.files ?? [] }))::jsonb)),
-                \(events.map { $0.wasHeld ?? true }))
+                \(events.map { $0.wasHeld ?? true }), \(events.map { $0.ended ? false : $0.hasMajorWork }))
             on conflict (lesson_id) do update set class_id = excluded.class_id, day = excluded.day,
                 number = excluded.number, subject = excluded.subject, topic = excluded.topic,
                 homework = excluded.homework, version = excluded.version, group_id = excluded.group_id, due_on = excluded.due_on,
-                files = excluded.files, was_held = excluded.was_held, changed_at = clock_timestamp()
+                files = excluded.files, was_held = excluded.was_held, has_major_work = excluded.has_major_work,
+                changed_at = clock_timestamp()
             where excluded.version \(VersionRule(for: lessons).comparison) known.version
             """)
-        try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
+        try news.tell(in: tx)
     }
 
     static func remember(averages: [Received<AveragesChanged>], in tx: borrowing Transaction) throws {
@@ -250,10 +252,11 @@ enum NotifierHearings {
             """)
     }
 
-    static func remember(tasks: [Received<HomeworkChanged>], in tx: borrowing Transaction) throws {
+    static func remember(tasks: [Received<HomeworkChanged>], at now: Date = Date(), in tx: borrowing Transaction) throws {
         let newest = newest(tasks.map { ($0.event.homeworkID, $0.version, $0.event) })
         guard !newest.isEmpty else { return }
         let events = newest.map(\.value)
+        let news: NewsOfHomework = try followHomework(of: tasks, at: now, in: tx)
         try tx.execute(
             """
             insert into homework_task as known (id, class_id, group_id, subject, body, due_on, is_for_all, ended, version, files)
@@ -269,7 +272,7 @@ enum NotifierHearings {
             insert into homework_task_pupil (task_id, person_id)
             select * from unnest(\(pupils.map(\.task)), \(pupils.map(\.person))) on conflict do nothing
             """)
-        try touchPupils(of: events.map { ($0.classID, $0.due) }, in: tx)
+        try news.tell(in: tx)
     }
 
     /// Wakes the pages of classes whose lessons of these days changed, as far as a page of today can show them.
@@ -315,6 +318,7 @@ extension LessonSlot {
     fileprivate var nameless: LessonSlot {
         LessonSlot(
             lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, isCancelled: isCancelled,
-            isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf, isAdded: isAdded)
+            isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf, isAdded: isAdded, previousDay: previousDay,
+            expectsHomework: expectsHomework)
     }
 }

@@ -31,6 +31,8 @@ struct LessonMaterial: Sendable {
         let files: [HomeworkFile]
         /// The classes from which a period at home has taken it.
         let offFor: [UUID]
+        /// What its subject's lessons of that day have together; read only for a last lesson.
+        let ofDay: MissingHomework.PreviousLessons
     }
 
     let day: Day
@@ -79,19 +81,25 @@ struct LessonMaterial: Sendable {
         homeworkSince = since
         var homework: [UUID: [String: [Written]]] = [:]
         var taught: [UUID: [Written]] = [:]
-        let carried: SQL = "person_id, subject, day, number, topic, homework, true, '{}'::uuid[], lesson_id, files, true"
+        let carried: SQL = "person_id, subject, day, number, topic, homework, true, '{}'::uuid[], lesson_id, files, true, true, false"
+        // A lesson of which it is unknown whether it had a major work counts as having homework, so no teacher is blamed for it.
         let written: [(group: UUID, isLast: Bool, one: Written)] = try tx.records(
             """
-            select place, subject, day, number, topic, homework, true as is_last, off_for, lesson_id, files, true as was_held from (
+            select place, subject, day, number, topic, homework, true as is_last, off_for, lesson_id, files, true as was_held,
+                has_homework, has_major_work
+            from (
                 select distinct on (coalesce(group_id, class_id), subject, off_for) coalesce(group_id, class_id) as place,
                     subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for,
-                    lesson_id, files
+                    lesson_id, files, bool_or(homework is not null or has_major_work is null) over same_day as has_homework,
+                    bool_or(has_major_work is true) over same_day as has_major_work
                 from lesson_record
                 where \(isTheirs) and day <= \(day) and day > \(since.values.min() ?? day)
+                window same_day as (partition by coalesce(group_id, class_id), subject, day)
                 order by coalesce(group_id, class_id), subject, off_for, day desc, number desc
             ) latest
             union all
-            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor), lesson_id, '[]', was_held
+            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor), lesson_id, '[]', was_held,
+                false, false
             from lesson_record
             where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
                 and (topic is not null or homework is not null)
@@ -102,7 +110,8 @@ struct LessonMaterial: Sendable {
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], wasHeld: row["was_held"])
             let one: Written = try Written(
                 lesson: lesson, homework: row["homework"], id: row["lesson_id"],
-                files: row["files", as: JSON<[HomeworkFile]>.self].value, offFor: row["off_for"])
+                files: row["files", as: JSON<[HomeworkFile]>.self].value, offFor: row["off_for"],
+                ofDay: MissingHomework.PreviousLessons(hasHomework: row["has_homework"], hasMajorWork: row["has_major_work"]))
             return try (group: row["place"], isLast: row["is_last"], one: one)
         }
         for (group, isLast, one) in written {
@@ -343,14 +352,31 @@ struct LessonMaterial: Sendable {
 
     private func lastLesson(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> Written? {
         let due: Day = nextSchoolDay(of: child) ?? day
+        // What was set before the previous lesson was due in it, even if nobody wrote that one down.
+        let previous: Day? = classLessons(of: child, on: due).filter { $0.subject == subject }.compactMap(\.previousDay).min()
+        return lastLessons(in: subject, of: child, for: due, since: isTaughtToday ? day : previous)
+            .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }
+    }
+
+    /// Returns a subject's last recorded lesson in each place that a child has on a day, unless it lies before `first`.
+    private func lastLessons(in subject: String, of child: ChildRecord, for due: Day, since first: Day?) -> [Written] {
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let set: [Written] = places.flatMap { place in
             let all: [Written] = published.isSubject(subject, of: child.id, in: place, on: due) ? homework[place]?[subject] ?? [] : []
             return all.filter { place == child.id || $0.lesson.day > homeworkSince[child.id] ?? day }
         }
-        let had: [Written] = set.filter { !isAmong($0.offFor, child, on: due) }
-        return had.filter { !isTaughtToday || $0.lesson.day == day }
-            .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }
+        return set.filter { !isAmong($0.offFor, child, on: due) && $0.lesson.day >= first ?? $0.lesson.day }
+    }
+
+    /// Returns what is recorded on the previous day of a child's coming lesson; nil if that day or that group has not been read.
+    func previousLessons(to slot: LessonSlot, of child: ChildRecord, on due: Day) -> MissingHomework.PreviousLessons? {
+        let places: [UUID] = places(of: child, on: due)
+        guard let previous = slot.previousDay, previous <= day, previous > homeworkSince[child.id] ?? day,
+            slot.groupID.map(places.contains) ?? !places.isEmpty
+        else { return nil }
+        let known: [MissingHomework.PreviousLessons] = lastLessons(in: slot.subject, of: child, for: due, since: previous).map(\.ofDay)
+        return MissingHomework.PreviousLessons(
+            hasHomework: known.contains(where: \.hasHomework), hasMajorWork: known.contains(where: \.hasMajorWork))
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.

@@ -15,7 +15,10 @@ struct WhatComes: Sendable {
         let timetable: [LessonSlot]
         /// The lessons with a control work.
         var works: [LessonSlot] = []
+        /// What teachers have written, «не задано» included. Programs read it; pages and letters show ``subjects``.
         var homework: [(subject: String, text: String)] = []
+        /// Every subject that has a task or should have one.
+        var subjects: [SubjectHomework] = []
         /// What hangs on the homework's tasks, in the same order.
         var homeworkFiles: [(task: UUID, file: HomeworkFile)] = []
         /// What the kitchen offers; not what is ordered for the child, which only Canteen knows.
@@ -107,19 +110,24 @@ extension WhatComes {
         next.works = attended.filter { $0.work != nil }
         let due: [LessonMaterial.Task] = material.tasks(of: child, on: day)
         let taughtToday: Set<String> = material.subjectsTaughtToday(inClassOf: child, on: day)
+        var entries: [SubjectHomework.Entry] = []
         // A teacher may name a day on which his subject is not taught.
         for subject in (lessons.map(\.subject) + due.map(\.subject)).withoutRepeats {
             let tasks: [LessonMaterial.Task] = due.filter { $0.subject == subject }
             let set: String? = material.homework(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
-            let last: String? = lessons.contains { $0.subject == subject } ? set : nil
-            let texts: [String] = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
-            let separated: [String] = texts.dropLast().map { $0 + ($0.last.map { ".!?;".contains($0) } == true ? " " : "; ") }
-            if let last = texts.last { next.homework.append((subject, separated.joined() + last)) }
-            if last != nil {
-                next.homeworkFiles += material.homeworkFiles(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
+            var own: [SubjectHomework.Entry] = []
+            if let set, lessons.contains(where: { $0.subject == subject }) {
+                let files = material.homeworkFiles(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
+                own.append(SubjectHomework.Entry(subject: subject, text: set, hasFiles: !files.isEmpty))
+                next.homeworkFiles += files
             }
+            own += tasks.map { SubjectHomework.Entry(subject: subject, text: $0.text, hasFiles: !$0.files.isEmpty) }
+            own.removeAll(where: \.text.isEmpty)
+            if let text = SubjectHomework.joined(own.map(\.text)) { next.homework.append((subject, text)) }
             next.homeworkFiles += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }
+            entries += own
         }
+        next.subjects = SubjectHomework.list(lessons, entries) { material.previousLessons(to: $0, of: child, on: day) }
         return next
     }
 

@@ -9,10 +9,12 @@ enum AlertKind: String, Sendable, CaseIterable {
     /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays, the first day back and days at home.
     /// A period at risk and returned work are among them, because they are read with the diary and cannot wait as a mark can.
     case lessons
+    /// Homework for the next school day that comes after the reader's daily digest.
+    case homework
     /// These concern the reader himself and no child of his.
     case messages, announcements
 
-    static let ofChildren: [AlertKind] = [.passages, .absences, .lessons, .marks, .remarks, .meals, .money, .books, .contracts]
+    static let ofChildren: [AlertKind] = [.passages, .absences, .lessons, .homework, .marks, .remarks, .meals, .money, .books, .contracts]
     static let ofOneself: [AlertKind] = [.messages, .announcements]
 
     /// Creates the alert kind for a kind of notice; nil for one that appears only in the digest.
@@ -38,6 +40,8 @@ enum AlertKind: String, Sendable, CaseIterable {
             self = isStanding ? .money : .meals
         } else if notice.pickup?.goesWithAbsences == true {
             self = .absences
+        } else if notice.lateHomework != nil {
+            self = .homework
         } else if notice.isUnpaidMeal {
             self = .money
         } else {
@@ -51,13 +55,15 @@ enum AlertKind: String, Sendable, CaseIterable {
         case .passages, .meals: 3600
         case .absences: 4 * 3600
         case .lessons: 48 * 3600
+        case .homework: 24 * 3600
         case .marks, .remarks, .money, .books, .contracts, .messages, .announcements: 24 * 3600
         }
     }
 
     /// When an alert of this notice is no longer worth sending. A withdrawal outlasts the quiet hours of a night.
     func expiry(of notice: Notice) -> Date {
-        min(notice.at.addingTimeInterval(notice.withdrawsAlert ? 24 * 3600 : lifetime), notice.lesson?.staleAt ?? .distantFuture)
+        let staleAt: Date? = notice.lesson?.staleAt ?? notice.lateHomework?.staleAt
+        return min(notice.at.addingTimeInterval(notice.withdrawsAlert ? 24 * 3600 : lifetime), staleAt ?? .distantFuture)
     }
 
     /// Whether it goes before other pings and wakes a sleeping telephone.

@@ -32,7 +32,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .withdrawnAlert, .remark, .comment, .lesson, .transfer, .course: nil
-        case .parentRights, .pickup, .pickupList, .returnedWork: nil
+        case .parentRights, .pickup, .pickupList, .returnedWork, .lateHomework: nil
         case .termRisk, .unusualDay, .homeDays, .classChange, .studyCertificateReady, .newYear: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate, .seatsLost: nil
         }
@@ -44,7 +44,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .meals: .canteen
         case .money: .wallet
         case .books: .library
-        case .absences, .lessons, .marks, .remarks, .contracts, .messages, .announcements: nil
+        case .absences, .lessons, .homework, .marks, .remarks, .contracts, .messages, .announcements: nil
         }
     }
 }

@@ -28,6 +28,8 @@ struct Sharing: Sendable, Equatable, Codable {
     ]
 
     func shows(_ notice: Notice) -> Bool {
+        // It is only an alert: pages and digests list homework by its day.
+        if notice.lateHomework != nil { return false }
         if case .parentRights(let news) = notice.facts { return !isPupil && parentID.map(news.readers.contains) == true }
         if case .pickupList(let news) = notice.facts { return !isPupil && parentID.map(news.readers.contains) == true }
         return shows(notice.kind, audience: notice.audience, topic: notice.topic)
@@ -69,7 +71,7 @@ struct Sharing: Sendable, Equatable, Codable {
     func offers(_ kind: AlertKind) -> Bool {
         switch kind {
         case .passages, .absences: attendance
-        case .lessons, .marks, .books: diary
+        case .lessons, .homework, .marks, .books: diary
         case .remarks: remarks || diary
         case .meals: meals
         case .money: money
@@ -78,7 +80,7 @@ struct Sharing: Sendable, Equatable, Codable {
         }
     }
 
-    func alerts(_ notice: Notice) -> Bool { shows(notice) && AlertKind(notice).map(offers) == true }
+    func alerts(_ notice: Notice) -> Bool { (shows(notice) || notice.lateHomework != nil) && AlertKind(notice).map(offers) == true }
 
     init(of viewer: Viewer, for child: UUID, on day: Day, in tx: borrowing Transaction) throws {
         // Decisions about one child go by the day; the moment is not asked for.

@@ -18,6 +18,8 @@ extension Notice {
         case remark(subject: String?, text: String)
         case comment(subject: String?, text: String)
         case lesson(ChangedLesson)
+        /// It is written only for an alert, and no page or digest shows it.
+        case lateHomework(LateHomework)
         /// It ends in silence when the work is handed in again, or is not asked for any more.
         case returnedWork(AssignedWork)
         /// Its page is `TermRisk.addressOfTeacher`. A risk that ends does so in silence.
@@ -82,7 +84,7 @@ extension Notice {
             case .discrepancy, .withdrawnAlert, .mealsCancelled: .absence
             case .remark: .remark
             case .comment: .comment
-            case .lesson: .lesson
+            case .lesson, .lateHomework: .lesson
             case .returnedWork: .returnedWork
             case .termRisk: .termRisk
             case .unusualDay, .homeDays, .classChange: .unusualDay

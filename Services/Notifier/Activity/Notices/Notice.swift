@@ -17,7 +17,7 @@ struct Notice: Sendable, Equatable {
         case course
         /// Of an organisation of supplementary education, about a child's place.
         case enrolment
-        /// A lesson is cancelled, moved, or as in the timetable again.
+        /// A lesson is cancelled, moved, or as in the timetable again; or its homework has come late.
         case lesson
         /// A period is heading for «2» or «н/а».
         case termRisk

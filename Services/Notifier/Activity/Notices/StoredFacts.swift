@@ -74,6 +74,7 @@ struct StoredFacts: Codable, Sendable {
     private var homeDays: HomeDaysNews?
     private var classChange: ClassChange?
     private var returnedWork: AssignedWork?
+    private var lateHomework: LateHomework?
     private var withdrawnAlert: WithdrawnAlert?
 
     // MARK: - Writing
@@ -98,6 +99,7 @@ struct StoredFacts: Codable, Sendable {
             text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
         case .remark(let subject, let text), .comment(let subject, let text): (self.subject, self.text) = (subject, text)
         case .lesson(let changed): store(changed)
+        case .lateHomework(let homework): lateHomework = homework
         case .returnedWork(let work): returnedWork = work
         case .termRisk(let risk):
             (subject, work, until) = (risk.subject, risk.period, risk.lastDay)
@@ -212,6 +214,7 @@ struct StoredFacts: Codable, Sendable {
                     minutesLate: minutes, lessonID: lesson))
         case .remark: try .remark(subject: subject, text: required(text))
         case .comment: try .comment(subject: subject, text: required(text))
+        case .lesson where lateHomework != nil: try .lateHomework(required(lateHomework))
         case .lesson: try .lesson(changedLesson())
         case .returnedWork: try .returnedWork(required(returnedWork))
         case .termRisk:

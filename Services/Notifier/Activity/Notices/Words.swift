@@ -48,6 +48,7 @@ struct Words: Sendable {
         case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
         case .comment(let subject, let text): return tr("Comment") + ": " + joined(subject, text)
         case .lesson(let lesson): return changed(lesson)
+        case .lateHomework(let homework): return line(homework)
         case .returnedWork(let work): return headline(returned: work).asSentence
         case .termRisk(let risk): return "\(headline(risk)) (\(detail(risk)))"
         case .unusualDay(let unusual): return line(unusual)

@@ -87,7 +87,7 @@ struct MatterSorter {
         case .withdrawnAlert: return .other
         case .remark: return .remark
         case .comment: return .praise
-        case .lesson: return .changedLesson
+        case .lesson, .lateHomework: return .changedLesson
         case .termRisk: return .failingTerm
         case .pickup(let news): return news.reason == nil ? .other : .mismatch
         case .parentRights, .pickupList: return .place

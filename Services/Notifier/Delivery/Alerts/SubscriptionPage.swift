@@ -259,6 +259,7 @@ extension Visit {
         case .passages: tr("Arriving and leaving")
         case .absences: tr("Missed lessons and lateness")
         case .lessons: tr("Changed lessons, bells and holidays, days at home, a term at risk, returned work")
+        case .homework: tr("Homework for tomorrow that comes after the evening e-mail")
         case .marks: tr("Marks")
         case .remarks: tr("Remarks and comments")
         case .meals: tr("Meals and purchases")

@@ -40,6 +40,8 @@ struct ChildWeek: Sendable {
         let text: String
         var isWork = false
         var files: [(task: UUID, file: HomeworkFile)] = []
+
+        var entry: SubjectHomework.Entry { SubjectHomework.Entry(subject: subject, text: text, hasFiles: !files.isEmpty) }
     }
 
     let child: ChildRecord
@@ -55,6 +57,8 @@ struct ChildWeek: Sendable {
     /// The week's lessons; empty without the diary.
     let taught: [WeekMaterial.Record]
     let coming: [Coming]
+    /// The next school day with its subjects that should have a task and have none; nil without the diary.
+    let withoutTask: (day: Day, subjects: [SubjectHomework])?
     /// The lessons of the days ahead that will not be held; empty without the diary.
     let cancelled: [(day: Day, lesson: LessonSlot)]
     /// Changed bells, holidays and the first day back.
@@ -126,6 +130,7 @@ struct ChildWeek: Sendable {
         self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
         subjects = Self.subjects(standing, own.averages, week: week)
         coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
+        withoutTask = sharing.diary ? Self.withoutTask(of: record, beside: coming, material) : nil
         cancelled = sharing.diary ? material.ahead.flatMap { day in material.cancelled(of: record, on: day).map { (day, $0) } } : []
         unusual = material.unusualDays(of: record)
         homeDays = material.homeDays(of: record)
@@ -224,6 +229,16 @@ struct ChildWeek: Sendable {
         return (works + homework + material.homeworkOfComingClasses(for: child) + extra).filter { days.contains($0.day) }.sorted {
             $0.day < $1.day
         }
+    }
+
+    private static func withoutTask(
+        of child: ChildRecord, beside coming: [Coming], _ material: WeekMaterial
+    ) -> (day: Day, subjects: [SubjectHomework])? {
+        guard let day = material.nextSchoolDay(of: child) else { return nil }
+        let all: [SubjectHomework] = SubjectHomework.list(
+            material.lessons(of: child, on: day, forHomework: true), coming.filter { $0.day == day && !$0.isWork }.map(\.entry)
+        ) { material.previousLessons(to: $0, of: child, on: day) }
+        return (day, all.filter { $0.state.task == nil })
     }
 
     /// Money for fewer school days than these will not last the next week.

@@ -58,7 +58,9 @@ extension LetterContent.Draft {
         kid.topUpPath = background.topUp?.path
         kid.isRunningLow = report.matters.contains { $0.weight == .lowMoney }
         let tasks: [LetterWeek.Item] = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
-        kid.tasks = tasks + (files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)])
+        let attached: [LetterWeek.Item] = files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)]
+        kid.tasks = tasks + attached
+        kid.everySubject = due.map { LetterWeek.Dated(day: $0, items: story.homeworkSubjects.map { $0.item(words) } + attached) }
         kid.line = LetterLine(story.line, unknown: story.lessonsOfUnknownPresence, accent: story.child.accent, words)
         kid.cancelled = story.comes.changes.filter { $0.kind == .cancelled }.map {
             words.cancelled($0.number, $0.subject, on: $0.day)
@@ -115,4 +117,8 @@ extension LetterContent.Draft {
             }
         }
     }
+}
+
+extension SubjectHomework {
+    func item(_ words: Words) -> LetterWeek.Item { LetterWeek.Item(label: subject, text: words.text(of: state)) }
 }

@@ -62,6 +62,8 @@ struct LetterContent: Sendable, Codable {
         let files: [File]?
         /// The homework subject by subject; nil in weekly letters, and in those from before it was kept.
         var tasks: [LetterWeek.Item]?
+        /// What a daily letter shows in place of `tasks`: every subject that has a task or should have one. Nil in older letters.
+        var everySubject: LetterWeek.Dated?
         /// The next school day's cancelled lessons, for programs; shown in letters stored without `told`.
         var cancelled: [String]?
         /// The picture of a daily letter.

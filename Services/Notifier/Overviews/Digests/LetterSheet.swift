@@ -36,6 +36,8 @@ struct LetterSheet: Encodable, Sendable {
         let shownCancelled: [String]
         let homeworkTitle: String?
         let tasks: [LetterWeek.Item]
+        /// The homework that the letter shows, under its title; nil if no subject is listed.
+        let shownHomework: LetterWeek.Dated?
         let topics: [LetterWeek.Item]
     }
 
@@ -224,7 +226,10 @@ extension LetterSheet.DayPart {
         cancelled = kid.cancelled ?? []
         shownCancelled = kid.told == nil ? cancelled : []
         homeworkTitle = kid.homeworkTitle
-        tasks = kid.tasks ?? [LetterWeek.Item(text: kid.homework, files: kid.files ?? [])]
+        let written: [LetterWeek.Item] = kid.tasks ?? [LetterWeek.Item(text: kid.homework, files: kid.files ?? [])]
+        tasks = written
+        let listed: LetterWeek.Dated? = kid.everySubject ?? kid.homeworkTitle.map { LetterWeek.Dated(day: $0, items: written) }
+        shownHomework = listed?.items.isEmpty == false ? listed : nil
     }
 }
 

@@ -27,6 +27,8 @@ struct WeekMaterial: Sendable {
         /// Whether the child changed class on its day, so that he may have had another lesson under its number.
         var isOfMoveDay: Bool = false
         var id: UUID?
+        /// Nil if an older version published or stored the lesson.
+        var hasMajorWork: Bool?
     }
 
     /// Homework that was set beside that of a lesson.
@@ -112,14 +114,15 @@ struct WeekMaterial: Sendable {
         let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
-        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[], lesson_id, files, true"
+        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[], lesson_id, files, true, false"
         let written = try tx.records(
             """
             select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on, \(offFor) as off_for,
-                lesson_id, files, was_held
+                lesson_id, files, was_held, has_major_work
             from lesson_record where \(isTheirs) and day between \(earliest) and \(until)
             union
-            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor), lesson_id, files, was_held
+            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor), lesson_id, files, was_held,
+                has_major_work
             from lesson_record where \(isTheirs) and due_on between \(from) and \(lastDue) and day >= \(summer.july)
             \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
@@ -128,7 +131,7 @@ struct WeekMaterial: Sendable {
             let record = try Record(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], homework: row["homework"],
                 due: row["due_on"], offFor: row["off_for"], files: row["files", as: JSON<[HomeworkFile]>.self].value.map { (id, $0) },
-                wasHeld: row["was_held"], id: id)
+                wasHeld: row["was_held"], id: id, hasMajorWork: row["has_major_work"])
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
@@ -209,10 +212,26 @@ struct WeekMaterial: Sendable {
 
     /// Returns the days whose homework is listed: `ahead`, and on to the first day back if holidays fill the next week.
     func homeworkDays(of child: ChildRecord) -> ClosedRange<Day> {
-        let next: Day? = ((day + 1)...(day + WhatComes.longestBreak)).first { later in
+        ahead.lowerBound...max(ahead.upperBound, nextSchoolDay(of: child) ?? day)
+    }
+
+    func nextSchoolDay(of child: ChildRecord) -> Day? {
+        ((day + 1)...(day + WhatComes.longestBreak)).first { later in
             lessons(of: child, on: later, forHomework: true).contains { !$0.isClub }
         }
-        return ahead.lowerBound...max(ahead.upperBound, next ?? day)
+    }
+
+    /// Returns what is recorded on the previous day of a child's coming lesson; nil if that day or that group has not been read.
+    func previousLessons(to slot: LessonSlot, of child: ChildRecord, on due: Day) -> MissingHomework.PreviousLessons? {
+        let itinerary: Itinerary = itinerary(of: child)
+        let coming: Itinerary.Place? = Self.comingPlaces(of: child, published, day).first { $0.includes(due) }
+        let places: [UUID] = (itinerary.isAtHome(on: due) ? presentPlace(of: child) : coming)?.classAndGroups ?? []
+        guard let previous = slot.previousDay, previous >= oldestLessonDay(of: child), slot.groupID.map(places.contains) ?? !places.isEmpty
+        else { return nil }
+        let known: [Record] = places.flatMap { records[$0] ?? [] }.filter { $0.day == previous && $0.subject == slot.subject }
+        return MissingHomework.PreviousLessons(
+            hasHomework: known.contains { $0.homework != nil || $0.hasMajorWork == nil },
+            hasMajorWork: known.contains { $0.hasMajorWork == true })
     }
 
     /// Returns since when the data of the gates in a child's building are missing; nil if they are not.

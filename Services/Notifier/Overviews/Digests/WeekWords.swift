@@ -178,7 +178,10 @@ struct WeekWords {
             return entry.lessonID.map { $0 == record.id } ?? (record.topic == entry.lessonTopic ?? record.topic)
         }
         let record = own.first { ($0.day, $0.number, $0.subject) == (day, entry.lessonNumber, entry.subject) }
-        let parts = [record?.topic ?? entry.lessonTopic, record?.homework.map { words.tr("homework: %@", $0) }].compactMap(\.self)
+        let homework: String? = record?.homework.map {
+            HomeworkText.isTask($0) ? words.tr("homework: %@", $0) : words.text(of: .nothingSet)
+        }
+        let parts = [record?.topic ?? entry.lessonTopic, homework].compactMap(\.self)
         let isApart: Bool = LessonNumber.isOfMeeting(entry.lessonNumber)
         let lesson: String = isApart ? words.tr("a separate lesson") : words.tr("lesson %@", entry.lessonNumber)
         let text = parts.isEmpty ? lesson : parts.joined(separator: "; ")
@@ -210,14 +213,20 @@ struct WeekWords {
             let text: String = isApart ? words.tr("the lesson is cancelled") : words.tr("lesson %@ is cancelled", lesson.number)
             return (day, LetterWeek.Item(label: lesson.subject, text: text, isAlarm: true))
         }
-        let set: [(day: Day, item: LetterWeek.Item)] = week.coming.filter { isWhole || !$0.isWork }.map { one in
+        // The next school day's «не задано» comes with its other subjects that have no task.
+        let listed: [ChildWeek.Coming] = week.coming.filter {
+            isWhole || !$0.isWork && ($0.entry.isTask || $0.day != week.withoutTask?.day)
+        }
+        let missing: [(day: Day, item: LetterWeek.Item)] = week.withoutTask.map { day, all in all.map { (day, $0.item(words)) } } ?? []
+        let set: [(day: Day, item: LetterWeek.Item)] = listed.map { one in
             let item = LetterWeek.Item(
-                label: one.isWork ? words.tr("%@, class test", one.subject) : one.subject, text: one.text,
+                label: one.isWork ? words.tr("%@, class test", one.subject) : one.subject,
+                text: isWhole || one.entry.isTask ? one.text : words.text(of: .nothingSet),
                 isStrong: one.isWork,
                 files: one.files.map { LetterContent.File($0.file, of: $0.task, for: week.child.id) })
             return (one.day, item)
         }
-        return byDay(isWhole ? cancelled + set : set, \.day) { $0.map(\.item).withoutRepeats }
+        return byDay(isWhole ? cancelled + set : set + missing, \.day) { $0.map(\.item).withoutRepeats }
     }
 
     /// The matters that no other part tells of.

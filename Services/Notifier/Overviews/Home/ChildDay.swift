@@ -59,10 +59,12 @@ struct ChildDay: Sendable {
     let works: [(day: Day, lesson: LessonSlot)]
     private let allOutings: [Outing]
 
-    // Where these three are inlined into the daily letter, the optimiser of Swift 6.3.1 crashes.
+    // Where these four are inlined into the daily letter, the optimiser of Swift 6.3.1 crashes.
     @inline(never) var nextSchoolDay: Day? { comes.nextDay?.day }
     /// Homework for the next school day, by subject.
     @inline(never) var homework: [(subject: String, text: String)] { comes.nextDay?.homework ?? [] }
+    /// Every subject of that day that has a task or should have one.
+    @inline(never) var homeworkSubjects: [SubjectHomework] { comes.nextDay?.subjects ?? [] }
     /// What hangs on its tasks, in the same order.
     @inline(never) var homeworkFiles: [(task: UUID, file: HomeworkFile)] { comes.nextDay?.homeworkFiles ?? [] }
     var isToday: Bool { zone.day(of: now) == day }
@@ -124,7 +126,7 @@ struct ChildDay: Sendable {
         if let rest {
             next = Coming(day: day, lesson: rest, homework: nil)
         } else if let later = comes.nextDay, let first = later.timetable.first(where: { !$0.isClub }) {
-            next = Coming(day: later.day, lesson: first, homework: later.homework.first { $0.subject == first.subject }?.text)
+            next = Coming(day: later.day, lesson: first, homework: later.subjects.first { $0.subject == first.subject }?.state.task)
         } else {
             next = nil
         }

@@ -37,13 +37,22 @@ struct KidBrief: Encodable, Sendable {
             let text: String
         }
 
+        struct Line: Encodable, Sendable {
+            let subject: String
+            let text: String
+            /// False for «не задано» and «учитель ещё не записал».
+            let isTask: Bool
+        }
+
         /// The child's name, in the dative where that is certain; nil on a pupil's own page.
         let name: String?
         let due: String
         /// The control works of that day.
         let works: String?
-        /// The homework from Notifier's own data. Journal's `fragment` adds files and completion marks.
+        /// What teachers have written, for programs.
         let tasks: [Task]
+        /// Every subject that has a task or should have one, from Notifier's own data. Journal's `fragment` adds files and ticks.
+        let subjects: [Line]
         let fragment: String
     }
 
@@ -103,7 +112,7 @@ extension KidBrief {
             let period = (mark.lessonNumber == nil ? mark.work : nil).map { ", \(words.format.term($0))" } ?? ""
             return Mark(
                 shown: mark.value, subject: words.subjectInSentence(mark.subject) + period, isTwo: MarkValue.hasFailing(mark.value),
-                hasComment: mark.comment != nil, address: diary + "#today")
+                hasComment: mark.comment != nil, address: diary)
         }
         purse = day.account.map {
             Purse(
@@ -198,11 +207,12 @@ extension KidBrief {
     private static func homework(_ day: ChildDay, for name: String?, _ words: Words) -> Homework? {
         guard let next = day.nextSchoolDay else { return nil }
         let works = day.works.filter { $0.day == next }.map { words.subjectInSentence($0.lesson.subject) }
-        guard !day.homework.isEmpty || !works.isEmpty else { return nil }
+        guard !day.homework.isEmpty || !day.homeworkSubjects.isEmpty || !works.isEmpty else { return nil }
         return Homework(
             name: name, due: words.due(next, seenFrom: day.zone.day(of: day.now)),
             works: works.isEmpty ? nil : words.tr("class test: %@", works.joined(separator: ", ")),
             tasks: day.homework.map { .init(subject: $0.subject, text: $0.text) },
+            subjects: day.homeworkSubjects.map { .init(subject: $0.subject, text: words.text(of: $0.state), isTask: $0.state.task != nil) },
             fragment: Routes.address("/journal/children/{child}/homework-in-short", day.child.id, query: ["day": next]))
     }
 }

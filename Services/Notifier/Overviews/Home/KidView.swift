@@ -61,6 +61,8 @@ struct KidView: Encodable, Sendable {
     let showsDiary: Bool
     let more: String
     let diaryPath: String
+    /// The shown day in the diary, which after a week's last lesson opens on the next week by itself.
+    let dayInDiary: String
     /// Where a parent tells the school that the child will not come.
     let absencePath: String?
     /// The day's note of absence, which Journal shows in full; nil without one.
@@ -131,8 +133,11 @@ struct KidView: Encodable, Sendable {
             ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
-        more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
+        let tasks: Int = day.homeworkSubjects.count { $0.state.task != nil }
+        more = tasks == 0 ? words.tr("The whole day and homework")
+            : words.trn(tasks, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
         diaryPath = Routes.address("/journal/children/{child}/diary", day.child.id)
+        dayInDiary = Routes.address("/journal/children/{child}/diary", day.child.id, query: ["week": day.day], fragment: "today")
         absencePath = day.sharing.tellsAbsence == true && !day.child.hasLeft
             ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
         note = day.absences.isEmpty || day.lessons.isEmpty ? nil
@@ -143,7 +148,7 @@ struct KidView: Encodable, Sendable {
         livePath = Routes.address("/notifier/children/{child}/live", day.child.id)
         statisticsPath =
             day.hasStatistics ? Routes.address("/journal/children/{child}/statistics/short", day.child.id) : nil
-        brief = KidBrief(day, dayInWords: told, diary: diaryPath, words)
+        brief = KidBrief(day, dayInWords: told, diary: dayInDiary, words)
     }
 
     private static func capital(_ text: String) -> String { text.prefix(1).uppercased() + text.dropFirst() }

@@ -142,6 +142,9 @@ struct StoredNoticeSample: Sendable {
         Self(
             "returnedWork", #"{"returnedWork": {"subject": "Алгебра", "taskID": "\#(sale.uuidString)"}}"#,
             .returnedWork(AssignedWork(taskID: sale, subject: "Алгебра"))),
+        Self(
+            "lesson", #"{"lateHomework": {"subject": "Алгебра", "text": "№ 5", "due": "2026-12-26", "staleAt": 0}}"#,
+            .lateHomework(LateHomework(subject: "Алгебра", text: "№ 5", due: day, staleAt: Date(timeIntervalSinceReferenceDate: 0)))),
         Self("transfer", #"{"lostSeats": ["Шахматы"]}"#, .seatsLost(titles: ["Шахматы"])),
         Self("course", #"{"text": "Шахматы", "value": "signedUp"}"#, .course(.signedUp, title: "Шахматы", answerBy: nil)),
         Self(
