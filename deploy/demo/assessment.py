@@ -2,6 +2,7 @@
 
 import datetime
 import json
+import re
 import urllib.error
 import urllib.parse
 from pathlib import Path
@@ -89,6 +90,30 @@ def correct_marks(demo: Demo) -> str:
             teacher, f"/journal/classes/{school_class}/lessons/{day}/{number}", form={f"cell-{child}": typed})
         corrected += status < 400
     return f"marks corrected: {corrected}"
+
+
+def set_nothing(demo: Demo) -> str:
+    """One teacher of each of the family's children says «не задано» for the next school day, so that its list shows every state."""
+    head, deputy, said = demo.signed_in("director"), demo.signed_in("deputyHead"), 0
+    for number in demo.facts["family"]:
+        child, school_class = demo.ask(f"select id, class_id from journal.directory_pupil where roster_number = '{number}'")[0]
+        diary = demo.send(head, f"/journal/children/{child}/diary")
+        lines = (diary.get("next") or {}).get("subjects", [])
+        if any(line.get("missing") and line["text"] for line in lines):
+            continue
+        tasks = [line for line in lines if not line.get("missing") and line["given"] < str(demo.today)]
+        unwritten = [line for line in lines if line.get("missing")]
+        # The first line of each kind stays as it is. The class teacher writes today's lessons of the first child herself.
+        for line in tasks[1:] + ([] if number == demo.facts["family"][0] else unwritten[1:]):
+            week = demo.send(head, f"/journal/children/{child}/diary?week={line['given']}")
+            hours = [row["number"] for day in week["left"] + week["right"] for row in day["lessons"]
+                     if row["subject"] == line["subject"] and row["homework"] == line["text"]
+                     and re.fullmatch(rf"l-{line['given']}-\d+", row["rowID"])]
+            if hours and demo.request(deputy, f"/journal/classes/{school_class}/lessons/{line['given']}/{hours[-1]}",
+                                      form={"homework": "не задано"})[0] < 400:
+                said += 1
+                break
+    return f"lessons that set no homework: {said}"
 
 
 def write_late(demo: Demo) -> str:
