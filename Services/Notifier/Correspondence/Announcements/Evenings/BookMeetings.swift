@@ -35,7 +35,7 @@ struct BookMeetings: Sendable {
                 let meeting = EveningMeeting(
                     id: .v7(at: visit.now), eveningID: option.evening.id, pair: option.pair, slot: slot,
                     heldUntil: visit.now + EveningMeeting.hold, bookedBy: visit.viewer.personID)
-                if try meeting.take(in: tx) { held += 1 }
+                if try meeting.takeIfFree(at: option.evening, now: visit.now, in: tx) { held += 1 }
             }
             return held < wanted.count ? .partly : nil
         }
@@ -49,6 +49,13 @@ struct BookMeetings: Sendable {
             let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) && [nil, .parent].contains($0.suspension) }
             guard !shown.isEmpty, meetings.count == shown.count else {
                 throw Self.refusal(visit.tr("These times are no longer reserved for you. Choose again."))
+            }
+            // A meeting that the other parent chose passes to the user, who may be receiving a family then.
+            for var meeting in meetings where meeting.bookedBy != visit.viewer.personID {
+                guard let evening = family.evening(meeting.eveningID) else { continue }
+                meeting.bookedBy = visit.viewer.personID
+                let roles: TeacherAsParent = try TeacherAsParent(locking: meeting, at: evening, now: visit.now, in: tx)
+                if roles.receives(meeting.bookedBy, near: meeting.slot, with: meeting.pair.teacher) { throw Self.receiving(visit) }
             }
             try tx.execute(
                 """
@@ -79,12 +86,15 @@ struct BookMeetings: Sendable {
                 throw Self.refusal(visit.tr("This time has already passed."))
             }
             let start: Date = evening.zone.date(evening.day, time)
+            if evening.slots.contains(where: { $0.lowerBound == start && family.isReceiving(near: $0, for: pair, at: evening) }) {
+                throw Self.receiving(visit)
+            }
             let free: [Range<Date>] = family.slots(for: pair, at: evening, after: visit.now)
             try EveningMeeting.free([old], in: tx)
             guard let slot = free.first(where: { $0.lowerBound == start }),
                 try EveningMeeting(
                     id: old.id, eveningID: evening.id, pair: pair, slot: slot, heldUntil: old.heldUntil, bookedBy: visit.viewer.personID
-                ).take(in: tx)
+                ).takeIfFree(at: evening, now: visit.now, in: tx)
             else { throw Self.refusal(visit.tr("This time is taken, or clashes with another meeting of yours.")) }
             if old.heldUntil == nil, slot != old.slot {
                 try Self.tell(.moved(from: evening.time(old.slot.lowerBound), to: time.text), pair, at: evening, visit, in: tx)
@@ -160,6 +170,10 @@ struct BookMeetings: Sendable {
 
     private static func refusal(_ reason: String) -> FieldErrors { FieldErrors(MeetingInputs.pairs, reason) }
 
+    private static func receiving(_ visit: Visit) -> FieldErrors {
+        refusal(visit.tr("You receive a family yourself at this time, or too close to it to walk over. Choose another time."))
+    }
+
     private static func openOption(
         _ pair: MeetingPair, of family: FamilyEvening, _ visit: Visit
     ) throws -> FamilyEvening.Option {
@@ -197,7 +211,7 @@ struct BookMeetings: Sendable {
             }
             for school in schools { try SettleEvenings.settle(school, messages, at: visit.now, in: tx) }
             let outcome: MeetingInputs.Outcome? = try act(
-                FamilyEvening(of: children, at: evenings, now: visit.now, in: tx), tx)
+                FamilyEvening(of: children, at: evenings, for: visit.viewer.personID, now: visit.now, in: tx), tx)
             for school in schools { try SettleEvenings.settle(school, messages, at: visit.now, in: tx) }
             return outcome
         }

@@ -58,6 +58,8 @@ struct EveningBooking: Encodable, Sendable {
     let waiting: String
     /// The address that says «no more meetings»; nil unless an evening waits for one of the children.
     let refusal: String?
+    /// Tells a reader who receives families as a teacher why some times are not offered.
+    let ownHours: String?
 }
 
 extension EveningBooking {
@@ -114,7 +116,9 @@ extension EveningBooking {
             move: Routes.address("/notifier/evenings/{evening}/move", id),
             release: Routes.address("/notifier/evenings/{evening}/release", id),
             waiting: Routes.address("/notifier/evenings/{evening}/waiting", id),
-            refusal: isSilent ? Routes.address("/notifier/evenings/{evening}/refusal", id) : nil)
+            refusal: isSilent ? Routes.address("/notifier/evenings/{evening}/refusal", id) : nil,
+            ownHours: family.evenings.contains { $0.takesBookings(at: now) } && family.isParentReceiving
+                ? visit.tr("Times at which you receive families yourself are not offered.") : nil)
     }
 
     private struct Rows {

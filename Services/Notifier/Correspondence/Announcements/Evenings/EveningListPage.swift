@@ -15,7 +15,7 @@ struct EveningListPage: Page {
         let isElsewhere: Bool
         /// Whether the slot is kept for a suspended meeting, to which nobody is expected.
         let isSuspended: Bool
-        /// What in the school's records closes the slot.
+        /// What closes the slot: the school's records, or a meeting that he attends as a parent.
         let hindrance: String?
     }
 
@@ -56,9 +56,11 @@ extension EveningListPage {
         visit.shows(school: evening.schoolID)
         guard !evening.isCancelled, try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
         let offer: EveningOffer = try EveningOffers(at: [evening.id], in: tx).of(teacher, at: evening.id)
-        let booked: [EveningMeeting] = try EveningMeeting.standing(
-            with: [teacher], orAbout: [], onDayOf: evening, at: visit.now, in: tx
+        let standing: [EveningMeeting] = try EveningMeeting.standing(
+            with: [teacher], orAbout: [], orBookedBy: [teacher], onDayOf: evening, at: visit.now, in: tx
         ).filter { $0.heldUntil == nil }
+        let roles: TeacherAsParent = TeacherAsParent(meetings: standing, walkMinutes: evening.walkMinutes)
+        let booked: [EveningMeeting] = standing.filter { $0.pair.teacher == teacher }
         let meetings: [EveningMeeting] = booked.filter { $0.suspension == nil }
         let waiting: [UUID] = try EveningWait.all(at: [evening.id], in: tx).filter { $0.pair.teacher == teacher }
             .map(\.pair.child)
@@ -90,7 +92,8 @@ extension EveningListPage {
                     pupil: pupils(in: slot),
                     isElsewhere: meetings.contains { $0.eveningID != evening.id && $0.slot.overlaps(slot) },
                     isSuspended: booked.contains { $0.suspension != nil && $0.slot.overlaps(slot) },
-                    hindrance: offer.hindrance(during: slot, visit))
+                    hindrance: offer.hindrance(during: slot, visit)
+                        ?? (roles.visits(teacher, near: slot) ? visit.tr("you are going to a meeting as a parent") : nil))
             }, waiting: waiting.map(name).joined(separator: "; "),
             offer: evening.isAhead(at: visit.now)
                 ? Routes.address("/notifier/evenings/{evening}/offer", evening.id) : nil,

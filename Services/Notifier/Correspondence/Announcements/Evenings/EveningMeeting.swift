@@ -33,7 +33,7 @@ struct EveningMeeting: Sendable {
     var heldUntil: Date?
     /// The walking time of its evening, as it was read.
     var walkMinutes = 0
-    /// The parent on whose rights it rests.
+    /// The parent on whose rights it rests, and who is expected to come.
     var bookedBy: UUID?
     /// Why it does not hold, as it was read. A suspended meeting still takes up its slot and counts for its family's limit.
     var suspension: MeetingSuspension?
@@ -71,15 +71,15 @@ struct EveningMeeting: Sendable {
         return Set(all.map(\.child)).subtracting(holding.map(\.child))
     }
 
-    /// Returns what is booked, suspended or still held with these teachers or about these children, at any evening of a day.
+    /// Returns a day's booked, suspended and held meetings with these teachers, about these children or in these parents' names.
     static func standing(
-        with teachers: [UUID], orAbout children: [UUID], onDayOf evening: Evening, at now: Date,
+        with teachers: [UUID], orAbout children: [UUID], orBookedBy parents: [UUID] = [], onDayOf evening: Evening, at now: Date,
         in tx: borrowing Transaction
     ) throws -> [EveningMeeting] {
         let day: Range<Date> = evening.zone.bounds(of: evening.day)
         return try found(
             """
-            (m.teacher_person_id = any(\(teachers)) or m.child_id = any(\(children)))
+            (m.teacher_person_id = any(\(teachers)) or m.child_id = any(\(children)) or m.booked_by = any(\(parents)))
                 and m.starts_at >= \(day.lowerBound) and m.starts_at < \(day.upperBound)
                 and (m.held_until is null or m.held_until > \(now))
             """, in: tx)

@@ -77,7 +77,7 @@ extension EveningPage {
             warning: form.errors.messages.values.min() ?? (outcome == .partly ? partly : obstacle),
             booking: books && !evening.isCancelled
                 ? try EveningBooking(
-                    FamilyEvening(of: own, at: evenings, now: visit.now, in: tx), at: id, form, in: tx) : nil,
+                    FamilyEvening(of: own, at: evenings, for: viewer.personID, now: visit.now, in: tx), at: id, form, in: tx) : nil,
             onlyReads: reads && !books && obstacle == nil,
             list: teaches && !evening.isCancelled ? Routes.address("/notifier/evenings/{evening}/list", id) : nil,
             families: organises && !evening.isCancelled

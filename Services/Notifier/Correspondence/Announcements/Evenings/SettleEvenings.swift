@@ -82,13 +82,13 @@ struct SettleEvenings: ScheduledJob {
     private static func serve(
         _ wait: EveningWait, of child: ChildRecord, at evening: Evening, now: Date, in tx: borrowing Transaction
     ) throws -> EveningMeeting? {
-        let family = try FamilyEvening(of: [child], at: [evening], now: now, in: tx)
+        let family = try FamilyEvening(of: [child], at: [evening], for: wait.askedBy, now: now, in: tx)
         guard family.option(wait.pair) != nil, family.meeting(wait.pair) == nil, !family.isAtLimit(of: evening),
             let slot = family.slots(for: wait.pair, at: evening, after: now + notice).first
         else { return nil }
         let meeting = EveningMeeting(
             id: .v7(at: now), eveningID: evening.id, pair: wait.pair, slot: slot, bookedBy: wait.askedBy)
-        guard try meeting.take(in: tx) else { return nil }
+        guard try meeting.takeIfFree(at: evening, now: now, in: tx) else { return nil }
         try wait.end(in: tx)
         return meeting
     }
