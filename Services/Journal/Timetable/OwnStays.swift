@@ -18,19 +18,21 @@ struct OwnStays: Sendable {
     private let stays: [Stay]
 
     init(of pupil: UUID, in transaction: borrowing Transaction) throws {
-        stays = try transaction.records(
-            """
-            select m.group_id, m.person_id, m.from_on, g.school_id, g.kind, g.ended, g.purpose,
-                case when g.kind = any(\(ClubLessons.kinds.map(\.rawValue)))
-                    then \(Directory.lastDayInGroup) else m.until_on end as until_on
-            from study_group_member m join study_group g on g.id = m.group_id where m.person_id = \(pupil) order by g.title, g.id
-            """
-        ) { row in
+        stays = try transaction.records(Self.query(of: pupil)) { row in
             try Stay(
                 member: GroupPeople.Learner(row: row), schoolID: row["school_id"],
                 isClub: GroupKind(rawValue: row["kind"]).map(ClubLessons.kinds.contains) ?? false, isClosed: row["ended"],
                 isIndividual: row["purpose", as: String?.self] == GroupPurpose.individual.rawValue)
         }
+    }
+
+    static func query(of pupil: UUID) -> SQL {
+        """
+        select m.group_id, m.person_id, m.from_on, g.school_id, g.kind, g.ended, g.purpose,
+            case when g.kind = any(\(ClubLessons.kinds.map(\.rawValue)))
+                then \(Directory.lastDayInGroup) else m.until_on end as until_on
+        from study_group_member m join study_group g on g.id = m.group_id where m.person_id = \(pupil) order by g.title, g.id
+        """
     }
 
     var groups: OwnGroups { OwnGroups(stays.map(\.member)) }

@@ -51,6 +51,11 @@ struct ResultHead: Sendable {
     /// Whether the reader has a permission about this child.
     func may(_ permission: Permission) -> Bool { powers.may(permission, shown.child.id) }
 
+    /// Returns the address of a new message to the child's teacher of a subject; nil unless the reader may write it.
+    func messageToTeacher(of subject: String, _ visit: Visit) -> String? {
+        MessageToTeacher.address(of: subject, to: shown.child, powers, visit)
+    }
+
     /// Returns the links to the pupil's other pages; none for a present pupil and his family, whose menu has them.
     func otherPages(for visit: Visit) -> [LinkRow.Link] {
         let child: ChildRecord = shown.child

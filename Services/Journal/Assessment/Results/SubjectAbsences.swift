@@ -65,6 +65,17 @@ struct SubjectAbsences {
         }
     }
 
+    /// Returns one pupil's shares, and reads the class's lessons only if he has missed any.
+    static func of(_ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, in tx: borrowing Transaction) throws -> SubjectAbsences {
+        guard try !missed(by: [pupil], from, to, in: tx).isEmpty else { return SubjectAbsences() }
+        return try SubjectAbsences(of: [pupil], in: schoolClass, from: from, to: to, in: tx)
+    }
+
+    /// Returns the queries with few rows that one pupil's shares need, for a page to prefetch.
+    static func smallQueries(of pupil: UUID, from: Day, to: Day) -> [SQL] {
+        [missedQuery(of: [pupil], from, to), OwnStays.query(of: pupil)]
+    }
+
     /// Both figures are zero for a pupil who missed nothing.
     func share(of pupil: UUID, in subject: String) -> Share { shares[pupil]?[subject] ?? Share() }
 
@@ -96,14 +107,18 @@ struct SubjectAbsences {
         return found
     }
 
+    private static func missedQuery(of pupils: [UUID], _ from: Day, _ to: Day) -> SQL {
+        """
+        select person_id, subject, lesson.day, lesson.number from \(PupilEntries.absences(of: pupils, from: from, to: to))
+        where state in ('absent', 'excused')
+        """
+    }
+
     private static func missed(
         by pupils: [UUID], _ from: Day, _ to: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [String: Set<Hour>]] {
         let rows: [(UUID, String, Day, Int)] = try tx.rows(
-            """
-            select person_id, subject, lesson.day, lesson.number from \(PupilEntries.absences(of: pupils, from: from, to: to))
-            where state in ('absent', 'excused')
-            """, as: UUID.self, String.self, Day.self, Int.self)
+            missedQuery(of: pupils, from, to), as: UUID.self, String.self, Day.self, Int.self)
         var found: [UUID: [String: Set<Hour>]] = [:]
         for (pupil, subject, day, number) in rows {
             found[pupil, default: [:]][subject, default: []].insert(Hour(day: day, number: number))

@@ -22,6 +22,10 @@ package struct DiaryPage: Page {
         let history: String?
         /// Whether it has a comment, or its work a title of its own.
         let hasCorner: Bool
+        /// The address of a new message to the subject's teacher, for a reader who may write it.
+        let teacher: String?
+        /// What «•» means, if the lesson has one; its note is then shown without a press.
+        let legend: String?
     }
 
     struct Row: Encodable, Sendable, Equatable {

@@ -43,8 +43,7 @@ extension DiaryReading {
         let id: String = "l-\(key.lessonID.text)"
         let lesson: WrittenLesson? = clubs.written[group.id]?[key.lessonID]
         let cell: LessonCells? = clubs.cells[key.lessonID]
-        let history: String = MarkStory.address(of: child.id, lesson: key.lessonID)
-        let marks: [DiaryPage.Mark] = cell.map { DiaryPage.Mark.all($0, lesson, id: id, history: history, visit) } ?? []
+        let marks: [DiaryPage.Mark] = self.marks(cell, in: key.lessonID, lesson, id: id, visit)
         let noted: (words: String, sign: String?)? = absence(in: cell, visit)
         let isOff: Bool = marks.isEmpty && meeting.map { $0.isCancelled || childDays.isKept(from: $0) } == true
         let hours: [String?] = [

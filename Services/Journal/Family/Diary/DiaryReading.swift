@@ -167,8 +167,7 @@ struct DiaryReading: Sendable {
         // Two former classes may have had a lesson together.
         return Dictionary(grouping: all, by: \.id).compactMap(\.value.first).sorted { $0.number < $1.number }.map { lesson in
             let id = "l-\(lesson.id.text)"
-            let history: String = MarkStory.address(of: child.id, lesson: lesson.id)
-            let marks: [DiaryPage.Mark] = cells[lesson.id].map { DiaryPage.Mark.all($0, lesson, id: id, history: history, visit) } ?? []
+            let marks: [DiaryPage.Mark] = self.marks(cells[lesson.id], in: lesson.id, lesson, id: id, visit)
             let noted: (words: String, sign: String?)? = absence(in: cells[lesson.id], visit)
             return DiaryPage.Row(
                 number: lesson.number, subject: lesson.subject, homework: "", due: [], topic: lesson.topic, mark: marks.first,
@@ -246,8 +245,7 @@ struct DiaryReading: Sendable {
         let cell = slot.isHeld ? cells[lessonID] : nil
         // Who has no place yet in a divided class has two lessons at one hour.
         let id = ["l-\(key.day)-\(key.number)", key.groupID?.text, slot.isHeld ? nil : "off"].compactMap(\.self).joined(separator: "-")
-        let marks =
-            cell.map { DiaryPage.Mark.all($0, lesson, id: id, history: MarkStory.address(of: child.id, lesson: lessonID), visit) } ?? []
+        let marks: [DiaryPage.Mark] = self.marks(cell, in: lessonID, lesson, id: id, visit)
         let noted: (words: String, sign: String?)? = self.absence(in: cell, visit)
         let isReleased =
             seesAbsence && slot.isHeld && marks.isEmpty && releases.release(of: child.id, from: slot.subject, on: key.day) != nil

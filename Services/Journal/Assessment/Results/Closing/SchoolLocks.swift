@@ -51,7 +51,11 @@ struct SchoolLocks: Sendable {
     }
 
     func lock(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> PeriodLock {
-        let key = Key(year: year, part: part.key, grade: schoolClass.name.grade)
+        lock(schoolClass.id, grade: schoolClass.name.grade, year: year, part)
+    }
+
+    func lock(_ schoolClass: UUID, grade: Int, year: Int, _ part: ResultPart) -> PeriodLock {
+        let key = Key(year: year, part: part.key, grade: grade)
         guard let closed = closings[key] else { return .never }
         if let at = openings[key]?.filter(\.takesBack).map(\.at).max() { return PeriodLock(closed: nil, openUntil: nil, takenBackAt: at) }
         return PeriodLock(closed: closed, openUntil: openUntil(key, for: schoolClass))
@@ -59,10 +63,10 @@ struct SchoolLocks: Sendable {
 
     /// Returns whether the deputy head has opened a period, closed or not, for a class; then even old lessons are open.
     func isOpened(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> Bool {
-        openUntil(Key(year: year, part: part.key, grade: schoolClass.name.grade), for: schoolClass) != nil
+        openUntil(Key(year: year, part: part.key, grade: schoolClass.name.grade), for: schoolClass.id) != nil
     }
 
-    private func openUntil(_ key: Key, for schoolClass: ClassRecord) -> Day? {
-        openings[key]?.filter { !$0.takesBack && ($0.classID == nil || $0.classID == schoolClass.id) }.map(\.until).max()
+    private func openUntil(_ key: Key, for schoolClass: UUID) -> Day? {
+        openings[key]?.filter { !$0.takesBack && ($0.classID == nil || $0.classID == schoolClass) }.map(\.until).max()
     }
 }

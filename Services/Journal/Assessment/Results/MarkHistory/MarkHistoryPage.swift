@@ -7,7 +7,7 @@ import Web
 
 /// The history of a pupil's marks in a period: when each was given, corrected or deleted, by whom and why (BY-14).
 ///
-/// Opened from a mark in the diary or the report card, it shows that lesson's marks alone.
+/// Opened from a mark in the diary or the report card, it shows that lesson's marks alone, with its topic and their comments.
 struct MarkHistoryPage: Page {
     struct Step: Encodable, Sendable, Equatable {
         let text: String
@@ -23,6 +23,9 @@ struct MarkHistoryPage: Page {
         /// The mark's current value; nil if it was deleted.
         let mark: MarkCell?
         let steps: [Step]
+        /// The lesson's topic and the teacher's comment; only where the page shows a single lesson.
+        var topic: String?
+        var comment: String?
     }
 
     struct Subject: Encodable, Sendable, Equatable {
@@ -48,6 +51,8 @@ struct MarkHistoryPage: Page {
     let isEmpty: Bool
     /// The address of all marks of the subject; nil unless the page shows a single lesson.
     let whole: String?
+    /// The address of a new message to the subject's teacher, for a reader who may write it.
+    let teacher: String?
 }
 
 extension MarkHistoryPage {
@@ -81,7 +86,8 @@ extension MarkHistoryPage {
             return Story(
                 title: read.subject == nil ? "\(story.subject): \(work)" : work,
                 detail: [visit.format.longDate(story.day), attempt].compactMap(\.self).joined(separator: " · "),
-                mark: story.isGone ? nil : story.steps.last.map { MarkCell($0.value) }, steps: Self.steps(story.steps, visit))
+                mark: story.isGone ? nil : story.steps.last.map { MarkCell($0.value) }, steps: Self.steps(story.steps, visit),
+                topic: read.lesson == nil ? nil : story.topic, comment: read.lesson == nil || story.isGone ? nil : story.comment)
         }
         let bySubject = Dictionary(grouping: read.subject == nil ? Array(zip(read.marks, marks)) : [], by: \.0.subject)
         subjects = bySubject.sorted { $0.key < $1.key }.map { Subject(name: $0, count: $1.count, marks: $1.map(\.1)) }
@@ -94,6 +100,7 @@ extension MarkHistoryPage {
         hasResults = !results.isEmpty
         isEmpty = marks.isEmpty && results.isEmpty
         whole = read.lesson == nil ? nil : address(read.period.key)
+        teacher = read.teacher
     }
 
     private static func steps(_ steps: [MarkStep], _ visit: Visit) -> [Step] {
@@ -111,6 +118,7 @@ extension MarkHistoryPage {
         let lesson: UUID?
         let marks: [MarkStory]
         let results: [ResultStory]
+        let teacher: String?
 
         init(_ id: UUID, _ visit: Visit, isTeacher: Bool, in tx: borrowing Transaction) throws {
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
@@ -148,6 +156,12 @@ extension MarkHistoryPage {
             self.lesson = lesson
             let showsResults = subject != nil && lesson == nil && (!isTeacher || !own.isEmpty)
             results = try showsResults ? ResultStory.of(id, subject: subject ?? "", year: period.year, in: tx) : []
+            if let subject, !isTeacher, !own.isEmpty {
+                let family: Powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
+                teacher = MessageToTeacher.address(of: subject, to: child, family, visit)
+            } else {
+                teacher = nil
+            }
         }
     }
 }

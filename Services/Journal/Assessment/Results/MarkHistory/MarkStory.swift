@@ -27,6 +27,9 @@ struct MarkStory: Sendable, Equatable {
     let attempt: Int
     /// The changes, oldest first; there is at least the one that gave the mark.
     var steps: [MarkStep]
+    /// The topic of its lesson, and what the teacher has written beside it.
+    var topic: String?
+    var comment: String?
 
     var isGone: Bool { steps.last?.ended == true }
 
@@ -47,7 +50,8 @@ struct MarkStory: Sendable, Equatable {
         let rows = try transaction.records(
             """
             select mark.id, mark.lesson_id, class_id, group_id, day, subject, \(LessonWork.joinedTitle) as work, mark.attempt,
-                step.value, step.shown, step.previous, step.previous_shown, step.ended, step.reason, step.by_name, step.noted_at
+                step.value, step.shown, step.previous, step.previous_shown, step.ended, step.reason, step.by_name, step.noted_at,
+                nullif(lesson.topic, '') as topic, mark.comment
             from \(marks)
             cross join lateral (
                 select value, shown, previous, previous_shown, ended, reason, changed_by_name, changed_at
@@ -65,7 +69,8 @@ struct MarkStory: Sendable, Equatable {
                 by: row["by_name"], at: row["noted_at"])
             return try MarkStory(
                 id: row["id"], lessonID: row["lesson_id"], classID: row["class_id"], groupID: row["group_id"], day: row["day"],
-                subject: row["subject"], work: row["work"], attempt: row["attempt"], steps: [step])
+                subject: row["subject"], work: row["work"], attempt: row["attempt"], steps: [step], topic: row["topic"],
+                comment: row["comment"])
         }
         var stories: [MarkStory] = []
         for row in rows {

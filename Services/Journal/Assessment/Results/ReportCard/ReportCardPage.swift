@@ -20,6 +20,8 @@ struct ReportCardPage: Page {
         let mark: MarkCell
         /// The note on a correction: `исправлено с 3 на 4` (BY-14).
         let correction: String?
+        /// The topic of its lesson.
+        var topic: String?
     }
 
     /// A mark as the subject's row shows it.
@@ -51,6 +53,10 @@ struct ReportCardPage: Page {
         let fraction: String
         /// Until when the pupil is released from a subject in which he has no marks.
         var release: String?
+        /// What the school's rule proposes for the running period, and which marks would raise that.
+        var outlook: String?
+        /// The address of a new message to the subject's teacher, for a reader who may write it.
+        var teacher: String?
     }
 
     static let template = "results/card"
@@ -74,6 +80,10 @@ struct ReportCardPage: Page {
     let isEmpty: Bool
     /// One sentence that sums up the period.
     let summary: String
+    /// How the subjects' outlooks are computed and who decides; nil if no subject has one.
+    let outlookNote: String?
+    /// What «•» means; nil if no subject has one.
+    let owedNote: String?
     let sheet: String
     let pdf: String
     /// The address of the leaving papers; nil unless the pupil has left a school.
@@ -87,14 +97,19 @@ extension ReportCardPage {
     static let open: Input<String> = Input.line("open", maximumLength: 20)
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, card, leaving, passes, releases) = try await database.read(keepingPlans: true) { tx in
+        let (head, card, leaving, passes, releases, outlooks, topics) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.card, for: visit, in: tx)
             let passes: [UUID: [String]] = try CoursePasses.titles(of: [head.shown.child.id], year: head.shown.period.year, in: tx)
             let card: ReportCard = try ReportCard(head.shown, today: visit.today, in: tx)
             let day: Day = card.period.countingDay(today: visit.today)
             let hasBlanks: Bool = card.subjects.contains { $0.marks.isEmpty && $0.result == nil }
-            let releases: [Release] = try hasBlanks ? Releases(of: [card.child.id], from: day, to: day, in: tx).all : []
-            return (head, card, try head.leavingPapers(in: tx), passes, releases)
+            let outlooks: [String: MarkOutlook] = try MarkOutlook.all(on: card, today: visit.today, in: tx)
+            // The outlooks have read the same days.
+            let ofPeriod: Releases =
+                try hasBlanks ? Releases(of: [card.child.id], from: card.period.firstDay, to: card.period.lastDay, in: tx) : .none
+            let releases: [Release] = ofPeriod.all.filter { $0.from <= day && day <= $0.until }
+            let topics: [UUID: String] = try Self.hasWorks(visit) ? Self.topics(of: card, in: tx) : [:]
+            return (head, card, try head.leavingPapers(in: tx), passes, releases, outlooks, topics)
         }
         self.leaving = leaving
         self.passes = passes[card.child.id] ?? []
@@ -104,12 +119,19 @@ extension ReportCardPage {
         fullName = head.heading.fullName
         (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
         subjects = card.subjects.enumerated().map { index, subject in
-            var row: Subject = Self.subject(subject, "subject-\(index)", of: card, visit)
+            var row: Subject = Self.subject(subject, "subject-\(index)", of: card, topics: topics, visit)
+            row.outlook = outlooks[subject.name]?.words(seesAttendance: head.may(.seeAttendance), visit)
+            row.teacher = row.hasMarks && Self.hasWorks(visit) ? head.messageToTeacher(of: subject.name, visit) : nil
             if !row.hasMarks, let release = releases.last(where: { $0.subject == subject.name }) {
                 row.release = visit.tr("released until %@", visit.format.date(release.until))
             }
             return row
         }
+        outlookNote =
+            subjects.contains { $0.outlook != nil }
+            ? visit.tr("The forecast follows the school's rules and assumes further marks of weight 1. The teacher decides the result.")
+            : nil
+        owedNote = card.subjects.contains { $0.marks.contains { $0.owed?.isPoint == true } } ? OwedMark.legend(visit) : nil
         givesOnes = card.rules.givesOnes
         thresholds = card.rules.thresholds.map(String.init).joined(separator: " ")
         let count = card.subjects.reduce(0) { $0 + $1.marks.count { $0.owed == nil } }
@@ -120,9 +142,22 @@ extension ReportCardPage {
         pdf = Routes.address("/journal/children/{child}/results.pdf", card.child.id, query: ["period": card.period.key])
     }
 
-    private static func subject(_ subject: ReportCard.Subject, _ id: String, of card: ReportCard, _ visit: Visit) -> Subject {
+    private static func hasWorks(_ visit: Visit) -> Bool { visit.query(open) != nil || visit.wantsJSON }
+
+    /// Returns the topics of the lessons that have the card's marks, by lesson.
+    private static func topics(of card: ReportCard, in tx: borrowing Transaction) throws -> [UUID: String] {
+        let lessons: [UUID] = Set(card.subjects.flatMap(\.marks).map(\.lessonID)).sorted()
+        guard !lessons.isEmpty else { return [:] }
+        let rows: [(UUID, String)] = try tx.rows(
+            "select id, topic from lesson where id = any(\(lessons)) and topic <> ''", as: UUID.self, String.self)
+        return Dictionary(uniqueKeysWithValues: rows)
+    }
+
+    private static func subject(
+        _ subject: ReportCard.Subject, _ id: String, of card: ReportCard, topics: [UUID: String], _ visit: Visit
+    ) -> Subject {
         let open: String? = visit.query(Self.open)
-        let hasWorks: Bool = open != nil || visit.wantsJSON
+        let hasWorks: Bool = Self.hasWorks(visit)
         return Subject(
             id: id, name: subject.name, marks: visit.wantsJSON ? WorkMark.cells(subject.marks) : [],
             weighed: WorkMark.attempts(subject.marks).map { attempts in
@@ -136,7 +171,8 @@ extension ReportCardPage {
             average: subject.average.text(visit.language),
             result: subject.result.map { MarkCell($0.value, previous: $0.previous) },
             works: hasWorks
-                ? subject.marks.map { work($0, visit) } + subject.gone.map { gone($0, of: card.child.id, visit) } : [],
+                ? subject.marks.map { work($0, topic: topics[$0.lessonID], visit) }
+                    + subject.gone.map { gone($0, of: card.child.id, visit) } : [],
             unfolded: hasWorks
                 ? nil
                 : Routes.address(
@@ -157,7 +193,7 @@ extension ReportCardPage {
     }
 
     /// A mark with its date, what it is for and what has become of it.
-    static func work(_ mark: WorkMark, _ visit: Visit) -> Work {
+    static func work(_ mark: WorkMark, topic: String? = nil, _ visit: Visit) -> Work {
         let weight: String? =
             switch mark.isAveraged ? mark.tenths : 0 {
             case 0: visit.tr("outside the average")
@@ -175,7 +211,7 @@ extension ReportCardPage {
             correction: mark.previous.map {
                 visit.tr("corrected from %@ to %@", $0, mark.value) + ", \(visit.format.date(visit.zone.day(of: mark.at))), \(mark.by)"
                     + (mark.reason.map { ": \($0)" } ?? "")
-            })
+            }, topic: topic)
     }
 
     /// A mark that was taken away again, crossed out, with who did it.

@@ -141,6 +141,12 @@ package struct OwedMark: Sendable, Equatable {
 }
 
 extension OwedMark {
+    /// Whether it is shown as «•», and is no sign of checked homework.
+    var isPoint: Bool { homework == nil }
+
+    /// Returns the sentence that explains «•» to a family.
+    static func legend(_ visit: Visit) -> String { visit.tr("«•» means no mark yet: the teacher is waiting for the work or an answer.") }
+
     /// Returns the placeholder's meaning in words, for the family.
     func words(_ visit: Visit) -> String {
         switch homework {
