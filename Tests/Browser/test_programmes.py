@@ -34,7 +34,7 @@ def test_a_programme_is_written_published_and_found(visitor, demo, size):
     # By another form of the word, from the menu, and only on the day that suits.
     mother = visitor("guardian", size)
     page = mother.go("/identity/sections")
-    page.locator("main").get_by_role("link", name=re.compile("^Навигатор")).click()
+    page.locator("main").get_by_role("link", name=re.compile("^Каталог кружков")).click()
     fits(page)
     page.get_by_label("Что искать").fill(f"воздухоплаванию {title.split()[-1]}")
     submit(page, "Найти")

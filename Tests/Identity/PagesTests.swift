@@ -71,7 +71,7 @@ import Web
             // ID-14, ID-16: she is signed in, and sees first what is to be confirmed, with every section open.
             #expect(done.location == "/identity/profile/confirmation?to=/")
             let own = try await browser.get(done.location ?? "")
-            #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("куратор"))
+            #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("только в школе"))
             for text in ["olga@example.org", "получаса", "Спам", "Дальше"] { #expect(own.body.contains(text), "\(text)") }
             try await expectEqual(story.signIn(browser, "olga").location, "/")
             let profile = try await browser.get("/identity/profile")

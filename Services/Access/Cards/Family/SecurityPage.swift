@@ -87,7 +87,7 @@ extension SecurityPage {
 extension SecurityPage.Row {
     fileprivate init(_ card: Card, mayBlock: Bool, needsParent: Bool, _ visit: Visit) {
         number = card.written ?? card.number.text
-        kind = visit.tr(card.kind.english)
+        kind = card.kind == .serviceCard ? visit.tr("school card") : visit.tr(card.kind.english)
         state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr("active"))
         let isBlocked = card.status == .blocked
         let action =

@@ -114,12 +114,12 @@ enum InvitationRefused: Error, Equatable, Sendable {
     var text: String {
         switch self {
         case .unknown: "There is no such code. Check it against the invitation."
-        case .used: "This code has been used. Sign in, or ask the curator for a new one."
-        case .expired: "This code has expired. Ask the curator for a new one."
+        case .used: "This code has been used. Sign in, or ask whoever invited you for a new one."
+        case .expired: "This code has expired. Ask whoever invited you for a new one."
         case .belowRole:
             "This code does not open your role at the school. Register with a new invitation for staff; a director gets it from the operator."
         case .rightsEnded: "This code gives you no access to the child. Ask the school office."
-        case .revoked: "This code is no longer valid. Ask the curator for a new one."
+        case .revoked: "This code is no longer valid. Ask whoever invited you for a new one."
         }
     }
 }

@@ -33,7 +33,7 @@ struct AddChild: Sendable {
                 guard kind == "guardian" || kind == "staff" else { return .refused("Only parents can see several diaries.") }
                 // ID-29: two logins of one parent cannot be merged by himself.
                 if invitation.isRegistered, invitation.personID != guardianID {
-                    return .refused("Somebody has registered with this invitation already. Ask the curator.")
+                    return .refused("Somebody has registered with this invitation already. Ask the school.")
                 }
                 var touched = TouchedPeople()
                 let isNew = try Self.grant(guardianID, [invitation], now: now, &touched, in: transaction)

@@ -157,7 +157,7 @@ extension Visit {
     /// What the rule of the school is (ID-08, D-03), said before anything is refused.
     func passwordHint(allowsSigns: Bool) -> String {
         allowsSigns
-            ? tr("At least 8 characters; not your login, birth date or room.")
-            : tr("At least 8 letters and digits, no symbols; not your login, birthday or room.")
+            ? tr("At least 8 characters; not your login, birth date or class number.")
+            : tr("At least 8 letters and digits, no symbols; not your login, birthday or class number.")
     }
 }

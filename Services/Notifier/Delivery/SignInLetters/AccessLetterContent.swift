@@ -35,7 +35,7 @@ struct AccessLetterContent: Sendable {
             }
             paragraphs = [new ?? words.tr("Your address was removed from your school account. E-mails will not come here any more.")]
             (fact, button) = (nil, words.tr("View your profile"))
-            closing = words.tr("If it was not you, change your password and tell the school's curator.")
+            closing = words.tr("If it was not you, change your password and tell the curator, who manages sign-ins at the school.")
         case .recoverAccess:
             subject = words.tr("A new password for your school account")
             paragraphs = [
@@ -48,8 +48,8 @@ struct AccessLetterContent: Sendable {
             subject = words.tr("Your sign-in settings were changed")
             let what =
                 letter.about == AccessReset.password.rawValue
-                ? words.tr("The curator or the operator has reset your password.")
-                : words.tr("The curator or the operator has reset your two-step verification.")
+                ? words.tr("The school or the site's operator has reset your password.")
+                : words.tr("The school or the site's operator has reset your two-step verification.")
             paragraphs = [what, words.tr("You were signed out everywhere. Your profile shows who did it and when.")]
             (fact, button) = (nil, nil)
             closing = words.tr("If you did not ask for it, tell the director or the operator of the system at once.")
@@ -57,7 +57,7 @@ struct AccessLetterContent: Sendable {
             subject = words.tr("Your sign-in settings were changed")
             paragraphs = [words.tr("Your password or two-step verification was changed. Your other devices were signed out.")]
             (fact, button) = (nil, words.tr("View your profile"))
-            closing = words.tr("If it was not you, tell the school's curator at once.")
+            closing = words.tr("If it was not you, at once tell the curator, who manages sign-ins at the school.")
         }
     }
 }

@@ -35,7 +35,7 @@ extension AccessLetterContent {
             subject = words.tr("A sign-in from a new browser")
             paragraphs = [words.tr("Somebody signed in to your account from a new browser: %@.", when)]
             button = words.tr("View your profile")
-            closing = words.tr("If it was not you, change your password and tell the school's curator.")
+            closing = words.tr("If it was not you, change your password and tell the curator, who manages sign-ins at the school.")
         case .bankDetails:
             subject = words.tr("Bank details were changed")
             paragraphs = [words.tr("Bank details were changed at your school: %@. The log says which, and by whom.", when)]

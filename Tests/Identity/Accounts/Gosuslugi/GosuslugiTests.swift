@@ -104,7 +104,7 @@ struct PortalStory: Sendable {
             let stranger = try await come(browser, esia, as: "stranger@example.org")
             #expect(stranger.status == .forbidden)
             // Whom to tell, and how to come in until then.
-            #expect(stranger.body.contains("куратору школы: И.\u{a0}П.\u{a0}Савина") && stranger.body.contains("Войти по логину и паролю"))
+            #expect(stranger.body.contains("за доступ: И.\u{a0}П.\u{a0}Савина") && stranger.body.contains("Войти по логину и паролю"))
             await expect(browser.cookies.isEmpty)
         }
     }

@@ -64,7 +64,7 @@ import Testing
     func onlyCurator() async throws {
         try await story { browser, root, _ in
             let first: String = try await browser.get("/identity/profile/confirmation").body
-            #expect(first.contains("Укажите электронную почту") && !first.contains("куратор школы"))
+            #expect(first.contains("Укажите электронную почту") && !first.contains("выдадут в школе"))
             try await expect(browser.get(root + "/needs").body.contains("/identity/profile/confirmation"))
             let teacher: UUID = try await school.id("S2")
             let isAlone: Bool = try await school.database.read { try OutOfReach.isOfEveryCurator(teacher, in: $0) }

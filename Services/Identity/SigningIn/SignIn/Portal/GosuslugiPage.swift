@@ -74,7 +74,8 @@ struct GosuslugiPage: Page {
             title = visit.tr("The school does not know your SNILS yet")
             sentence = visit.tr("You have signed in at Gosuslugi, but your SNILS is not in the school's lists.")
             steps = [
-                curator.map { visit.tr("Tell your SNILS to the curator of your school: %@.", $0) } ?? visit.tr("Tell your SNILS to the curator of your school."),
+                curator.map { visit.tr("Tell your SNILS to the curator, who manages sign-ins at the school: %@.", $0) }
+                    ?? visit.tr("Tell your SNILS to the curator, who manages sign-ins at the school."),
                 visit.tr("Until then sign in with your login and password."),
             ]
             self.again = nil

@@ -74,7 +74,7 @@ extension NavigatorPage {
         let chosen = read.chosen
         let form = read.form
         let found = read.found
-        title = visit.tr("Navigator of supplementary education")
+        title = visit.tr("Catalogue of clubs")
         accent = chosen.accent
         kids = chosen.kids
         child = chosen.id
