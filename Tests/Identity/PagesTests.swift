@@ -71,7 +71,7 @@ import Web
             // ID-14, ID-16: she is signed in, and sees first what is to be confirmed, with every section open.
             #expect(done.location == "/identity/profile/confirmation?to=/notifier/letters%3Ffirst%3D1")
             let own = try await browser.get(done.location ?? "")
-            #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("куратор"))
+            #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("только в школе"))
             for text in ["olga@example.org", "получаса", "Спам", "Дальше"] { #expect(own.body.contains(text), "\(text)") }
             // The way on leads to the questions about e-mails, also after she has asked for the letter again.
             for page in [own, try await browser.post(done.location ?? "")] {
