@@ -94,6 +94,17 @@ def test_the_composers_program_runs_without_a_display(story: Story) -> None:
     assert "FET version" in story.first.run("setpriv --pdeathsig=KILL prlimit --core=0 fet-cl --version")
 
 
+def test_the_limits_are_raised_for_many_schools(story: Story, page: Page) -> None:
+    first = story.first
+    assert "worker_connections 8192;" in first.run("nginx -T") and "listen [::]:443" in first.run("nginx -T")
+    first.starts()
+    assert "PostgreSQL restarts" in story.type("zvonok-setup --size")
+    assert sorted(first.starts()) == sorted(f"zvonok-{service}.service" for service in SERVICES)
+    assert story.sql("show max_connections") == "250" and "worker_connections 25600;" in first.run("nginx -T")
+    assert "MemoryMax=1106M" in first.run("cat /etc/systemd/system/zvonok-journal.service.d/*")
+    expect_every_service_to_answer(page)
+
+
 def test_a_second_run_changes_and_restarts_nothing(story: Story) -> None:
     files = "find /etc/zvonok /etc/rabbitmq /etc/nginx /etc/postgresql /etc/systemd -type f | sort | xargs sha256sum"
     before = story.first.run(files)
@@ -107,6 +118,7 @@ def test_a_second_run_changes_and_restarts_nothing(story: Story) -> None:
     ("--private-address 10.9.9.9", "no address of this machine"), ("--school X", "go together"),
     ("--certificate /etc/hosts --key /etc/hosts", "no certificate with its key"), ("--only ledger --host x", "no other option"),
     ("--encrypt-backups age1mistyped", "takes a public key"), ("--back ledger --no-backup", "no other option"),
+    ("--size 0", "no number of schools"),
 ])
 def test_wrong_options_are_refused_and_not_remembered(story: Story, options: str, complaint: str) -> None:
     before = story.first.path("/etc/zvonok/setup.json").read_text()

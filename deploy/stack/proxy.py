@@ -4,6 +4,8 @@ import os
 import pwd
 from pathlib import Path
 
+from zvonok_tools.setup import sizes
+
 from .layout import FONTS, ROOT, SERVICES, Layout
 
 # The server around the site, on a machine that shares nothing with Debian's own nginx.
@@ -18,7 +20,6 @@ env FAKETIME_DONT_FAKE_MONOTONIC;
 error_log logs/error.log warn;
 
 events {
-    worker_connections 2048;
 }
 
 http {
@@ -100,13 +101,13 @@ def site(ports: dict[str, int], **values: str) -> str:
     return text
 
 
-def prepare(layout: Layout):
-    """Writes the configuration of an installation on loopback."""
+def prepare(layout: Layout, schools: int = 1):
+    """Writes the configuration of an installation on loopback, with the limits that zvonok-setup gives so many schools."""
     folder = layout.folder / "nginx"
     for part in ("tmp", "logs"):
         (folder / part).mkdir(parents=True, exist_ok=True)
     user = f"user {pwd.getpwuid(os.geteuid()).pw_name};" if os.geteuid() == 0 else ""
-    (folder / "nginx.conf").write_text(MAIN.replace("@user@", user))
+    (folder / "nginx.conf").write_text(sizes.with_proxy_limits(MAIN.replace("@user@", user), schools)[0])
     (folder / "site.conf").write_text(site(
         layout.ports.http, listen=f"127.0.0.1:{layout.ports.proxy}", name="localhost", host="$host:$server_port",
         tls=str(layout.folder / "tls"), log="logs/access.log"))

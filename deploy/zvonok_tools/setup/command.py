@@ -22,7 +22,7 @@ from ..installation import SERVICES, Installation
 from ..pitr import archiving
 from ..programs import Programs
 from ..system import Failed, run, say
-from . import alarms, back, broker, choices, configs, database, own_servers, proxy, staging, units, upgrade
+from . import alarms, back, broker, choices, configs, database, limits, own_servers, proxy, staging, units, upgrade
 from .choices import Choices
 
 #: Programs by which the servers' packages are recognised.
@@ -58,6 +58,8 @@ def command_line() -> argparse.ArgumentParser:
     alarms.add_options(parser)
     parser.add_argument("--no-backup", action="store_true", help="migrate without a backup first: you have made your own")
     parser.add_argument("--pitr", action="store_true", help="archive the WAL from now on, for `zvonok-restore --to TIME`")
+    parser.add_argument(
+        "--size", type=limits.school_count, metavar="N", help="raise the limits of the services, PostgreSQL and nginx for so many schools")
     way = parser.add_argument_group("after an upgrade")
     way.add_argument("--back", choices=SERVICES, metavar="SERVICE", help="return this service to its previous program; its data stays")
     way.add_argument("--forward", choices=SERVICES, metavar="SERVICE", help="undo --back: bring the installed package into service")
@@ -142,6 +144,7 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
     chosen = updated(Choices.load(), options)
     save_backup_options(installation, options)
     chosen.save()
+    limits.save_size(installation, options.size)
     say("configurations and certificate")
     port = database.start()
     configs.prepare(installation, chosen, port)
@@ -167,7 +170,7 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
             (configs.ELSEWHERE / f"{service}.yaml").unlink(missing_ok=True)
             units.run_service(installation, service)
     say("proxy")
-    proxy.prepare(chosen, installation.settings("access").get("bridge.port", ""))
+    proxy.prepare(chosen, installation.settings("access").get("bridge.port", ""), limits.size(installation) or 1)
     if not installation.is_staging:
         say("backups")
         schedule_backups(installation)
@@ -196,6 +199,7 @@ def set_up_services(installation: Installation, options: argparse.Namespace) -> 
     if not services:
         raise Failed(f"{installation.configs} was not made by zvonok-setup, and no service runs here; --only SERVICE starts one")
     save_backup_options(installation, options)
+    limits.save_size(installation, options.size)
     own_servers.set_up(installation, services, wants_backup=not options.no_backup)
     alarms.start(installation, options)
 
@@ -205,10 +209,10 @@ def main() -> None:
     options = parser.parse_args()
     if (options.back or options.forward) and sum(map(bool, vars(options).values())) > 1:
         parser.error("--back and --forward take no other option")
-    of_services = ("only", "no_backup", "encrypt_backups", *alarms.OPTIONS)
+    of_services = ("only", "size", "no_backup", "encrypt_backups", *alarms.OPTIONS)
     concerns_servers = any(value for name, value in vars(options).items() if name not in of_services)
     if options.only and concerns_servers:
-        parser.error("--only takes no other option than those for backups and --mail-faults-to")
+        parser.error("--only takes no other option than those for backups, --mail-faults-to and --size")
     if bool(options.school) != bool(options.curator) or (not options.school and (options.zone or options.gender)):
         parser.error("--school and --curator go together, and --zone and --gender with them")
     if os.geteuid() != 0:

@@ -5,9 +5,10 @@ from pathlib import Path
 
 from ..drill import create_database, prepare_scratch
 from ..installation import SERVICES, Installation
+from ..pitr.server import Server
 from ..schema import parsed, without_password
-from ..system import run, wait_for, write_file
-from . import upgrade
+from ..system import run, say, wait_for, write_file
+from . import limits, upgrade
 from .choices import LOOPBACK, Choices
 
 MARK = "# zvonok-setup"
@@ -59,6 +60,11 @@ def prepare(installation: Installation, choices: Choices, port: str) -> None:
     if not as_superuser("select 1 from pg_roles where rolname = 'zvonok_admin'"):
         as_superuser("create role zvonok_admin login createrole createdb")
     as_superuser(f"set log_statement = none; alter role zvonok_admin password '{choices.database_password}'")
+    if (schools := limits.size(installation)) and limits.write_for_database(schools, as_superuser):
+        say("  PostgreSQL restarts with its new limits")
+        server = Server.of_debian()
+        server.stop()
+        server.start()
     admit_other_machines(choices)
     administrator = {"host": LOOPBACK, "port": port, "dbname": "postgres", "user": "zvonok_admin", "password": choices.database_password}
     create_database(administrator, "zvonok")

@@ -1,18 +1,21 @@
 """nginx: the certificate and the site."""
 
 import ipaddress
+import re
+import socket
 import ssl
 from pathlib import Path
 
 from .. import tls
 from ..installation import CONFIGS
 from ..system import Failed, run, say, succeeds, write_file
-from . import units
+from . import limits, units
 from .choices import LOOPBACK, Choices, http_port
 
 TLS = CONFIGS / "tls"
 #: The site for cabinet.school with all services on this machine.
 TEMPLATE = Path("/usr/share/zvonok/site.conf")
+MAIN_CONFIG = Path("/etc/nginx/nginx.conf")
 SITE = Path("/etc/nginx/sites-available/zvonok-setup")
 ENABLED = Path("/etc/nginx/sites-enabled/zvonok-setup")
 #: What access controllers call.
@@ -37,6 +40,16 @@ def is_address(host: str) -> bool:
         return bool(ipaddress.IPv4Address(host))
     except ValueError:
         return False
+
+
+def has_ipv6() -> bool:
+    """Whether nginx can listen on IPv6; it does not start with an address that it cannot bind."""
+    try:
+        with socket.socket(socket.AF_INET6) as probe:
+            probe.bind(("::", 0))
+    except OSError:
+        return False
+    return True
 
 
 def refuse_unusable(certificate: str, key: str) -> None:
@@ -86,6 +99,8 @@ def site(template: str, choices: Choices, bridge_port: str) -> str:
         locations = "".join(f"    location {path} {{\n        proxy_pass http://{bridge};\n    }}\n" for path in BRIDGE_PATHS)
         text = text.replace("    location /access/ {", f"{locations}    location /access/ {{")
     text += PLAIN_SERVER.format(host=choices.host)
+    if has_ipv6():
+        text = re.sub(r"(?m)^    listen ((?:80|443)\b.*)", r"\g<0>\n    listen [::]:\1", text)
     if choices.places:
         allowed = "".join(f"    allow {address};\n" for address in sorted(set(choices.places.values())))
         text += (
@@ -95,14 +110,15 @@ def site(template: str, choices: Choices, bridge_port: str) -> str:
     return text
 
 
-def prepare(choices: Choices, bridge_port: str) -> None:
+def prepare(choices: Choices, bridge_port: str, schools: int) -> None:
     write_file(SITE, site(TEMPLATE.read_text(encoding="utf-8"), choices, bridge_port), 0o644)
     if not ENABLED.is_symlink():
         ENABLED.symlink_to(SITE)
+    limits.write_for_proxy(MAIN_CONFIG, schools)
     reload()
 
 
 def reload() -> None:
-    """If the site or the certificate has changed. nginx finishes the requests that it has begun."""
+    """If the configuration or the certificate has changed. nginx finishes the requests that it has begun."""
     run("nginx", "-t")
-    units.keep_current("nginx", [SITE, TLS / "proxy.pem"], "reload-or-restart")
+    units.keep_current("nginx", [MAIN_CONFIG, SITE, TLS / "proxy.pem"], "reload-or-restart")

@@ -7,6 +7,7 @@ from pathlib import Path
 from ..installation import Installation
 from ..programs import Programs
 from ..system import run, say, write_file
+from . import limits
 
 STARTED = Path("/var/lib/zvonok")
 #: Settings that name a file, each with the variable that overrides it.
@@ -69,7 +70,7 @@ def run_service(installation: Installation, service: str) -> None:
 
 def run_current_program(installation: Installation, service: str) -> None:
     """Has a service running with its present program and configuration; it may not be ready yet."""
-    files = hand_over_files(installation, service)
+    files = hand_over_files(installation, service) + limits.write_for_service(installation, service)
     folder = Programs(service).in_service().resolve()
     program = sorted(file for file in folder.rglob("*") if file.is_file())
     unit = Path(f"/lib/systemd/system/zvonok-{service}.service")
