@@ -110,12 +110,21 @@ def copy_backups_away(story: Story) -> None:
     assert "there is no remote" in first.attempt("zvonok-setup --backup-remote safe:zvonok").stdout
     answers = {"conf config": "conf config create safe alias remote=/media/remote"}
     story.type("rclone --config /etc/zvonok/rclone/rclone.conf config", values=answers)
+    story.sql("""
+        insert into journal.submission_file (id, task_id, school_id, person_id, name, size, is_kept, changed_at)
+        select id, id, id, id, 'photo', 5, true, now() from journal.directory_school;
+        insert into journal.submission_content select id, 'photo' from journal.submission_file""")
     story.type("zvonok-setup --backup-remote")
     assert "only encrypted backups leave" in first.attempt("zvonok-setup --encrypt-backups none").stdout
     assert "ok    remote" in story.type("zvonok-watch", values={"zvonok-watch": "zvonok-watch || true"})
-    encrypted = "cd /var/backups/zvonok; sha256sum */*.age"
+    encrypted = "cd /var/backups/zvonok; sha256sum */*.age */files/*/*"
     dumps = first.run(encrypted)
-    assert first.run("cd /media/remote/zvonok; shopt -s dotglob; sha256sum */*") == dumps
-    first.run("rm /var/backups/zvonok/*/*.age")
-    story.type("rclone --config /etc/zvonok/rclone/rclone.conf copy")
+    assert sorted(first.run("cd /media/remote/zvonok; find * -type f ! -name '*.files' | xargs sha256sum").splitlines()) == sorted(
+        dumps.splitlines())
+    # A file is usually older than the dumps that name it.
+    first.run("touch -d '60 days ago' /media/remote/zvonok/journal/files/*/*")
+    first.run("cd /var/backups/zvonok; rm -r */*.age journal/files $(ls journal/*.files | tail -1)")
+    story.type("rclone --config /etc/zvonok/rclone/rclone.conf copy --max-age")
+    story.type("rclone --config /etc/zvonok/rclone/rclone.conf copy --include")
+    first.run("zvonok-drill journal --private-key /media/safe/zvonok.key")
     assert first.run(encrypted) == dumps

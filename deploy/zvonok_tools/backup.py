@@ -1,5 +1,6 @@
 """Backs up services while they run: one dump of each schema, read through before it counts.
 
+Journal's handed-in files are stored once, beside its dumps.
 Where zvonok-setup --backup-remote has named a remote, the encrypted dumps are then copied there.
 """
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from psycopg2.extensions import make_dsn
 
-from . import arguments, encryption
+from . import arguments, encryption, handed_in
 from .dumps import BackupFolder, Dump
 from .installation import Installation, of_this_machine
 from .schema import Schema, parsed, query, without_password
@@ -71,6 +71,8 @@ def drill(installation: Installation, folder: BackupFolder, private_key: Path | 
             raise Failed(f"the scratch database is not ready; --admin makes it: {error}") from None
         try:
             scratch.replace(dump.plain)
+            if dump.has_files_apart:
+                handed_in.verify(scratch, dump.path, private_key)
             scratch.analyze()
             # `migrate` refuses a schema that this program cannot work with.
             for command in ["migrate", *data_checks(installation, service)]:

@@ -10,9 +10,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import encryption
+from . import encryption, file_store, handed_in
+from .programs import flush
 from .schema import Schema
-from .system import Failed, run
+from .system import Failed, run, write_file
 
 STAMP = r"\d{8}T\d{6}Z"
 
@@ -26,6 +27,8 @@ class Dump:
     made_at: datetime.datetime
     #: Identifiers of the schools that it knows: they tell one installation from another.
     schools: set[str]
+    #: Whether the contents of handed-in files were left out, and are in the store beside it.
+    has_files_apart: bool
 
     @staticmethod
     @contextlib.contextmanager
@@ -48,7 +51,10 @@ class Dump:
         if not made or f" TABLE DATA {service} migration " not in contents:
             raise Failed(f"{path} holds no data of {service}")
         rows = run("pg_restore", "--data-only", "--schema", service, "--table", "directory_school", "--file", "-", plain)
-        return Dump(path, plain, datetime.datetime.fromisoformat(made[1]), set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE)))
+        schools = set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE))
+        table = f"{service} {handed_in.CONTENTS} "
+        has_files_apart = f" TABLE {table}" in contents and f" TABLE DATA {table}" not in contents
+        return Dump(path, plain, datetime.datetime.fromisoformat(made[1]), schools, has_files_apart)
 
 
 class BackupFolder:
@@ -121,12 +127,38 @@ class BackupFolder:
         """For a dump on its way into the folder. One that is to be encrypted stays off the backups' disk."""
         return encryption.nameless_file(None if self.public_keys else self.path)
 
+    def dump_without_files(self, schema: Schema, plain: Path) -> dict[str, str]:
+        """Stores the handed-in files that the folder lacks, and returns the dump's list."""
+        ending = file_store.ending_for(self.public_keys)
+
+        def store(content: bytes) -> str:
+            name = file_store.name_for(content, ending)
+            if not (target := self.path / name).exists():
+                target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+                with self.scratch_file() as scratch:
+                    scratch.write_bytes(content)
+                    self.save(scratch, target)
+            return name
+
+        earlier = file_store.listed(self.newest()) if self.backups() else {}
+        known = {file_id: name for file_id, name in earlier.items() if file_store.ending_of(name) == ending and (self.path / name).exists()}
+        names = handed_in.dump_apart(schema, plain, known, store)
+        flush(*self.path.glob(file_store.FOLDER), *self.path.glob(f"{file_store.FOLDER}/*"))
+        return names
+
     @contextlib.contextmanager
     def new_dump(self, schema: Schema, prefix: str) -> Iterator[Dump]:
-        """Dumps a schema, reads the dump through and saves it. While it is open it can be loaded without a private key."""
+        """Dumps a schema, reads the dump through and saves it. While it is open it can be loaded without a private key.
+
+        Only a backup under the service's own name leaves the handed-in files out.
+        """
         with self.scratch_file() as plain:
             target = self.new_name(prefix)
-            schema.dump(plain)
+            if prefix == self.service and schema.has_table(handed_in.CONTENTS):
+                # The list comes first, so that no dump is ever without it.
+                write_file(file_store.list_beside(target), file_store.list_text(self.dump_without_files(schema, plain)))
+            else:
+                schema.dump(plain)
             dump = Dump.read(target, plain, self.service)
             self.save(plain, target)
             yield dump
@@ -140,3 +172,5 @@ class BackupFolder:
         for file in self.backups() + self.named("before-(restore|upgrade)"):
             if day(file) < first_kept and file != spared:
                 file.unlink()
+        # A dump that the operator has renamed in order to keep it keeps its files too, if its list was renamed with it.
+        file_store.delete_unnamed(self.path, [*self.path.glob("*.dump"), *self.path.glob("*.dump.age")])

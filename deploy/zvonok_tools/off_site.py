@@ -1,14 +1,19 @@
-"""Copies of encrypted dumps on a remote of rclone. Nothing there is ever deleted or overwritten."""
+"""Copies of encrypted dumps on a remote of rclone, with their lists and stored files.
+
+Nothing there is overwritten, and no dump is deleted. A stored file is deleted once no dump names it, on the remote or here.
+"""
 
 import datetime
 import fcntl
 import json
 import re
 import shutil
+import tempfile
+from collections.abc import Collection
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-from . import encryption
+from . import encryption, file_store
 from .dumps import BackupFolder
 from .installation import Installation
 from .system import ERRORS, Failed, ProgramFailed, run, say, write_file
@@ -77,38 +82,105 @@ def made_at(dump: Path) -> float:
     return datetime.datetime.strptime(dump.name.rpartition("-")[2].partition(".")[0], "%Y%m%dT%H%M%S%z").timestamp()
 
 
-def copy_and_check(installation: Installation, dump: Path, target: str) -> None:
-    only_it: list[str | Path] = [dump.parent, target, "--include", f"/{dump.name}"]
-    rclone(installation, "copy", *only_it, "--ignore-existing")
-    try:
+@dataclass
+class RemoteFolder:
+    """One service's folder on the remote. Names are relative to it, as they are to `local`."""
+
+    installation: Installation
+    local: Path
+    address: str
+
+    def sizes(self) -> dict[str, int]:
+        # On most storages a folder that does not exist cannot be listed.
+        rclone(self.installation, "mkdir", self.address)
+        lines = rclone(self.installation, "lsf", self.address, "--recursive", "--files-only", "--format=sp").splitlines()
+        return {name: int(size) for size, _, name in (line.partition(";") for line in lines)}
+
+    def for_only(self, names: Collection[str], *words: str | Path) -> None:
+        """Runs rclone for these files and no others."""
+        if not names:
+            return
+        with tempfile.NamedTemporaryFile("w") as chosen:
+            chosen.writelines(f"{name}\n" for name in sorted(names))
+            chosen.flush()
+            rclone(self.installation, *words, "--files-from-raw", chosen.name)
+
+    def check(self, names: Collection[str]) -> None:
         # Many remotes have no checksums, and rclone would compare only sizes there.
-        rclone(installation, "check", *only_it, "--download")
-    except ProgramFailed:
-        # Usually the rest of an interrupted upload. It is kept under another name, since the damaged one may be ours.
-        suffix = f".replaced-{datetime.datetime.now(datetime.UTC):%Y%m%dT%H%M%S%fZ}"
-        rclone(installation, "copy", *only_it, "--ignore-times", "--suffix", suffix)
-        rclone(installation, "check", *only_it, "--download")
+        self.for_only(names, "check", self.local, self.address, "--download", "--one-way", "--match=-")
+
+    def copy_and_check(self, names: set[str]) -> None:
+        self.for_only(names, "copy", self.local, self.address, "--ignore-existing")
+        try:
+            self.check(names)
+        except ProgramFailed as error:
+            differing = names - set(error.printed.splitlines())
+            # Usually the rest of an interrupted upload. It is kept under another name, since the damaged one may be ours.
+            suffix = f".replaced-{datetime.datetime.now(datetime.UTC):%Y%m%dT%H%M%S%fZ}"
+            self.for_only(differing, "copy", self.local, self.address, "--ignore-times", "--suffix", suffix)
+            self.check(differing)
+
+    def delete_unnamed_files(self, present: Collection[str], dumps_here: list[Path]) -> None:
+        """The storage's own expiry goes by age, which says nothing about a file that newer dumps still name."""
+        # Replaced and half uploaded copies begin with the name of their file.
+        stored = {name: found[0] for name in present if (found := file_store.STORED.match(name))}
+        unnamed = set(stored.values()) - file_store.named_by(dumps_here)
+        lists = {file_store.list_name(name) for name in present if name.endswith(".dump.age")}.intersection(present)
+        for name in sorted(lists - {file.name for file in map(file_store.list_beside, dumps_here) if file.exists()}):
+            if unnamed:
+                lines = rclone(self.installation, "cat", f"{self.address}/{name}").splitlines()
+                unnamed -= {file for _, file in file_store.entries(lines)}
+        try:
+            self.for_only([name for name, file in stored.items() if file in unnamed], "delete", self.address)
+        except Failed as error:
+            raise Failed(f"expired handed-in files cannot be deleted there: {str(error).splitlines()[-1]}") from None
+
+
+def may_leave(file: Path) -> bool:
+    return not file.is_symlink() and encryption.is_encrypted(file)
+
+
+def send_dump(remote: RemoteFolder, dump: Path, sizes: dict[str, int], settled: set[str], is_checked: bool) -> None:
+    """Sends what the remote lacks of a dump. The files go first and the dump last, so that a dump there is complete.
+
+    `settled` holds the files that need no further look, and gets this dump's.
+    """
+    due = {name for name in file_store.named_by([dump]) - settled if file_store.ending_of(name) and may_leave(remote.local / name)}
+    remote.copy_and_check(due)
+    settled |= due
+    if due:
+        say(f"{remote.local.name}: handed-in files copied to {remote.address} and compared: {len(due)}")
+    its_list = file_store.list_beside(dump)
+    if its_list.is_file() and not its_list.is_symlink() and (not is_checked or sizes.get(its_list.name) != its_list.stat().st_size):
+        remote.copy_and_check({its_list.name})
+    if not is_checked:
+        remote.copy_and_check({dump.name})
+        say(f"{remote.local.name}: copied to {remote.address}/{dump.name} and checked")
 
 
 def send_missing(installation: Installation, folder: BackupFolder, copies: Copies) -> None:
     """The newest backup goes first, so that neither a slow line nor a bad old file holds it back."""
     backups = folder.backups()
-    dumps = [file for file in folder.named("before-[a-z]+") + backups if not file.is_symlink() and encryption.is_encrypted(file)]
+    dumps = list(filter(may_leave, folder.named("before-[a-z]+") + backups))
     if folder.newest() not in dumps:
         raise Failed("the newest backup is not encrypted, and only encrypted ones leave the machine: see zvonok-setup --encrypt-backups")
-    target = copies.remote + ("" if copies.remote.endswith((":", "/")) else "/") + folder.service
-    copies.checked = [dump.name for dump in dumps if dump.name in copies.checked]
+    remote = RemoteFolder(installation, folder.path, copies.remote + ("" if copies.remote.endswith((":", "/")) else "/") + folder.service)
+    sizes = remote.sizes()
+    copies.checked = [dump.name for dump in dumps if dump.name in copies.checked and dump.name in sizes]
+    # A file that was compared for an earlier dump is not downloaded again.
+    compared = file_store.named_by(dump for dump in dumps if dump.name in copies.checked)
+    settled = {name for name in compared if (file := folder.path / name).exists() and sizes.get(name) == file.stat().st_size}
     for dump in reversed(dumps):
+        send_dump(remote, dump, sizes, settled, is_checked=dump.name in copies.checked)
         if dump.name not in copies.checked:
-            copy_and_check(installation, dump, target)
             copies.checked.append(dump.name)
-            say(f"{folder.service}: copied to {target}/{dump.name} and checked")
         if dump == backups[-1]:
             copies.newest = made_at(dump)
+    remote.delete_unnamed_files(sizes, dumps)
 
 
 def send(installation: Installation, folder: BackupFolder) -> None:
-    """Copies the dumps that the remote lacks, if one is set, and records the outcome for zvonok-watch."""
+    """Copies what the remote lacks, if one is set, and records the outcome for zvonok-watch."""
     if (remote := setting(installation)) in ("", NONE):
         return
     record = Copies.file(installation, folder.service)

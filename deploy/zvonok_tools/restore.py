@@ -14,7 +14,7 @@ import urllib.parse
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import arguments, catching_up, management, partner_numbers
+from . import arguments, catching_up, handed_in, management, partner_numbers
 from .drill import data_checks
 from .dumps import BackupFolder, Dump
 from .installation import SERVICES, Checkout, Installation, of_this_machine
@@ -59,7 +59,10 @@ class Target:
     dump: Dump
     #: A dump of what was there before, which can be put back without a private key; none with --no-copy.
     safety_copy: Path | None
+    private_key: Path | None
     is_replaced: bool = False
+    #: How many handed-in files the backup lacked.
+    missing_files: int = 0
 
     @property
     def epoch_file(self) -> Path:
@@ -120,6 +123,8 @@ def load(installation: Installation, target: Target) -> None:
     outcomes = schema.rows("backup_outcome", "task, last_failed, succeeded_at, size_bytes, duration_seconds")
     schema.replace(target.dump.plain, f"update {schema.name}.owner_epoch set epoch = greatest(epoch, {max(epochs, default=1)})")
     target.is_replaced = True
+    if target.dump.has_files_apart:
+        target.missing_files = handed_in.load(schema, target.dump.path, target.private_key)
     schema.analyze()
     installation.run(target.service, "migrate")
     if target.service == "ledger":
@@ -188,6 +193,9 @@ def restore(installation: Installation, targets: list[Target]) -> None:
     pairs = republications(installation, services)
     stopped = replace_all(installation, targets)
     left = [f"start {service} where it runs" for service in services if service not in stopped]
+    left += [
+        f"{target.service} lacks {target.missing_files} of its handed-in files, as named above: "
+        f"fetch them and restore {target.dump.path} again, or tell the school" for target in targets if target.missing_files]
     ready = []
     for service in stopped:
         try:
@@ -278,7 +286,7 @@ def restore_dumps(installation: Installation, services: list[str], options: argp
                 raise Failed(f"the database has no schema {service}; zvonok-setup or `{service} migrate --admin` makes it")
             say(f"{service}: from {dump.path}, made at {dump.made_at}")
             safety_copy = None if options.no_copy else held.enter_context(folder.scratch_file())
-            targets.append(Target(service, schema, folder, dump, safety_copy))
+            targets.append(Target(service, schema, folder, dump, safety_copy, options.private_key))
         if not options.other_schools:
             refuse_other_schools(installation, targets)
         restore(installation, targets)

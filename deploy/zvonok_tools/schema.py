@@ -70,6 +70,15 @@ class Schema:
     def query(self, sql: str, *values: object) -> list[Any]:
         return query(self.parameters, sql, *values)
 
+    @contextlib.contextmanager
+    def session(self) -> Iterator[Any]:
+        """Gives a cursor without time limits. A transaction that it begins and does not commit is rolled back."""
+        with contextlib.closing(psycopg2.connect(self.conninfo)) as connection:
+            connection.autocommit = True
+            cursor = connection.cursor()
+            cursor.execute("set statement_timeout = 0; set idle_in_transaction_session_timeout = 0")
+            yield cursor
+
     def exists(self) -> bool:
         return self.query("select to_regnamespace(%s) is not null", self.name)[0][0]
 
@@ -98,9 +107,9 @@ class Schema:
         # The server notices a moment later that a process has left.
         wait_for(are_gone, seconds=5)
 
-    def dump(self, target: Path) -> None:
+    def dump(self, target: Path, *options: str) -> None:
         conninfo, environment = without_password(self.parameters)
-        run("pg_dump", "--format=custom", "--schema", self.name, "--file", target, "--dbname", conninfo, environment=environment)
+        run("pg_dump", "--format=custom", "--schema", self.name, *options, "--file", target, "--dbname", conninfo, environment=environment)
 
     def empty(self) -> None:
         self.query(EMPTY_SCHEMA.format(schema=self.name))

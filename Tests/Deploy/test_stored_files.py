@@ -1,0 +1,99 @@
+"""Handed-in files beside the dumps: when they go, and what the remote gets. Tests/Operations has the tests that need a database."""
+
+import uuid
+from pathlib import Path
+
+import pytest
+from test_watch import InFolder
+
+# isort: split
+from zvonok_tools import encryption, file_store, off_site
+from zvonok_tools.system import Failed
+
+ENDING = ".0123456789ab.age"
+KEPT, ERASED, NEW = (file_store.name_for(content, ENDING) for content in (b"kept", b"erased", b"new"))
+
+
+def back_up(here: InFolder, days_ago: float, *names: str) -> Path:
+    for name in names:
+        (here.folder.path / name).parent.mkdir(parents=True, exist_ok=True)
+        (here.folder.path / name).write_bytes(encryption.HEADER + name.encode())
+    dump = here.dump(days_ago)
+    file_store.list_beside(dump).write_text(file_store.list_text({str(uuid.uuid4()): name for name in names}))
+    return dump
+
+
+def contents(folder: Path, pattern: str = "files/*/*") -> dict[str, bytes]:
+    return {str(file.relative_to(folder)): file.read_bytes() for file in folder.glob(pattern)}
+
+
+def test_a_file_goes_with_the_last_dump_that_names_it(tmp_path: Path) -> None:
+    here = InFolder(tmp_path)
+    back_up(here, 2, KEPT, ERASED)
+    back_up(here, 1, KEPT, ERASED)
+    newest = back_up(here, 0, KEPT)
+    # A backup that failed has left its list and a file.
+    back_up(here, 0.5, NEW).unlink()
+    here.folder.prune(2, spared=newest)
+    assert contents(here.folder.path).keys() == {KEPT, ERASED}
+    here.folder.prune(1, spared=newest)
+    assert contents(here.folder.path).keys() == {KEPT} and list(here.folder.path.glob("*.files")) == [file_store.list_beside(newest)]
+    for file in (newest, file_store.list_beside(newest)):
+        file.rename(file.with_name(f"mine.{file.name.partition('.')[2]}"))
+    here.folder.prune(1, spared=back_up(here, 0))
+    assert contents(here.folder.path).keys() == {KEPT}
+
+
+def test_a_damaged_line_names_no_file() -> None:
+    row = str(uuid.uuid4())
+    assert list(file_store.entries([f"../{KEPT} {row}", f"{KEPT[:-5]} {row}", "", f"{KEPT} {row}\r\n", KEPT])) == [(row, KEPT)]
+
+
+def test_the_remote_gets_what_it_lacks_and_loses_only_files_that_no_dump_names(tmp_path: Path) -> None:
+    here = InFolder(tmp_path)
+    local, remote = here.folder.path, here.storage / "notifier"
+    readable = file_store.name_for(b"stored before encryption", "")
+    old = back_up(here, 1, KEPT, ERASED, readable)
+    here.send()
+    assert contents(remote).keys() == {KEPT, ERASED}
+
+    # The machine's copy of the old dump expires. On the remote one file has expired by age, and an upload was cut short.
+    newest = back_up(here, 0, KEPT, NEW)
+    here.folder.prune(1, spared=newest)
+    (remote / KEPT).unlink()
+    (remote / NEW).parent.mkdir()
+    (remote / NEW).write_bytes(b"half")
+    here.send()
+    (replaced,) = (name for name in contents(remote) if name.startswith(f"{NEW}.replaced-"))
+    assert contents(remote) == contents(local) | {ERASED: encryption.HEADER + ERASED.encode(), replaced: b"half"}
+
+    # The old dump expires there too, and the storage loses parts of a checked backup.
+    (remote / f"{ERASED}.replaced-1").touch()
+    for name in (old.name, NEW, newest.name, file_store.list_name(newest.name)):
+        (remote / name).unlink()
+    here.send()
+    assert contents(remote) == contents(local) | {replaced: b"half"}
+    assert contents(local, "notifier-*").items() <= contents(remote, "notifier-*").items()
+
+
+def test_a_checked_dump_gets_back_a_lost_file_and_a_refused_deletion_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
+) -> None:
+    here = InFolder(tmp_path)
+    remote, rclone = here.storage / "notifier", off_site.rclone
+    back_up(here, 0, KEPT, NEW)
+    here.send()
+    capsys.readouterr()
+    (remote / ERASED).parent.mkdir()
+    (remote / KEPT).rename(remote / ERASED)
+
+    def without_deleting(installation: InFolder, *words: str) -> str:
+        if words[0] == "delete":
+            raise Failed("access denied")
+        return rclone(installation, *words)
+
+    monkeypatch.setattr(off_site, "rclone", without_deleting)
+    with pytest.raises(Failed, match="expired handed-in files cannot be deleted there: access denied"):
+        here.send()
+    assert contents(remote).keys() == {KEPT, NEW, ERASED}
+    assert capsys.readouterr().out.endswith("and compared: 1\n")
