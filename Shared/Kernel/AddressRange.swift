@@ -26,6 +26,12 @@ public struct AddressRange: Equatable, Sendable {
         return rest == 0 || bytes[whole] >> (8 - rest) == network[whole] >> (8 - rest)
     }
 
+    /// Returns one name for all addresses that a single client may use: an IPv4 address itself, and the /64 network of an IPv6 address.
+    public static func client(at address: String) -> String {
+        guard let bytes = bytes(of: address), AddressRange("0.0.0.0/0")?.contains(address) == false else { return address }
+        return bytes.prefix(8).map { String($0, radix: 16) }.joined(separator: ":") + "/64"
+    }
+
     private static func bytes(of address: String) -> [UInt8]? {
         var bytes = [UInt8](repeating: 0, count: 16)
         let text = address.contains(":") ? address : "::ffff:\(address)"

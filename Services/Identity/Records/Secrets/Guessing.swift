@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Postgres
 
 /// How often one may guess, and how a stranger's guessing does not become the owner's lock-out.
@@ -96,7 +97,7 @@ enum Guessing {
         let flood = try count(.overall, Data(), limit: Scope.overall.limit.attempts, now: now, in: transaction)
         var limit = Scope.address.limit.attempts
         if case .wait = flood { limit = Scope.addressInFlood }
-        let whole = try count(.address, key(address), limit: limit, now: now, in: transaction)
+        let whole = try count(.address, clientKey(address), limit: limit, now: now, in: transaction)
         guard case .allowed = whole else { return whole }
         let all = try count(.account, key(account), limit: Scope.account.limit.attempts, now: now, in: transaction)
         guard case .allowed = all else { return all }
@@ -110,7 +111,7 @@ enum Guessing {
         if let device { return try forget(.device, device, in: transaction) }
         try forget(.pair, pairKey(account, address), in: transaction)
         try takeBack(.overall, Data(), in: transaction)
-        try takeBack(.address, key(address), in: transaction)
+        try takeBack(.address, clientKey(address), in: transaction)
         try takeBack(.account, key(account), in: transaction)
     }
 
@@ -119,12 +120,12 @@ enum Guessing {
         let flood = try count(.codeOverall, Data(), limit: Scope.codeOverall.limit.attempts, now: now, in: transaction)
         var limit = Scope.codeAddress.limit.attempts
         if case .wait = flood { limit = Scope.addressInFlood }
-        return try count(.codeAddress, key(address), limit: limit, now: now, in: transaction)
+        return try count(.codeAddress, clientKey(address), limit: limit, now: now, in: transaction)
     }
 
     static func forgiveCode(address: String, in transaction: borrowing Transaction) throws {
         try takeBack(.codeOverall, Data(), in: transaction)
-        try takeBack(.codeAddress, key(address), in: transaction)
+        try takeBack(.codeAddress, clientKey(address), in: transaction)
     }
 
     /// Counts a proof of the own password inside a session.
@@ -173,7 +174,7 @@ enum Guessing {
 
     /// Counts a question for the way to a new password; an address that asks for everybody has to wait.
     static func countRecovery(address: String, now: Date, in transaction: borrowing Transaction) throws -> Verdict {
-        try count(.recoveryAddress, key(address), limit: Scope.recoveryAddress.limit.attempts, now: now, in: transaction)
+        try count(.recoveryAddress, clientKey(address), limit: Scope.recoveryAddress.limit.attempts, now: now, in: transaction)
     }
 
     /// Counts questions about one login or e-mail: after a few no more letters go out, and nobody is told.
@@ -188,11 +189,11 @@ enum Guessing {
 
     /// Counts a way back from Gosuslugi, each of which makes us ask the portal; one that succeeds is taken back.
     static func countPortal(address: String, now: Date, in transaction: borrowing Transaction) throws -> Verdict {
-        try count(.portal, key(address), limit: Scope.portal.limit.attempts, now: now, in: transaction)
+        try count(.portal, clientKey(address), limit: Scope.portal.limit.attempts, now: now, in: transaction)
     }
 
     static func forgivePortal(address: String, in transaction: borrowing Transaction) throws {
-        try takeBack(.portal, key(address), in: transaction)
+        try takeBack(.portal, clientKey(address), in: transaction)
     }
 
     /// Counts an attempt with a PIN at a terminal.
@@ -260,5 +261,7 @@ enum Guessing {
     /// Addresses and logins are not kept readable in the counters.
     private static func key(_ text: String) -> Data { RandomToken.hash(text) }
 
-    private static func pairKey(_ account: String, _ address: String) -> Data { key(account + "\u{0}" + address) }
+    private static func clientKey(_ address: String) -> Data { key(AddressRange.client(at: address)) }
+
+    private static func pairKey(_ account: String, _ address: String) -> Data { key(account + "\u{0}" + AddressRange.client(at: address)) }
 }

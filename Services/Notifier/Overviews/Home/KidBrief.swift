@@ -53,6 +53,8 @@ struct KidBrief: Encodable, Sendable {
         let tasks: [Task]
         /// Every subject that has a task or should have one, from Notifier's own data. Journal's `fragment` adds files and ticks.
         let subjects: [Line]
+        /// One line for the top of the page: which subjects have a task, and which still lack one.
+        let inShort: String?
         let fragment: String
     }
 
@@ -219,6 +221,7 @@ extension KidBrief {
             works: works.isEmpty ? nil : words.tr("class test: %@", works.joined(separator: ", ")),
             tasks: day.homework.map { .init(subject: $0.subject, text: $0.text) },
             subjects: day.homeworkSubjects.map { .init(subject: $0.subject, text: words.text(of: $0.state), isTask: $0.state.task != nil) },
+            inShort: words.homeworkInShort(day.homeworkSubjects),
             fragment: Routes.address("/journal/children/{child}/homework-in-short", day.child.id, query: ["day": next]))
     }
 }

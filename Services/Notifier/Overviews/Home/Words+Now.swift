@@ -22,6 +22,18 @@ extension Words {
     /// «Понедельник» within the coming six days, and «Понедельник, 11 января» after them.
     func title(ofDay day: Day, seenFrom today: Day) -> String { day <= today + 6 ? format.weekdayTitle(day) : format.longDate(day) }
 
+    /// «алгебра, история; ещё не записано: физика»; nil without subjects.
+    func homeworkInShort(_ subjects: [SubjectHomework]) -> String? {
+        guard !subjects.isEmpty else { return nil }
+        let set: [String] = subjects.filter { $0.state.task != nil }.map { subjectInSentence($0.subject) }
+        let unwritten: [String] = subjects.filter { $0.state == .notWritten }.map { subjectInSentence($0.subject) }
+        let parts: [String] = [
+            set.isEmpty ? nil : set.joined(separator: ", "),
+            unwritten.isEmpty ? nil : tr("not entered yet: %@", unwritten.joined(separator: ", ")),
+        ].compactMap(\.self)
+        return parts.isEmpty ? tr("nothing is set") : parts.joined(separator: "; ")
+    }
+
     /// «на втором уроке».
     func inLesson(_ number: Int) -> String {
         guard !LessonNumber.isOfMeeting(number) else { return tr("in a lesson") }

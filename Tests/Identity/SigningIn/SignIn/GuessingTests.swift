@@ -124,6 +124,19 @@ import Testing
         #expect(Double(letters.count) <= 3 * (hours + 2))
     }
 
+    @Test("The addresses of one IPv6 network count as one client") func network() async throws {
+        let addresses = (1...6).map { "2001:db8:0:1::\($0)" } + ["2001:db8:0:2::1", "192.0.2.1"]
+        let allowed = try await database.transaction { tx in
+            var allowed: [Bool] = []
+            for address in addresses {
+                let verdict = try Guessing.countSignIn(account: "olga", address: address, device: nil, now: Date(), in: tx)
+                if case .allowed = verdict { allowed.append(true) } else { allowed.append(false) }
+            }
+            return allowed
+        }
+        expectEqual(allowed, [true, true, true, true, true, false, true, true])
+    }
+
     @Test("The page of wrong attempts names account and number, and neither from where nor what; the curator forgets them")
     func page() async throws {
         let school = School(database: database)

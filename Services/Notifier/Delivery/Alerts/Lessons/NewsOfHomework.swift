@@ -21,6 +21,8 @@ struct NewsOfHomework {
         let children: [ChildRecord]
         let zone: SchoolZone
         let readers: Set<UUID>
+        /// The children without lessons today, all of whose readers await it.
+        let free: [UUID]
         let before: [UUID: WhatComes.SchoolDay]
     }
 
@@ -45,11 +47,16 @@ struct NewsOfHomework {
         for (school, own) in Dictionary(grouping: all, by: \.schoolID) {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
             let people: [UUID] = chosen.filter { _, child in own.contains { $0.id == child } }.map(\.0).withoutRepeats
-            let readers: Set<UUID> = try Self.pastTheirDigest(people, at: now, zone, in: tx)
-            let children: [ChildRecord] = own.filter { child in chosen.contains { $1 == child.id && readers.contains($0) } }
+            let past: Set<UUID> = try Self.pastTheirDigest(people, at: now, zone, in: tx)
+            let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
+            // A day without lessons may bring no digest, so the one of the last school day counts.
+            let free: [UUID] = own.filter { !calendar.isSchoolDay(zone.day(of: now), for: $0.classID) }.map(\.id)
+            let children: [ChildRecord] = own.filter { child in
+                free.contains(child.id) || chosen.contains { $1 == child.id && past.contains($0) }
+            }
             guard !children.isEmpty else { continue }
             let before: [UUID: WhatComes.SchoolDay] = try Self.nextDays(of: children, after: zone.day(of: now), in: tx)
-            watched.append(Watched(children: children, zone: zone, readers: readers, before: before))
+            watched.append(Watched(children: children, zone: zone, readers: past, free: free, before: before))
         }
     }
 
@@ -100,7 +107,9 @@ struct NewsOfHomework {
             }
             // Stored as old, a notice neither starts a digest nor makes one wait.
             try Notice.tell(outdated.map { $0.ended(isOld: true) } + news.map(\.asOld), in: tx)
-            try PlanAlerts.plan(news, at: now, in: tx) { _, person, _ in school.readers.contains(person) }
+            try PlanAlerts.plan(news, at: now, in: tx) { notice, person, _ in
+                school.readers.contains(person) || school.free.contains(notice.childID)
+            }
         }
     }
 
