@@ -109,6 +109,8 @@ create table waiting_card (
     written text,
     primary key (school_id, person_number, number)
 );
+-- Each batch that deletes old waiting cards finds its rows by this index.
+create index waiting_card_by_age on waiting_card (arrived_at);
 -- The cards that waited for somebody, when he is heard of.
 create index waiting_card_of_person on waiting_card (person_number);
 

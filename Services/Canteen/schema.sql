@@ -807,6 +807,7 @@ create table struck_day (
     primary key (school_id, day, person_id)
 );
 create index struck_day_of_person on struck_day (person_id);
+create index struck_day_to_blank on struck_day (day) where reason <> '—';
 
 -- The compensation of a closed month, day by day. A day before the month corrects an earlier one.
 create table compensated_day (
@@ -824,6 +825,8 @@ create table compensated_day (
     constraint compensated_day_state_known check (state in ('paid', 'fed', 'struck'))
 );
 create index compensated_day_of_person on compensated_day (person_id);
+-- Each batch that blanks old documents and reasons finds its rows by an index, and blanked rows leave it.
+create index compensated_day_to_blank on compensated_day (month) where document <> '' or (reason not in ('', '—'));
 
 -- Journal's register and timetable, reduced to what tells who missed a whole day.
 create table noted_lesson (
@@ -938,6 +941,7 @@ create table corrected_day (
 );
 create index corrected_day_of_person on corrected_day (person_id);
 create index corrected_day_of_school on corrected_day (school_id, day);
+create index corrected_day_to_blank on corrected_day (month) where reason not in ('', '—');
 
 -- What a family had been paid too much before a closed month's list, and after it.
 create table overpaid_compensation (

@@ -94,6 +94,8 @@ create table person (
     ended_at timestamptz,
     -- Whoever left the lists comes back with them; whom somebody has sent away on a page does not, unless his line has changed.
     ended_by text,
+    -- Whether a parent without a login has been led through the consents and the questions about e-mails, at a sign-in through Gosuslugi.
+    is_welcomed boolean not null default false,
     constraint person_accent_known check (accent in ('sea', 'plum', 'moss', 'sky', 'clay')),
     constraint person_ended_by_known check (ended_by in ('roster', 'page')),
     constraint person_gender_known check (gender in ('female', 'male')),

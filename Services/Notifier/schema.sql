@@ -103,7 +103,9 @@ create table lesson_record (
     -- The identifiers and names of the files on a lesson's own homework.
     files jsonb not null default '[]',
     -- False while a lesson has only what was entered before it began.
-    was_held boolean not null default true
+    was_held boolean not null default true,
+    -- Whether the lesson had a work after which no homework is expected; null if an older version published or stored the lesson.
+    has_major_work boolean
 );
 -- Homework for a named day is found by that day, however long ago it was set.
 create index lesson_record_due_of_class on lesson_record (class_id, due_on) where due_on is not null;
@@ -201,6 +203,8 @@ create index digest_last on digest (person_id, until);
 create index digest_under_way on digest (try_after) where state in ('frozen', 'sending');
 -- The last letter's bodies wait here for those that no longer need them.
 create index digest_with_body on digest (day) where body_html <> '';
+-- Each batch of the hourly clean-up finds its rows by an index. Digests are never deleted, so their table grows for years.
+create index digest_with_content on digest (day) where content is not null or subject <> '';
 create trigger digest_deleted after delete on digest for each row execute function look_at_reader_again();
 
 -- ---- Migrations/002-letters.sql ---------------------------------------------------------------------------------------------------------
@@ -320,6 +324,10 @@ create table letter (
     diagnosis text,
     -- The rights that the recipient must still have when it is sent; null if an older version queued it.
     grounds text[],
+    -- The page on which the recipient can answer the message that this e-mail tells of; null for other e-mails.
+    reply_path text,
+    -- Only in our automatic answer to a reply: the reply's Message-ID, or an empty text if it had none.
+    in_reply_to text,
     constraint letter_state_known check (state in ('waiting', 'sending', 'sent', 'refused', 'late', 'withdrawn', 'returned'))
 );
 create index letter_admitted on letter (admitted_at) where admitted_at is not null;
@@ -476,6 +484,7 @@ create table alert (
     primary key (notice_id, person_id, channel),
     constraint alert_state_known check (state in ('waiting', 'told', 'dropped'))
 );
+create index alert_by_age on alert (happened_at);
 create index alert_due on alert (due_at) where state = 'waiting';
 create index alert_ended on alert (ended_at) where ended_at is not null;
 create index alert_of_person on alert (person_id, ended_at);
@@ -1204,6 +1213,8 @@ create table evening_meeting (
         hashtextextended(teacher_person_id::text, 0::bigint)::numeric, '[]') with &&, tstzrange(starts_at, ends_at) with &&)
 );
 create index evening_meeting_of_child on evening_meeting (child_id, starts_at);
+-- A teacher receives no family during the meetings that she has booked as a parent.
+create index evening_meeting_of_parent on evening_meeting (booked_by, starts_at);
 create index evening_meeting_of_teacher on evening_meeting (teacher_person_id, starts_at);
 
 -- A teacher's waiting list.
