@@ -106,13 +106,7 @@ struct LessonMaterial: Sendable {
             \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row in
-            let lesson = try TaughtLesson(
-                day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], wasHeld: row["was_held"])
-            let one: Written = try Written(
-                lesson: lesson, homework: row["homework"], id: row["lesson_id"],
-                files: row["files", as: JSON<[HomeworkFile]>.self].value, offFor: row["off_for"],
-                ofDay: MissingHomework.PreviousLessons(hasHomework: row["has_homework"], hasMajorWork: row["has_major_work"]))
-            return try (group: row["place"], isLast: row["is_last"], one: one)
+            try (group: row["place"], isLast: row["is_last"], one: Self.written(in: row))
         }
         for (group, isLast, one) in written {
             if isLast {
@@ -124,6 +118,15 @@ struct LessonMaterial: Sendable {
         self.homework = homework
         self.taught = taught
         tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, offFor: offFor, summer, in: tx)
+    }
+
+    private static func written(in row: DatabaseRow) throws -> Written {
+        let lesson = try TaughtLesson(
+            day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], wasHeld: row["was_held"])
+        return try Written(
+            lesson: lesson, homework: row["homework"], id: row["lesson_id"],
+            files: row["files", as: JSON<[HomeworkFile]>.self].value, offFor: row["off_for"],
+            ofDay: MissingHomework.PreviousLessons(hasHomework: row["has_homework"], hasMajorWork: row["has_major_work"]))
     }
 
     /// Homework holds for two weeks, and during holidays for as much longer as they may last.

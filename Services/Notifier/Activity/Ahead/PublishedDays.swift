@@ -69,6 +69,19 @@ struct PublishedDays: Sendable {
     /// How many days back a lesson may lie whose homework is still to come.
     private static let oldestLesson: Int = 120
 
+    private static func read(_ row: DatabaseRow) throws -> Row {
+        switch try row["part", as: String.self] {
+        case "day": try .day(row["body", as: JSON<ClassDay>.self].value)
+        case "place": try .place(row["body", as: JSON<Itinerary.Place>.self].value)
+        case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
+        case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
+        case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
+        case "outing": try .outing(row["body", as: JSON<Outing>.self].value)
+        case "story": try .story(row["body", as: JSON<TripStory>.self].value)
+        default: try .note(row["body", as: JSON<AbsenceNote>.self].value)
+        }
+    }
+
     /// - Parameter homes: each child's class.
     /// - Parameter earliest: from which day on the days are read, where that is before `day`.
     init(
@@ -115,18 +128,7 @@ struct PublishedDays: Sendable {
             order by day
             """
         ) { row in
-            let read: Row =
-                switch try row["part", as: String.self] {
-                case "day": try .day(row["body", as: JSON<ClassDay>.self].value)
-                case "place": try .place(row["body", as: JSON<Itinerary.Place>.self].value)
-                case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
-                case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
-                case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
-                case "outing": try .outing(row["body", as: JSON<Outing>.self].value)
-                case "story": try .story(row["body", as: JSON<TripStory>.self].value)
-                default: try .note(row["body", as: JSON<AbsenceNote>.self].value)
-                }
-            return (owner: try row["owner"], row: read)
+            try (owner: row["owner"], row: Self.read(row))
         }
         for (owner, row) in rows {
             switch row {

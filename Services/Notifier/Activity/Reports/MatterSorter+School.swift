@@ -143,13 +143,12 @@ extension MatterSorter {
             matter.note = ([reason] + meals.map(line)).joined(separator: ". ")
             return matter
         }
-        if background.notes != nil {
-            matter.headline = words.tr("%@ without a note", headline)
-            matter.note = words.tr("the school has had no note or explanation")
-        } else if entries.isEmpty {
+        let subject: String = entries.count == 1 ? words.inBrackets(subjects) : ""
+        matter.headline = (background.notes == nil ? headline : words.tr("%@ without a note", headline)) + subject
+        if entries.isEmpty {
             matter.note = notices.last.map(line)
-        } else if entries.count == 1 {
-            matter.headline = headline + words.inBrackets(subjects)
+        } else if background.notes != nil {
+            matter.note = words.tr("the school has had no note or explanation")
         }
         if background.isRepresentative, background.notes != nil {
             matter.link = latest.link(toNoteAbout: background.childID, words)

@@ -85,7 +85,7 @@ import Testing
             let teacher = try await school.signedIn("S2", at: client)
             try await expect(teacher.get("/identity/profile").body.contains("action=\"/identity/profile/children\""))
             let added = try await teacher.post("/identity/profile/children", ["code": code])
-            #expect(added.status == .seeOther)
+            expectEqual(added.status, .seeOther)
             // His first child leads through the consents to the questions about e-mails, and from there back to the profile.
             let consents: String = try await teacher.visit(added.location ?? "").body
             #expect(consents.contains("href=\"/notifier/letters?first=1&amp;to=/identity/profile%3Fdone%3Dchild\""))

@@ -115,7 +115,7 @@ import Testing
             let desk = Browser(await browser.sameClient)
             try await expectEqual(story.signIn(desk, "kedrova").location?.hasSuffix("/identity/certificates"), true)
             let first = try await desk.get("/identity/profile/confirmation").body
-            #expect(first.contains("администратор сервера") && !first.contains("выдадут в школе") && !first.contains("только в школе"))
+            expect(first.contains("администратор сервера") && !first.contains("выдадут в школе") && !first.contains("только в школе"))
             let profile = try await desk.get("/identity/profile").body
             #expect(profile.contains("/ledger/certificate-money") && profile.contains("action=\"/identity/profile/name\""))
             for absent in ["/notifier/messages", "/notifier/subscription", "/identity/municipal-staff", "/journal/"] {

@@ -62,22 +62,22 @@ import Web
                 rules.proposal(in: kind, marks + Array(repeating: Self.mark(value, in: kind), count: count), absence)
             }
             let outlook: MarkOutlook? = MarkOutlook(marks, in: kind, absence, by: rules)
-            #expect(kind.awaitsResult || outlook == nil)
+            expect(kind.awaitsResult || outlook == nil)
             switch outlook {
             case .gives(let result, let raise?):
                 raised += 1
-                #expect(proposal(with: 0, raise.mark) == result && proposal(with: raise.count - 1, raise.mark) == result)
-                #expect(proposal(with: raise.count, raise.mark) == raise.result)
+                expect(proposal(with: 0, raise.mark) == result && proposal(with: raise.count - 1, raise.mark) == result)
+                expectEqual(proposal(with: raise.count, raise.mark), raise.result)
                 let before: Int = try #require(order.firstIndex(of: result))
                 #expect(order.firstIndex(of: raise.result) ?? 0 > before)
             case .gives(let result, nil):
                 let best: String = Int(result) == nil ? "зач" : "5"
-                #expect(proposal(with: 0, best) == result && proposal(with: MarkOutlook.mostMarks, best) == result)
+                expect(proposal(with: 0, best) == result && proposal(with: MarkOutlook.mostMarks, best) == result)
             case .lacksMarks(let count, _):
                 for value in ["5", "2", "зач"] {
-                    #expect(proposal(with: count - 1, value) == "н/а" && proposal(with: count, value) != "н/а")
+                    expect(proposal(with: count - 1, value) == "н/а" && proposal(with: count, value) != "н/а")
                 }
-            case .missedTooMuch: #expect(proposal(with: MarkOutlook.mostMarks, "5") == "н/а")
+            case .missedTooMuch: expectEqual(proposal(with: MarkOutlook.mostMarks, "5"), "н/а")
             case nil: break
             }
         }

@@ -46,7 +46,7 @@ import Web
         for story in stories {
             for reversed in [false, true] {
                 let told = matters(story.steps, reversed: reversed)
-                #expect(told.map { $0.line.contains(story.said) && $0.note == nil } == [true], "\(told.map(\.line))")
+                expectEqual(told.map { $0.line.contains(story.said) && $0.note == nil }, [true], "\(told.map(\.line))")
             }
         }
         let complaint = matters(

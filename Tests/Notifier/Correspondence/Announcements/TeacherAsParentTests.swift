@@ -88,14 +88,14 @@ import Testing
             try await cast.mother.book()
             try await expectEqual(cast.family.times() + cast.mother.times(), ["18:00", "18:20"])
             let offered: String = try await cast.mother.browser.get(cast.mother.page).body
-            #expect(offered.contains(Self.ownReason) && offered.contains("value=\"18:30\"") && !offered.contains("value=\"18:00\""))
+            expect(offered.contains(Self.ownReason) && offered.contains("value=\"18:30\"") && !offered.contains("value=\"18:00\""))
             for time in ["18:00", "18:10"] {
                 let refused: Sent = try await cast.mother.send("move", [("time", time)])
-                #expect(refused.status == .unprocessableContent && refused.body.contains("не успеете дойти"))
+                expect(refused.status == .unprocessableContent && refused.body.contains("не успеете дойти"))
             }
             for time in ["18:10", "18:20", "18:30"] {
                 let refused: Sent = try await cast.family.send("move", [("time", time)])
-                #expect(refused.status == .unprocessableContent && !refused.body.contains("value=\"\(time)\""))
+                expect(refused.status == .unprocessableContent && !refused.body.contains("value=\"\(time)\""))
                 #expect(!refused.body.contains(Self.ownReason) && !refused.body.contains("как родитель"))
             }
             let list: String = try await cast.mother.browser.get("\(cast.family.page)/list").body
@@ -115,7 +115,7 @@ import Testing
             try await cast.family.book()
             try await cast.father.send("proposal")
             let refused: Sent = try await cast.mother.confirm()
-            #expect(refused.status == .unprocessableContent && refused.body.contains("не успеете дойти"))
+            expect(refused.status == .unprocessableContent && refused.body.contains("не успеете дойти"))
             try await expectEqual(cast.father.confirm().status, .seeOther)
             try await expectEqual(cast.family.times() + cast.father.times(), ["18:00", "18:00"])
         }

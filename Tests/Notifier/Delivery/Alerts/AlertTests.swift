@@ -61,7 +61,7 @@ import Testing
         }
         let sent = try await letters()
         expectEqual(sent.map(\.person), [school.mother])
-        #expect(sent.first?.subject.wholeMatch(of: /Маша: пропуск \d+\s\w+( \(алгебра\))?/) != nil)
+        #expect(sent.first?.subject.wholeMatch(of: /Маша: пропуск \d+\s\w+ без записки( \(алгебра\))?/) != nil)
     }
 
     @Test("BY-13: what is no longer true, old, or none of the reader's business is told to nobody") func stillTrue() async throws {

@@ -43,10 +43,10 @@ import Testing
                 }
             }
             let digests = try await mail.digests(on: day)
-            #expect(alerts.count == (kind == 1 ? 1 : 0), "\(day.iso): \(alerts)")
-            #expect(digests.count == (kind < 0 ? 0 : 1), "\(day.iso): \(digests)")
+            expectEqual(alerts.count, (kind == 1 ? 1 : 0), "\(day.iso): \(alerts)")
+            expectEqual(digests.count, (kind < 0 ? 0 : 1), "\(day.iso): \(digests)")
             guard let digest = digests.first else { continue }
-            #expect(digest.contains("пополнен") == isTopUpUntold, "\(day.iso): \(digest)")
+            expectEqual(digest.contains("пополнен"), isTopUpUntold, "\(day.iso): \(digest)")
             isTopUpUntold = false
         }
         expectEqual(kinds, [-1, 0, 1, 2, 3])

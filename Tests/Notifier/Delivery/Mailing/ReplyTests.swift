@@ -94,7 +94,7 @@ import Testing
 
     @Test("a reply to an announcement is not answered") func announcement() async throws {
         let letter: QueuedLetter = try await copy(.announcement)
-        #expect(letter.replyPath == nil && !letter.text.contains("никто не прочитает"))
+        expect(letter.replyPath == nil && !letter.text.contains("никто не прочитает"))
         try await expectEqual(reply("To: \(address(of: letter))"), [])
     }
 

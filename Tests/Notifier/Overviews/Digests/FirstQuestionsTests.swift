@@ -32,7 +32,7 @@ import Testing
         try await school.story(["push.hosts": "push.test"]) { browsers in
             let mother: Browser = try await browsers.of(person)
             let page: String = try await mother.get(Self.path + "&to=/journal/diary").body
-            #expect(page.contains(Self.passages) && page.contains(Self.rhythm) && !page.contains("/notifier/letters/next"))
+            expect(page.contains(Self.passages) && page.contains(Self.rhythm) && !page.contains("/notifier/letters/next"))
             try await expectEqual(mother.post("/notifier/letters", defaults(of: page)).location, "/journal/diary")
             try await expectEqual(school.database.rows("select count(*) from alert_choice", as: Int.self), [0])
             try await expectEqual(school.database.read { try LetterChoice.of(person.id, in: $0) }, .unchosen)
@@ -80,7 +80,7 @@ import Testing
         try await school.story { browsers in
             let newcomer = TalkingSchool.Person(id: .v7(), name: school.mother(0).name, children: [(school.pupil(0).id, true, false)])
             let seen = try await browsers.of(newcomer).get(Self.path)
-            #expect(seen.status == .serviceUnavailable && seen.body.contains("href=\"\(Self.path)\""))
+            expect(seen.status == .serviceUnavailable && seen.body.contains("href=\"\(Self.path)\""))
         }
     }
 }

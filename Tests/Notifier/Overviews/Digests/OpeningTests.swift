@@ -164,7 +164,7 @@ import Web
             }
         }
         let samples: [String] = [
-            "Ксения is late returning «Муму» to the library. She got a 5 in physics.",
+            "Ксения got a 5 in physics. She is late returning «Муму» to the library.",
             "Саша had a canteen purchase declined (daily limit reached).", "Никита finished the quarter with straight 4s.",
             "Тимофей is heading for a 2 in algebra for Quarter 2", "Your children have a class test in physics on 24 November.",
             "Маша missed the biology lesson with no reason given", "Пётр left school at 11:20, before lessons ended.",

@@ -93,7 +93,8 @@ import Web
         let sentences: [String] = [
             "Егор получил 5 по физике и 4 по литературе", "Маша получила 5 за контрольную по алгебре и 4 по биологии",
         ]
-        expectEqual(daily.subject.unbound, sentences.joined(separator: ". "))
+        expectEqual(daily.subject.unbound, "\(sentences[0]). Также в письме: Маша")
+        #expect(sentences.allSatisfy(daily.text.unbound.contains))
         for form in daily.forms {
             for topic in ["Линейные уравнения", "Строение листа", "Измерение плотности", "Причастный оборот"] {
                 expectEqual(form.ranges(of: topic).count, 2, "\(topic)")
@@ -114,7 +115,8 @@ import Web
         let both = try await letters(named: "bad")
         for letter in [both.daily, both.weekly] {
             let lead = "Маша получила за 2-ю четверть «2» по 12 предметам"
-            #expect(letter.subject.unbound.hasPrefix("\(lead). У Егора на питание не хватает 90 ₽"))
+            #expect(letter.subject.unbound.hasPrefix("\(lead). Также в письме: Егор"))
+            #expect(letter.text.unbound.contains("У Егора на питание не хватает 90 ₽"))
             #expect(letter.text.unbound.split(separator: "\n")[1].hasPrefix(lead))
             for form in letter.forms {
                 expect(form.ranges(of: "география").count == 1 && form.contains("повлияет на годовую"))
@@ -146,8 +148,7 @@ import Web
         }
         let both = try await letters(named: "eve")
         for letter in [both.daily, both.weekly] {
-            #expect(letter.subject.unbound.hasPrefix(letter.id == both.daily.id ? "Каникулы с 21 ноября. Егор" : "Маша получила 2"))
-            expectEqual(letter.subject.unbound.ranges(of: "аникулы с 21 ноября").count, 1)
+            #expect(letter.subject.unbound.hasPrefix(letter.id == both.daily.id ? "Егор, Маша: каникулы с 21 ноября" : "Маша получила 2"))
             #expect(letter.forms.allSatisfy { $0.ranges(of: "аникулы").count == 1 && $0.contains("Алгебра: № 240, 242") })
         }
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 1))
@@ -228,7 +229,7 @@ import Web
                 && report.matters[0].note?.unbound.ranges(of: "15 ₽").count == 1)
     }
 
-    @Test("an announcement to confirm leads an ordinary day, and its time is called that of posting") func posted()
+    @Test("an announcement to confirm does not lead, and its time is called that of posting") func posted()
         async throws
     {
         try await ordinaryWeek()
@@ -240,7 +241,7 @@ import Web
             ).publish(in: tx)
         }
         let daily: QueuedLetter = try await letters().daily
-        #expect(daily.subject.hasPrefix("Подтвердите, что прочитали «Едем в музей». Егор получил"))
+        #expect(daily.subject.hasPrefix("Егор получил") && daily.text.contains("Едем в музей"))
         #expect(daily.forms.allSatisfy { $0.contains("опубликовано 20 ноября, 12:00") })
         let page: String = try await school.withClient { [school] in
             try await school.get($0, "/notifier/announcements", school.mother).1

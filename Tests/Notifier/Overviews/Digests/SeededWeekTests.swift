@@ -196,11 +196,12 @@ import Web
 
     private func check(_ letter: QueuedLetter, leadsWith lead: String, tells happened: [Happening]) {
         let sentences: [Substring] = letter.text.unbound.split(separator: "\n")
-        for start in [String(sentences[1]), letter.subject.unbound] {
-            let first: String = start.components(separatedBy: ". ")[0]
-            // Egor has the same class test, so it is said without names.
-            expect(first.lowercased().contains(lead.lowercased()) && first.contains("Маш") == (lead != Self.classTest.lead), "\(start)")
-        }
+        let first: String = sentences[1].components(separatedBy: ". ")[0]
+        // Egor has the same class test, so it is said without names.
+        expect(first.lowercased().contains(lead.lowercased()) && first.contains("Маш") == (lead != Self.classTest.lead), "\(first)")
+        let subject: String = letter.subject.unbound.components(separatedBy: ". ")[0].lowercased()
+        let fact: String = lead == Self.classTest.lead ? "контрольная по физике 24 ноября" : lead.lowercased()
+        expect(subject.contains(fact) && subject.prefix(12).contains("маш"), "\(subject)")
         #expect(!letter.subject.contains("Тайное") && !letter.subject.contains("Молодец"))
         for form in letter.forms {
             for one in happenings {

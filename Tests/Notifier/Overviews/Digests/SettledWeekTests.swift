@@ -324,7 +324,7 @@ import Web
         #expect(weekly.contains("пропустила уроки 20 ноября") && weekly.contains(": пропущено 3 урока =="), "\(weekly)")
     }
 
-    @Test("after an unpaid trip, a remark stays in one sentence with the failing mark") func crowdedOpening() async throws {
+    @Test("an unpaid trip that can wait leaves the opening to the failing mark and the remark") func crowdedOpening() async throws {
         let facts: [Notice.Facts] = [
             .mark(.init(subject: "Физика", lessonNumber: 3, value: "2")), .remark(subject: "Физика", text: "Шумела"),
             .mark(.init(subject: "Алгебра", lessonNumber: 1, value: "5")),
@@ -332,7 +332,7 @@ import Web
         try await week.tell(only: facts.map { notice($0, .diary) }, balance: Money(roubles: 5000))
         try await school.database.transaction { try trip(on: 4).begin($0) }
         let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
-        #expect(text.contains(". Она получила 2 по физике; учитель оставил замечание.\n"), "\(text)")
+        #expect(text.contains("Маша получила 2 по физике. Учитель оставил замечание по физике.\n"), "\(text)")
     }
 
     @Test("in the evening a remark stands above the next day for whoever reads it, and no entry is awaited") func evening() async throws {
@@ -342,7 +342,7 @@ import Web
                 try await school.get($0, "/notifier/home", reader).1
             }
             let above: Substring = page[..<(try #require(page.firstRange(of: "home-next"))).lowerBound]
-            expectEqual(above.contains("kid-head"), reader == school.mother)
+            expectEqual(above.contains("Шумела"), reader == school.mother)
             #expect(page.contains("вход в школу не отмечен") && !page.contains("пока не было"))
         }
     }

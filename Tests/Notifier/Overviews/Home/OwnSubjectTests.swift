@@ -127,7 +127,7 @@ import Web
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let home: HomeDays = try #require(story.comes.homeDays.first)
         let line: String = words.line(home).replacing("\u{A0}", with: " ")
-        #expect(line.hasPrefix("Уроки с классом отменены") && line.hasSuffix("Индивидуальные занятия продолжаются. Причина: Грипп"))
+        #expect(line.hasPrefix("Уроки с классом отменены") && line.hasSuffix("Индивидуальные занятия продолжаются. Причина: грипп"))
     }
 
     @Test("HM-7: the holidays of a pupil at home end with his class's") func holidays() {

@@ -77,7 +77,7 @@ import Web
         expect(overWeekend.first == school.day && overWeekend.last == school.day + 3)
     }
 
-    @Test("of more than four things that wait three are shown, with one main button, and programs get them all") func folded() async throws
+    @Test("what waits is one row unless it is due today, with one main button, and programs get it all") func folded() async throws
     {
         try await school.open()
         let school = school
@@ -85,14 +85,14 @@ import Web
             try await miss(1, daysAgo: 1, of: child)
             try await tell(.studyCertificateReady, daysAgo: 0, of: child, topic: .diary, to: .guardians)
         }
-        try await expect(!page(school.mother).contains("<summary>Ещё"))
+        try await expect(page(school.mother).contains(#"<summary><h2 id="awaited">Ждут вашего ответа"#))
         let account = AccountState(
             accountID: .v7(), version: 3, personID: school.masha, schoolID: school.school, accountNumber: "0000000000",
             balance: Money(roubles: -20), dailyLimit: nil, spentToday: .zero, day: school.day, isOpen: true)
         try await school.database.transaction { try NotifierHearings.remember(accounts: [(account, 1)], in: $0) }
         let home = try await page(school.mother)
-        let list = try #require(home.firstMatch(of: /(?s)<section class="awaited".*?<summary>Ещё 2</)).output
-        expect(list.ranges(of: "<li>").count == 3 && list.contains("Ждут вашего ответа") && home.ranges(of: "btn--main").count == 1)
+        let list = try #require(home.firstMatch(of: /(?s)<section class="awaited".*?<summary>Ещё 4</)).output
+        expect(list.ranges(of: "<li>").count == 1 && list.contains("Ждут вашего ответа") && home.ranges(of: "btn--main").count == 1)
         let json = try JSONSerialization.jsonObject(with: Data(try await page(school.mother, accept: "application/json").utf8))
         expectEqual(((json as? [String: Any])?["waits"] as? [Any])?.count, 5)
     }
@@ -210,7 +210,7 @@ import Web
         expectEqual(["12а", "Малый зал"].map(words.room), ["кабинет 12а", "Малый зал"])
         let subjects = ["Математика", "История России", "ИЗО", "Python", "Россия — мои горизонты", ""]
         expectEqual(subjects.map(words.subjectInSentence), ["математика", "история России", "ИЗО", "Python", "Россия — мои горизонты", ""])
-        expectEqual([-3, -1, 4].map { words.when(school.day + $0, seenFrom: school.day) }, ["во вторник", "вчера", "во вторник"])
+        expectEqual([-3, -1, 4].map { words.when(school.day + $0, seenFrom: school.day) }, ["17\u{A0}ноября", "вчера", "во вторник"])
         expectEqual([1, 5].map { words.due(school.day + $0, seenFrom: school.day) }, ["на завтра", "на среду"])
     }
 }

@@ -82,7 +82,7 @@ import Testing
         try await expect(page("/notifier/home", school.mother).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
         try await expect(page("/notifier/home", school.masha).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
         try await hear(event(.done, version: 3))
-        try await expect(page("/notifier/home", school.mother).1.contains("Счёт, карты, питание и дневник на новом месте"))
+        try await expect(page("/notifier/home", school.mother).1.contains("Теперь учится в новом классе"))
         try await expect(!page("/notifier/home", school.aunt).1.contains("Гимназия"))
     }
 

@@ -11,8 +11,12 @@ extension ChildOpening {
         let new: [Notice.Mark] = notices.filter { !isCorrection($0) }.compactMap(\.mark)
         let failing: [Notice.Mark] = new.filter { MarkValue.hasFailing($0.value) }
         let others: [Notice.Mark] = besideResults ? [] : new.filter { !MarkValue.hasFailing($0.value) }
+        // A few marks in one subject are one fact, which names the subject once.
+        let isJoint: Bool = !failing.isEmpty && !others.isEmpty && new.count <= 3 && Set(new.map(\.subject)).count == 1
         var clauses: [Clause] = []
-        if !failing.isEmpty {
+        if isJoint {
+            clauses.append(got(.remark) { named(failing + others, isObject: $0) })
+        } else if !failing.isEmpty {
             clauses.append(
                 got(.remark) { isObject in
                     let subjects: String = failing.count > 3 ? " " + words.inSubjects(failing.map(\.subject)) : ""
@@ -20,7 +24,7 @@ extension ChildOpening {
                     return !besideResults ? text : failing.count == 1 ? words.tr("%@ in a lesson", text) : words.tr("%@ in class", text)
                 })
         }
-        if !others.isEmpty { clauses.append(got(.mark) { named(others, isObject: $0) }) }
+        if !others.isEmpty, !isJoint { clauses.append(got(.mark) { named(others, isObject: $0) }) }
         let corrected: [Notice.Mark] = notices.filter(isCorrection).compactMap(\.mark)
         guard !corrected.isEmpty else { return clauses }
         return clauses + [correction(corrected, corrected.contains { MarkValue.hasFailing($0.value) } ? .remark : .mark)]
@@ -37,7 +41,7 @@ extension ChildOpening {
         let isListed: Bool = matter.weight == .failingResult || marks.count <= 3
         let graded: [String] = marks.map(\.value).filter { MarkValue($0)?.scale == .five }
         if matter.weight == .result, followsFailing, !isListed, !graded.isEmpty {
-            return maker.event(.failingResult, words.tr("the other final marks are %@", words.counted(marks: graded, isObject: false)))
+            return maker.event(.mark, words.tr("the other final marks are %@", words.counted(marks: graded, isObject: false)))
         }
         return got(matter.weight) { isObject in
             let period: String = words.forPeriod(title)

@@ -58,7 +58,7 @@ struct ChildOpening: Sendable {
         let chosen: [Clause] = (leading.isEmpty ? [routine].compactMap(\.self) : leading) + waiting
         let first: Clause =
             chosen.first ?? maker.event(.payment, words.tr("no special news")) { words.tr("there is no special news about %@", $0) }
-        let sentences: [String] = [first.named] + chosen.dropFirst().prefix(1).map { $0.wording(after: first) }
+        let sentences: [String] = [first.named] + chosen.dropFirst().prefix(1).map { maker.wording(of: $0, after: first) }
         let name: String? = maker.genitive.flatMap { first.named.hasPrefix(maker.name) ? nil : $0 }
         return LetterContent.Lead(
             weight: (first.canWait ? .payment : first.weight).rawValue, headline: maker.headline(first).shortened(to: 80),

@@ -18,14 +18,6 @@ struct Clause: Sendable, Equatable {
     var isOfCalendar: Bool = false
     /// Whether it is a request or a low balance that can wait for the next letter, and so never goes first.
     var canWait: Bool = false
-
-    /// Returns its wording as a child's second sentence.
-    func wording(after first: Clause) -> String {
-        // After «учитель оставил комментарий», «он» would be the teacher.
-        if first.weight == .praise { return named }
-        let verb: Substring = first.bare.prefix { $0 != " " }
-        return bare.hasPrefix("\(verb) ") ? afterSameVerb ?? again : again
-    }
 }
 
 /// Makes clauses about one child, in the child's gender and with the name in the right case.
@@ -69,9 +61,18 @@ struct ClauseMaker: Sendable {
 
     /// Returns a clause as it begins a subject line: with the child's name, or with «у» and the name.
     func headline(_ clause: Clause) -> String {
-        let beginsWithChild: Bool = clause.named.hasPrefix(name) || genitive.map { clause.named.hasPrefix("у \($0) ") } == true
-        return (beginsWithChild ? clause.named : "\(name): \(clause.bare)").asSentence
+        let isNamedFirst: Bool = clause.named.hasPrefix(name) || genitive != nil && beginsWithChild(clause)
+        return (isNamedFirst ? clause.named : "\(name): \(clause.bare)").asSentence
     }
+
+    /// Returns a clause as the child's second sentence. After «учитель оставил…» or «столовая ответила…» a pronoun would mislead.
+    func wording(of clause: Clause, after first: Clause) -> String {
+        guard beginsWithChild(first) else { return clause.named }
+        let verb: Substring = first.bare.prefix { $0 != " " }
+        return clause.bare.hasPrefix("\(verb) ") ? clause.afterSameVerb ?? clause.again : clause.again
+    }
+
+    private func beginsWithChild(_ clause: Clause) -> Bool { clause.named.hasPrefix(name) || clause.named.hasPrefix("у \(owner) ") }
 
     /// Says what the child has: «у Маши контрольная».
     func possession(_ weight: Matter.Weight, _ noun: String) -> Clause {
