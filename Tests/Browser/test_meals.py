@@ -84,11 +84,11 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
     pupils = int(lunches.inner_text())
     assert pupils > 5
     early, late = school_class.mothers
-    is_ill(early, re.compile("Питание отменено, .* не спишутся"))
+    is_ill(early, re.compile("Питание на .* отменено, .* не спишутся"))
     # The kitchen's page follows by itself.
     expect(lunches).to_have_text(str(pupils - 1))
     closing("00:00")
-    is_ill(late, re.compile("Кухня уже готовила .*, но платить нужно только за то, что ребёнок съест"))
+    is_ill(late, re.compile("отменить не успели, но за несъеденное платить не нужно"))
     expect(lunches).to_have_text(str(pupils - 1))
 
     page = visitor("tutor", size).go(f"/canteen/classes/{school_class.id}/eaten?day={demo.today}&meal=lunch")

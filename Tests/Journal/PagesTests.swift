@@ -354,7 +354,8 @@ struct School: Sendable {
             _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n2026-11-21,fri,Перенос\nсреда,fri,\n"))
                 .run(school: school.school, in: tx)
         }
-        try await expectEqual(announce(), 2)
+        // The holiday, the Saturday, and the Wednesday whose previous lesson is now on that Saturday.
+        try await expectEqual(announce(), 3)
         try await expectEqual(announce(), 0)
     }
 

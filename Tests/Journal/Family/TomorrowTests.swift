@@ -40,7 +40,7 @@ import Web
             let short: String = "/journal/children/\(school.masha.text)/homework-in-short"
             try await expectEqual(lines(for: masha), ["Биология: учитель ещё не записал"])
             try await expect(masha.get(short).body.contains("учитель ещё не записал"))
-            try await expect(teacher.get(school.lesson).body.contains("name=\"nothing-set\""))
+            try await expect(teacher.get(school.lesson + "/keypad").body.contains("name=\"nothing-set\""))
             try await expectEqual(teacher.post(school.lesson, ["nothing-set": "1"]).status, .seeOther)
             try await expectEqual(lines(for: masha), ["Биология: не задано"])
             try await expect(!masha.get(school.diary).body.contains("aria-checked"))

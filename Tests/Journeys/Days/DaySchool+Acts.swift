@@ -12,7 +12,7 @@ import Testing
 
 extension DaySchool {
     /// Returns the reason of a period, by which a letter that names it is recognised.
-    static func reason(of period: DayPlan.Shape) -> String { "Приказ \(period)" }
+    static func reason(of period: DayPlan.Shape) -> String { "приказ \(period)" }
 
     /// Does what the deputy head or the mother does, through their forms.
     ///

@@ -135,6 +135,7 @@ struct Words: Sendable {
     /// «хватит на 12 учебных дней».
     func lasts(_ forecast: MoneyForecast) -> String {
         guard forecast.schoolDays > 0 else { return tr("not enough for a school day") }
+        guard forecast.schoolDays <= 100 else { return tr("enough for months") }
         return trn(forecast.schoolDays, "enough for %d school day", "enough for %d school days")
     }
 
@@ -195,28 +196,19 @@ struct Words: Sendable {
         }
     }
 
-    /// What a note of absence did to the meals: «22 декабря: завтрак, обед».
+    /// What a note of absence did to the meals: «Питание на 20–22 января отменено. Обед 19 января отменить не успели».
     private func cancelled(saved: [CancelledMeal], late: [CancelledMeal]) -> String {
-        func list(_ meals: [CancelledMeal]) -> String {
-            Dictionary(grouping: meals, by: \.day).sorted { $0.key < $1.key }.map { day, meals in
-                "\(format.date(day)): " + meals.map { meal($0.meal) }.joined(separator: ", ")
-            }.joined(separator: "; ")
-        }
+        func days(_ meals: [CancelledMeal]) -> String { dates(Set(meals.map(\.day)).sorted()) }
+        func names(_ meals: [CancelledMeal]) -> String { list(meals.map { meal($0.meal) }.withoutRepeats) }
         let sum: Money = saved.map(\.price).total
-        let inTime: String =
-            sum > .zero
-            ? tr("Meals cancelled, %@ will not be charged (%@)", format.money(sum), list(saved))
-            : tr("Meals cancelled (%@)", list(saved))
-        let paid: [CancelledMeal] = late.filter { $0.price > .zero }
-        // Nothing is said of paying for these: they are free, or a subsidy pays an unknown part.
-        let others: [CancelledMeal] = late.filter { $0.price <= .zero }
-        let cooked: String =
-            paid.isEmpty ? tr("Cooking had already started (%@)", list(others)) : tr("Also already cooked (%@)", list(others))
-        return [
-            saved.isEmpty ? nil : inTime,
-            paid.isEmpty ? nil : tr("Cooking had already started (%@), but you pay only for what your child eats", list(paid)),
-            others.isEmpty ? nil : cooked,
-        ].compactMap(\.self).joined(separator: ". ")
+        let isPartOfDay: Bool = saved.contains { one in late.contains { $0.day == one.day } }
+        let which: String =
+            isPartOfDay ? tr("The other meals for %@ are cancelled", days(saved)) : tr("Meals for %@ are cancelled", days(saved))
+        let inTime: String = sum > .zero ? tr("%@, so %@ will not be charged", which, format.money(sum)) : which
+        let missed: String = tr("It was too late to cancel %@ on %@", names(late), days(late)).asSentence
+        // Nothing is said of paying for a meal without a price: it is free, or a subsidy pays an unknown part.
+        let tooLate: String = late.contains { $0.price > .zero } ? tr("%@, but an uneaten meal costs you nothing", missed) : missed
+        return [late.isEmpty ? nil : tooLate, saved.isEmpty ? nil : inTime].compactMap(\.self).joined(separator: ". ")
     }
 
     func meal(_ name: String) -> String {

@@ -115,11 +115,11 @@ struct ChildReport: Sendable {
         return headlines.withoutRepeats
     }
 
-    /// The two weightiest headlines and the marks, without routine and remarks; nil on a day without news.
-    var newsInShort: String? {
+    /// A line with the two weightiest headlines and one with the marks, without routine and remarks.
+    var newsInShort: [String] {
         let news: [Matter] = matters.filter { !$0.weight.isRoutine && ![.remark, .mark, .lowMoney, .other].contains($0.weight) }
-        let lines: [String] = news.compactMap(\.headline).withoutRepeats.prefix(2) + [marksInShort].compactMap(\.self)
-        return lines.isEmpty ? nil : lines.map(\.asSentence).joined(separator: ". ")
+        let events: String = news.compactMap(\.headline).withoutRepeats.prefix(2).map(\.asSentence).joined(separator: ". ")
+        return [events, marksInShort.map { words.tr("Marks: %@", $0) } ?? ""].filter { !$0.isEmpty }
     }
 
     /// A count of marks says its days, if they are several.

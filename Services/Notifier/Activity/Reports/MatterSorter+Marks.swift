@@ -25,7 +25,7 @@ extension MatterSorter {
         }
     }
 
-    private static func isRetake(_ notice: Notice) -> Bool {
+    static func isRetake(_ notice: Notice) -> Bool {
         let title: String = notice.mark?.work ?? ""
         return title == retakeWord || title.hasSuffix(", \(retakeWord)")
     }

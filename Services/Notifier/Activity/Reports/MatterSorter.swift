@@ -129,7 +129,7 @@ struct MatterSorter {
         case .homeDays(let news): return words.headline(news)
         case .classChange(let change): return words.headline(change)
         case .complaintAnswer: return words.tr("the canteen has answered your complaint")
-        case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
+        case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ").last ?? "")
         case .studyCertificateReady: return words.tr("the certificate of study is ready")
         case .newYear: return words.tr("the new school year")
         case .seatsLost: return words.tr("places in clubs or courses were not kept")

@@ -76,6 +76,7 @@ extension LetterContent.Draft {
             spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last e-mail: %@.", $0) })
         var opening: ChildOpening = ChildOpening(
             report, of: story.child, card, today: today, canWait: { next.isInTime(for: $0, story.account) }, words)
+        opening.addAbsence(of: story)
         opening.routine = opening.routine(of: story, changed)
         self.init(kid: kid, opening: opening)
     }

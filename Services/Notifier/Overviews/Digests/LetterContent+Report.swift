@@ -44,8 +44,8 @@ extension LetterContent {
         let ofFamily: String = names.isEmpty ? lead.headline.asSentence : "\(names): \(lead.headline)"
         let first: String = kid == nil ? ofFamily : lead.prefix(for: kid) + lead.headline
         let others: [String] = kids.filter { one in !named.contains { $0.childID == one.childID } }.map(\.childName)
-        let rest: [String] = others.isEmpty ? [] : [(alsoLabel.map { "\($0) " } ?? "") + others.joined(separator: ", ")]
-        return ([first] + rest + (kids.contains { $0.week != nil } ? [heading] : [])).joined(separator: ". ")
+        let rest: [String] = others.isEmpty || named.isEmpty ? [] : [(alsoLabel.map { "\($0) " } ?? "") + others.joined(separator: ", ")]
+        return ([first] + rest + (kids.contains { $0.week != nil } ? [heading] : [])).joined(separator: ". ").replacing("….", with: "…")
     }
 
     /// The letter's first lines in one, which a list of letters shows beside the subject.

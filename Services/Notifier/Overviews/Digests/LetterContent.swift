@@ -212,8 +212,8 @@ extension LetterContent.Draft {
     ) {
         let report = story.report(sentOn: day, asked: asked, trips: trips, words)
         var opening: ChildOpening = ChildOpening(
-            report, of: story.child, card, today: day, week: story.week, partlyRecordedDays: story.partlyRecordedDays,
-            canWait: { next.isInTime(for: $0, story.account) }, words)
+            report, of: story.child, card, today: day, week: story.week, canWait: { next.isInTime(for: $0, story.account) }, words)
+        opening.addAbsences(of: story)
         opening.asides = opening.asides(of: story)
         self.init(kid: LetterContent.Kid(story, report, sentOn: day, words), opening: opening)
     }

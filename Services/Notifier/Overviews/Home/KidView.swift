@@ -76,7 +76,7 @@ struct KidView: Encodable, Sendable {
     let sentence: String
     let brief: KidBrief
     /// The day's weightiest news beside a remark, for the child's first lines.
-    let newsInShort: String?
+    let newsInShort: [String]
 
     private static func dayInWords(_ day: ChildDay, _ words: Words) -> String {
         let happened = day.notices.withoutOutdatedSteps.reversed().map {
@@ -201,7 +201,7 @@ struct HomePage: Page {
     let isAwaited: Bool
     /// The three lists as the page shows them.
     let awaited: Awaited?
-    /// The request to enter or confirm an e-mail address. It stands below the children and is never folded.
+    /// The request to enter or confirm an e-mail address. It is never folded, and leads if no e-mails come without it.
     let addressOffer: Awaited.Line?
     /// Nil in the holidays.
     let term: String?

@@ -55,7 +55,11 @@ struct Unreached: Sendable {
     ///
     /// - Parameter couldBeMailed: whether a confirmed address would bring the reader e-mails.
     func addressOffer(_ visit: Visit, couldBeMailed: Bool) -> Awaited.Line? {
-        if lacksAddress, couldBeMailed { return addressWarning(visit) }
+        if lacksAddress, couldBeMailed {
+            var warning: Awaited.Line = addressWarning(visit)
+            warning.isDueToday = true
+            return warning
+        }
         guard let unconfirmedAddress, address == nil else { return nil }
         return Awaited.Line(
             child: nil, text: visit.tr("Is %@ your e-mail?", unconfirmedAddress), detail: visit.tr("You need it to reset your password."),

@@ -40,7 +40,7 @@ import Web
         try await school.serve(at: School.noon + 3 * 3600) { [school, marks, written, lesson] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let address = marks + "?lesson=\(lesson.text)"
-            for page in [school.diary, "/journal/children/\(school.masha.text)/results?open=all"] {
+            for page in [school.diary + "?week=2026-11-20", "/journal/children/\(school.masha.text)/results?open=all"] {
                 let seen = try await mother.get(page)
                 Self.isWhole(seen)
                 #expect(seen.body.contains("href=\"\(address)\""), "\(page)")

@@ -85,7 +85,7 @@ struct MoveDayLessonsTests: ClassChangeSuite {
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let diary: String = try await plain(mother.get(school.diary).body)
             expectEqual(diary.ranges(of: "в прежнем классе").count, isNotedInNew ? 0 : 2)
-            expectEqual(diary.contains("Химия"), isNotedInNew)
+            expectEqual(diary.contains(/<th class="su"[^>]*>\s*(<[^>]+>\s*)*Химия/), isNotedInNew)
         }
     }
 

@@ -318,7 +318,7 @@ import Web
                 facts: .mealsCancelled(inTime: [], tooLate: late), version: 1)
             return words.line(notice, isWoman: true, showsMoney: true).replacing("\u{A0}", with: " ")
         }
-        expectEqual(line([0]), "Cooking had already started (23 November: breakfast)")
-        #expect(line([0, 90]).hasPrefix("Cooking had already started (23 November: lunch), but you pay only"))
+        expectEqual(line([0]), "It was too late to cancel breakfast on 23 November")
+        #expect(line([0, 90]).hasSuffix("breakfast and lunch on 23 November, but an uneaten meal costs you nothing"))
     }
 }

@@ -199,7 +199,7 @@ import Web
             }
             let second: String = one.gender == nil ? "Кроме того, замечание по русскому" : "Учитель оставил замечание по русскому"
             expectEqual(said[0], "\(one.start) за контрольную по русскому. " + second)
-            expectEqual(said[1], "\(one.name) got a 2 for a class test in Russian. The teacher left a remark in Russian")
+            expectEqual(said[1], "\(one.name) got a 2 for a class test in Russian. The teacher left a remark")
         }
     }
 
@@ -215,21 +215,21 @@ import Web
         let retake: String = "Тест, пересдача"
         let remark: Notice.Facts = .remark(subject: "Физика", text: "Тайна")
         let cases: [(facts: [Notice.Facts], said: String)] = [
-            ([mark("2", "Тест"), mark("4", retake)], "4 за тест по физике"),
-            ([mark("2", "Тест"), mark("2", retake), mark("4", retake)], "4 за тест по физике"),
-            ([mark("3", "Тест"), mark("2", retake)], "2 за тест по физике"),
-            ([mark("2", nil), mark("5", "пересдача")], "5 по физике"),
-            ([mark("2", "Тест"), mark("4", retake, lesson: 2)], "2 и 4 за тест по физике"),
+            ([mark("2", "Тест"), mark("4", retake)], "пересдала работу по физике на 4"),
+            ([mark("2", "Тест"), mark("2", retake), mark("4", retake)], "пересдала работу по физике на 4"),
+            ([mark("3", "Тест"), mark("2", retake)], "пересдала работу по физике на 2"),
+            ([mark("2", nil), mark("5", "пересдача")], "пересдала работу по физике на 5"),
+            ([mark("2", "Тест"), mark("4", retake, lesson: 2)], "получила 2 за тест по физике. Она пересдала работу по физике на 4"),
             (
                 [mark("2", "Тест"), remark, .comment(subject: "Физика", text: "Тайна")],
-                "2 за тест по физике. Учитель оставил замечание по физике"
+                "получила 2 за тест по физике. Учитель оставил замечание по физике"
             ),
-            ([remark, .comment(subject: "Алгебра", text: "Тайна")], "замечание по физике. Учитель оставил комментарий по алгебре"),
+            ([remark, .comment(subject: "Алгебра", text: "Тайна")], "получила замечание по физике. Учитель оставил комментарий по алгебре"),
         ]
         for one in cases {
             let report: ChildReport = ChildReport(alerts: notices(one.facts, of: child.id), about: child, words)
             let said: String = ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence.unbound
-            expectEqual(said, "Маша получила \(one.said)")
+            expectEqual(said, "Маша \(one.said)")
             expectEqual(report.matters.count, one.facts.count)
         }
         let alert: ChildReport = ChildReport(alerts: notices(cases[1].facts, of: child.id), about: child, words)

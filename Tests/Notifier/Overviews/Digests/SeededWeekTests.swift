@@ -76,7 +76,7 @@ import Web
                 tier: nil, topic: .meals, token: "Полдник",
                 facts: .refusal(bill("Полдник"), kind: .collective, reason: .notEnoughMoney, bannedGoods: nil)),
             Happening(
-                tier: 3, lead: "книгу «Муму»", topic: .diary, token: "Муму",
+                tier: nil, topic: .diary, token: "Муму",
                 facts: .loanReminder(.overdue, title: "Муму", dueOn: school.day - 9)),
             Happening(
                 tier: 4, lead: "по химии за 2-ю четверть пока выходит двойка", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
@@ -91,7 +91,7 @@ import Web
                 facts: .comment(subject: "Физика", text: "Молодец")),
             Happening(tier: 8, lead: "отменён урок черчения", topic: .diary, token: "Черчение", facts: .lesson(lesson)),
             Happening(
-                tier: 9, lead: "осталось", topic: .money, token: "меньше 9",
+                tier: nil, topic: .money, token: "меньше 9",
                 facts: .lowBalance(available: Money(roubles: 5000), threshold: Money(roubles: 9000))),
             Happening(
                 tier: 10, lead: "столовая ответила", topic: .meals, token: "Подогреем",

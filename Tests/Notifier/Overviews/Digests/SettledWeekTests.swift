@@ -262,7 +262,7 @@ import Web
         let russian: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
         #expect(russian.contains("получила по физике 2 за контрольную и 5 за урок"), "\(russian)")
         let english: String = try #require(try await week.letter(.daily, to: school.mother, language: "en")).text.unbound
-        #expect(english.contains("Маша's trip is not paid") && english.contains("Маша: the trip"), "\(english)")
+        #expect(english.contains("The trip is not paid") && english.contains("Маша: the trip"), "\(english)")
     }
 
     @Test("sums are net of what came back in the same period, and a chargeback is called one") func netSums() async throws {

@@ -10,6 +10,8 @@ extension ChildOpening {
     /// - Parameter today: the day that needs no date.
     func clause(of matter: Matter, today: Day?) -> Clause? {
         guard let headline = matter.headline else { return nil }
+        // The absence is the news, and not the meals that its note has cancelled.
+        if case .mealsCancelled? = matter.only?.facts { return nil }
         if matter.isOfTrip { return maker.state(matter.weight, headline) }
         switch matter.weight {
         case .failingResult, .result, .mark, .failingTerm, .remark, .praise, .lateness: return nil
@@ -58,12 +60,11 @@ extension ChildOpening {
         let isRejected: Bool = !all.isEmpty && all.allSatisfy(\.isWithoutValidReason)
         let unexplained: String = isRejected ? words.tr("with no valid reason") : words.tr("with no reason given")
         let why: String = date + (matter.weight == .excusedAbsence ? explained : unexplained)
-        let counted: [Notice.Attendance] = matter.weight == .excusedAbsence && !partlyRecordedDays.isDisjoint(with: days) ? [] : entries
-        let what: String = "\(lessons(counted)) \(why)"
+        let what: String = "\(lessons(entries)) \(why)"
         let noun: String =
-            counted.count > 1
-            ? words.trn(counted.count, "%d lesson missed", "%d lessons missed")
-            : counted.isEmpty || ofLessons.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(counted))
+            entries.count > 1
+            ? words.trn(entries.count, "%d lesson missed", "%d lessons missed")
+            : ofLessons.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(entries))
         return maker.deed(
             matter.weight, he: words.tr("missed (he) %@", what), she: words.tr("missed (she) %@", what), noun: "\(noun) \(why)")
     }
@@ -124,9 +125,11 @@ extension ChildOpening {
         case .discrepancy(.markedAbsent, _, let time?):
             return maker.circumstance(weight, words.tr("an absence is recorded despite an entry to school at %@", time.text))
         case .pickup(let news) where !news.isCorrection:
-            let company: String = news.collector == nil ? words.tr("unaccompanied") : words.tr("accompanied")
-            let how: String =
-                "\(news.time.text) " + (news.reason == nil ? company : words.tr("%@ without the parents' permission", company))
+            let unasked: String =
+                news.collector == nil
+                ? words.tr("%@ without the parents' permission", news.time.text)
+                : words.tr("%@ with somebody who is not on your list", news.time.text)
+            let how: String = news.reason == nil ? news.time.text : unasked
             return maker.deed(
                 weight, he: words.tr("left (he) the extended-day group at %@", how),
                 she: words.tr("left (she) the extended-day group at %@", how),
@@ -163,7 +166,7 @@ extension ChildOpening {
             return maker.state(weight, words.tr("moves to a new class on %@: %@", words.format.date(day), place))
         case .transfer(.done, let place, _): return maker.state(weight, words.tr("now learns in a new class: %@", place))
         case .newYear: return maker.circumstance(weight, words.tr("a new school year is beginning"))
-        case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service, .mealsCancelled,
+        case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service,
             .pickupList, .lesson, .refund, .recount, .returnedWork:
             return maker.circumstance(weight, headline)
         default: return maker.event(weight, headline)

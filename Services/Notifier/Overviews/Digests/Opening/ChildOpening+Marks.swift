@@ -8,7 +8,7 @@ extension ChildOpening {
     /// Returns the failing marks, the corrections and the other marks. Beside a period's marks the others would only confuse.
     func marks(_ notices: [Notice], week: ClosedRange<Day>?, besideResults: Bool) -> [Clause] {
         func isCorrection(_ notice: Notice) -> Bool { notice.mark?.previousValue != nil && week?.contains(notice.day) != true }
-        let new: [Notice.Mark] = notices.filter { !isCorrection($0) }.compactMap(\.mark)
+        let new: [Notice.Mark] = notices.filter { !isCorrection($0) && !MatterSorter.isRetake($0) }.compactMap(\.mark)
         let failing: [Notice.Mark] = new.filter { MarkValue.hasFailing($0.value) }
         let others: [Notice.Mark] = besideResults ? [] : new.filter { !MarkValue.hasFailing($0.value) }
         // A few marks in one subject are one fact, which names the subject once.
@@ -24,10 +24,24 @@ extension ChildOpening {
                     return !besideResults ? text : failing.count == 1 ? words.tr("%@ in a lesson", text) : words.tr("%@ in class", text)
                 })
         }
-        if !others.isEmpty, !isJoint { clauses.append(got(.mark) { named(others, isObject: $0) }) }
+        clauses += notices.filter { !isCorrection($0) && MatterSorter.isRetake($0) }.compactMap(\.mark).map(retake)
+        if !others.isEmpty, !isJoint {
+            var clause: Clause = got(.mark) { named(others, isObject: $0) }
+            clause.shorter = maker.headline(got(.mark) { words.counted(marks: others.map(\.value), isObject: $0) })
+            clauses.append(clause)
+        }
         let corrected: [Notice.Mark] = notices.filter(isCorrection).compactMap(\.mark)
         guard !corrected.isEmpty else { return clauses }
         return clauses + [correction(corrected, corrected.contains { MarkValue.hasFailing($0.value) } ? .remark : .mark)]
+    }
+
+    /// Says that a work was written again, since the list below still has the earlier mark.
+    private func retake(_ mark: Notice.Mark) -> Clause {
+        let place: String = words.inSubjects([mark.subject])
+        let value: String = words.spoken(mark: mark.value)
+        return maker.deed(
+            MarkValue.hasFailing(mark.value) ? .remark : .mark, he: words.tr("retook (he) a test %@ and got %@", place, value),
+            she: words.tr("retook (she) a test %@ and got %@", place, value), noun: words.tr("a retake %@ marked %@", place, value))
     }
 
     /// Says a period's failing marks, or its others.
@@ -93,10 +107,14 @@ extension ChildOpening {
         guard !notices.isEmpty else { return nil }
         let remarked: [String] = subjects(ofWritings: notices)
         let remark: String = notices.count > 1 ? words.trn(notices.count, "%d remark", "%d remarks") : words.tr("a remark")
-        let place: String = remarked.count == notices.count ? " " + words.inSubjects(remarked) : ""
+        let teachers: String? = remarked.count == notices.count ? words.teachers(of: remarked) : nil
+        let source: String = teachers.map { " from the \($0)" } ?? (words.language == .russian ? " " + words.inSubjects(remarked) : "")
+        let place: String = remarked.count == notices.count ? source : ""
         var clause: Clause = got(.remark) { _ in remark + place }
         let failed: [String] = earlier.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)
-        if notices.count == 1, !place.isEmpty, failed == remarked { clause.afterSameVerb = words.tr("the teacher left %@", remark + place) }
+        if notices.count == 1, !place.isEmpty, failed == remarked {
+            clause.afterSameVerb = words.tr("the teacher left %@", teachers == nil ? remark + place : remark)
+        }
         return clause
     }
 
@@ -105,7 +123,11 @@ extension ChildOpening {
         guard !notices.isEmpty else { return nil }
         let commented: [String] = subjects(ofWritings: notices)
         let comment: String = notices.count > 1 ? words.trn(notices.count, "%d comment", "%d comments") : words.tr("a comment")
-        let what: String = comment + (commented.count == notices.count ? " " + words.inSubjects(commented) : "")
+        if commented.count == notices.count, let teachers = words.teachers(of: commented) {
+            return maker.event(.praise, "the \(teachers) left \(comment)") { "\($0)'s \(teachers) left \(comment)" }
+        }
+        let isPlaced: Bool = words.language == .russian && commented.count == notices.count
+        let what: String = comment + (isPlaced ? " " + words.inSubjects(commented) : "")
         let text: String = notices.count > 1 ? words.tr("teachers left %@", what) : words.tr("the teacher left %@", what)
         return maker.event(.praise, text) { words.tr("%@ in %@'s diary", text, $0) }
     }

@@ -5,6 +5,29 @@ import Web
 
 /// What an ordinary day or week adds to the news.
 extension ChildOpening {
+    /// Says that the child stayed at home with a note, unless the register's entries say so already.
+    mutating func addAbsence(of story: ChildDay) {
+        guard story.isExcused, !clauses.contains(where: { $0.weight == .excusedAbsence }) else { return }
+        add(
+            maker.deed(
+                .excusedAbsence, he: words.tr("was (he) absent today with a note from home"),
+                she: words.tr("was (she) absent today with a note from home"), noun: words.tr("an absence note for today")))
+    }
+
+    /// Counts all of the week's missed lessons where notes cover more than the register has entries for.
+    mutating func addAbsences(of week: ChildWeek) {
+        guard !week.partlyRecordedDays.isEmpty else { return }
+        let missed: Int = week.days.flatMap(\.lessons).count { $0 == .missed }
+        let lessons: String = words.tr("%@ this week", words.trn(missed, "%d lesson", "%d lessons"))
+        clauses.removeAll { $0.weight == .excusedAbsence }
+        add(
+            maker.deed(
+                .excusedAbsence, he: words.tr("missed (he) %@", lessons), she: words.tr("missed (she) %@", lessons),
+                noun: words.tr("%@ this week", words.trn(missed, "%d lesson missed", "%d lessons missed"))))
+    }
+
+    private mutating func add(_ clause: Clause) { clauses = (clauses + [clause]).sorted { $0.weight < $1.weight } }
+
     /// Returns the hours at school or the reason for a day at home, or else a top-up.
     func routine(of story: ChildDay, _ changed: [Notice]) -> Clause? {
         if let entered = story.notices.last(where: { $0.kind == .entered }) {
@@ -20,7 +43,6 @@ extension ChildOpening {
                 she: words.tr("was (she) at school from %@ to %@", from, until), noun: words.tr("a school day from %@ to %@", from, until))
         }
         if let kind = story.homeKind { return atHome(HomeDays(kind: kind, first: story.day, last: story.day), .passage) }
-        if story.isExcused { return maker.possession(.passage, words.tr("an absence note for today")) }
         let sum: Money = changed.compactMap { if !$0.isEnded, case .topUp(let amount, _) = $0.facts { amount } else { nil } }.total
         return sum > .zero ? maker.circumstance(.payment, words.tr("the account was topped up by %@", words.format.money(sum))) : nil
     }

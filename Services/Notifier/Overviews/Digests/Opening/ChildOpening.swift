@@ -8,10 +8,8 @@ import Web
 struct ChildOpening: Sendable {
     let maker: ClauseMaker
     let words: Words
-    /// The days on which a note covers more lessons than the register has entries for.
-    let partlyRecordedDays: Set<Day>
     /// The facts, the weightiest first.
-    private(set) var clauses: [Clause] = []
+    var clauses: [Clause] = []
     /// What is added to a single sentence.
     var asides: [Clause] = []
     /// What is said when there is nothing else.
@@ -22,9 +20,8 @@ struct ChildOpening: Sendable {
     ///   - canWait: whether a matter is a request or a low balance that can wait for the next letter.
     init(
         _ report: ChildReport, of child: ChildRecord, _ card: ReportCard?, today: Day, week: ClosedRange<Day>? = nil,
-        partlyRecordedDays: Set<Day> = [], canWait: (Matter) -> Bool = { _ in false }, _ words: Words
+        canWait: (Matter) -> Bool = { _ in false }, _ words: Words
     ) {
-        self.partlyRecordedDays = partlyRecordedDays
         maker = ClauseMaker(child.name?.given ?? child.accountNumber, child.gender, words)
         self.words = words
         let told: [Matter] = report.matters.filter { $0.headline != nil && !$0.weight.isRoutine }

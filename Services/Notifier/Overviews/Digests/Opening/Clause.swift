@@ -12,6 +12,8 @@ struct Clause: Sendable, Equatable {
     let bare: String
     /// The wording after a sentence with the same verb: «у неё пятёрка».
     var afterSameVerb: String?
+    /// What a subject line says in place of a long `named`.
+    var shorter: String?
     /// What is said instead, once, if it holds for all children of the family.
     var common: LetterContent.Lead?
     /// Whether it tells of holidays, bells or days at home, which concern the family even if it has one child.
@@ -61,6 +63,7 @@ struct ClauseMaker: Sendable {
 
     /// Returns a clause as it begins a subject line: with the child's name, or with «у» and the name.
     func headline(_ clause: Clause) -> String {
+        if let shorter = clause.shorter, clause.named.count > 60 { return shorter }
         let isNamedFirst: Bool = clause.named.hasPrefix(name) || genitive != nil && beginsWithChild(clause)
         return (isNamedFirst ? clause.named : "\(name): \(clause.bare)").asSentence
     }

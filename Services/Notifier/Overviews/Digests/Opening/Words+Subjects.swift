@@ -29,15 +29,32 @@ extension Words {
         let all: [String] = subjects.withoutRepeats
         guard all.count <= 3 else { return withPreposition(trn(all.count, "%d subject", "%d subjects")) }
         let known: [String] = all.compactMap { Self.spokenSubjects[$0.lowercased()] }.map { language == .russian ? $0.dative : $0.english }
-        let own: [String] = all.filter { Self.spokenSubjects[$0.lowercased()] == nil }.map { $0.hasPrefix("«") ? $0 : "«\($0)»" }
+        let own: [String] = all.filter { Self.spokenSubjects[$0.lowercased()] == nil }.map(Self.quoted)
+        if all.count == 1, let name = own.first, all[0].hasSuffix(" (кружок)") { return tr("at the %@ club", name) }
         guard !own.isEmpty, language == .russian else { return withPreposition(list(known + own)) }
         return withPreposition(list(known + [(own.count > 1 ? "предметам " : "предмету ") + list(own)]))
+    }
+
+    /// Returns "Russian teacher" or "algebra and physics teachers", because "a remark in Russian" would name a language.
+    ///
+    /// - Returns: nil in Russian, and for more than two subjects.
+    func teachers(of subjects: [String]) -> String? {
+        let names: [String] = subjects.withoutRepeats.map { subject in
+            Self.spokenSubjects[subject.lowercased()].map { String($0.english.trimmingPrefix("the ")) } ?? Self.quoted(subject)
+        }
+        return language == .english && (1...2).contains(names.count) ? list(names) + (names.count > 1 ? " teachers" : " teacher") : nil
+    }
+
+    /// Returns a school's own name in quotation marks, without the word by which lists tell a club or a course from a subject.
+    private static func quoted(_ subject: String) -> String {
+        let name: String = subject.replacing(" (кружок)", with: "").replacing(" (курс)", with: "")
+        return name.hasPrefix("«") ? name : "«\(name)»"
     }
 
     /// Returns «урок русского». The genitive follows from the listed dative, and a school's own name is quoted.
     func lesson(of subject: String) -> String {
         guard let known = Self.spokenSubjects[subject.lowercased()] else {
-            return tr("the %@ lesson", subject.hasPrefix("«") ? subject : "«\(subject)»")
+            return tr("the %@ lesson", Self.quoted(subject))
         }
         let endings: KeyValuePairs<String, String> = ["му": "го", "ке": "ки", "е": "ы", "ю": "я", "у": "а"]
         let genitive: [String] = known.dative.components(separatedBy: " ").map { word in
@@ -51,7 +68,7 @@ extension Words {
         let name: String = subject.lowercased()
         if name.hasPrefix("гпд") || name.contains("продлён") || name.contains("продлен") { return tr("the extended-day group's session") }
         guard number.map(LessonNumber.isOfMeeting) == true, Self.spokenSubjects[name] == nil else { return nil }
-        return tr("the %@ session", subject.hasPrefix("«") ? subject : "«\(subject)»")
+        return tr("the %@ session", Self.quoted(subject))
     }
 
     private func withPreposition(_ subjects: String) -> String { (language == .russian ? "по " : "in ") + subjects }
