@@ -115,13 +115,6 @@ struct ChildReport: Sendable {
         return headlines.withoutRepeats
     }
 
-    /// A line with the two weightiest headlines and one with the marks, without routine and remarks.
-    var newsInShort: [String] {
-        let news: [Matter] = matters.filter { !$0.weight.isRoutine && ![.remark, .mark, .lowMoney, .other].contains($0.weight) }
-        let events: String = news.compactMap(\.headline).withoutRepeats.prefix(2).map(\.asSentence).joined(separator: ". ")
-        return [events, marksInShort.map { words.tr("Marks: %@", $0) } ?? ""].filter { !$0.isEmpty }
-    }
-
     /// A count of marks says its days, if they are several.
     private var marksWithDays: String? {
         let days: [Day] = standingMarks.compactMap(\.only?.day)

@@ -140,10 +140,18 @@ struct DueAlerts: Sendable {
     }
 
     /// Returns the report of some notices of one child, with the family's notes and the present state of its trips.
+    ///
+    /// An unexplained absence is told with all of its day's unexplained lessons.
     func report(of told: [Notice], about child: UUID, for person: UUID, _ words: Words) -> ChildReport {
         let own: [TripStory] = represented[person]?.contains(child) == true ? trips.filter { $0.childID == child } : []
+        let notes: [AbsenceNote] = standings[child]?.notes ?? []
+        let days: [Day] = told.filter { $0.isUnexplainedAbsence(despite: notes) }.map(\.day)
+        let others: [Notice] = (standings[child]?.notices ?? []).filter { notice in
+            notice.attendance != nil && days.contains(notice.day) && notice.isUnexplainedAbsence(despite: notes)
+                && !told.contains { $0.id == notice.id }
+        }
         return ChildReport(
-            alerts: told, about: children[child], notes: standings[child]?.notes,
+            alerts: told + others.map(Sharing(guardianWith: grants[person]?[child] ?? []).told), about: children[child], notes: standings[child]?.notes,
             trips: own.told(to: person, seesMoney: true, words), words)
     }
 

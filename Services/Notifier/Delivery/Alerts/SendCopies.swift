@@ -114,7 +114,7 @@ struct SendCopies: Sendable {
             let sheet = SaidLetter(said, body: said.body?(person, words), path: said.path, site: publicAddress, reader.token, words)
             return QueuedLetter(
                 id: Self.letter(of: said.id, to: person), personID: person, kind: said.kind, email: email,
-                subject: "\(said.from): \(sheet.title)",
+                subject: "\(said.from): \(sheet.subject)",
                 text: pages.render(sheet, template: "alert/said-text", language: reader.language) ?? "",
                 html: pages.render(sheet, template: "alert/said", language: reader.language) ?? "",
                 name: "\(said.kind.rawValue).\(said.id.text).\(person.text)", unsubscribeToken: reader.token,

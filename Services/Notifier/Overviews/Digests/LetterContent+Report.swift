@@ -43,7 +43,7 @@ extension LetterContent {
         let names: String = named.map(\.childName).joined(separator: ", ")
         let ofFamily: String = names.isEmpty ? lead.headline.asSentence : "\(names): \(lead.headline)"
         let first: String = kid == nil ? ofFamily : lead.prefix(for: kid) + lead.headline
-        let others: [String] = kids.filter { one in !named.contains { $0.childID == one.childID } }.map(\.childName)
+        let others: [String] = kids.filter { one in !named.contains { $0.childName == one.childName } }.map(\.childName)
         let rest: [String] = others.isEmpty || named.isEmpty ? [] : [(alsoLabel.map { "\($0) " } ?? "") + others.joined(separator: ", ")]
         return ([first] + rest + (kids.contains { $0.week != nil } ? [heading] : [])).joined(separator: ". ").replacing("….", with: "…")
     }

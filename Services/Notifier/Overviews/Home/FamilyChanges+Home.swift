@@ -8,8 +8,9 @@ extension FamilyChanges {
         days.compactMap { day in
             let own: [Entry] = present.filter { $0.child == day.child.id }
             guard let last = own.last else { return nil }
+            let sentence: String = last.sentence(among: day.toldTrips(words), words)
             return HomeNews(
-                title: "\(day.name): \(last.sentence(among: day.toldTrips(words), words))",
+                title: day.name + (sentence == last.phrase(words) ? ": " : " ") + sentence,
                 note: last.authorName(words) + (own.count > 1 ? " · " + words.tr("other changes: %@", own.count - 1) : ""),
                 address: Self.address, isWaiting: false)
         }

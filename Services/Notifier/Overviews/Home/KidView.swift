@@ -126,7 +126,7 @@ struct KidView: Encodable, Sendable {
         func moment(_ matter: Matter) -> Date { day.lessonTime(of: matter) ?? matter.notices.last?.at ?? day.now }
         let unsettled: [Notice] = day.notices.filter { !$0.isMereRequest || !day.standing.isSettled($0) }
         let report: ChildReport = ChildReport(unsettled, day.background, words)
-        newsInShort = report.newsInShort
+        newsInShort = day.newsInShort(report, words)
         log = report.matters.reversed().sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
             .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty

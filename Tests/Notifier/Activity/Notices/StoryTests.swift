@@ -84,7 +84,9 @@ import Web
             for page in ["/notifier/home", FamilyChanges.address] {
                 try await expect(mother.browser.get(page).body.unbound.contains("отказался другой родитель; 450 ₽ вернули на счёт"))
             }
-            try await expect(father.browser.get(FamilyChanges.address).body.contains("вы отказались"))
+            for page in ["/notifier/home", FamilyChanges.address] {
+                try await expect(father.browser.get(page).body.contains("вы отказались"))
+            }
             let now = Date()
             let moves = [Notice.ServiceNews.charged(amount: Money(roubles: 450)), .refunded(amount: Money(roubles: 450))].map { news in
                 Notice(

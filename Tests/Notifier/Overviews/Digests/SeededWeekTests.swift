@@ -25,7 +25,7 @@ import Web
         let facts: Notice.Facts
 
         /// Whether it is an open matter, which the later letters of the week repeat.
-        var staysOpen: Bool { [0, 1, 3, 4, 9].contains(tier) }
+        var staysOpen: Bool { [0, 1, 4].contains(tier) || [.loan, .lowBalance].contains(facts.kind) }
     }
 
     /// The part of the home page's JSON with its figures.

@@ -321,7 +321,7 @@ import Web
         #expect(daily.contains("пропустила урок физики") && daily.contains(": пропущен 1 урок =="), "\(daily)")
         try await school.database.transaction { try story.endings[0]($0) }
         let weekly: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
-        #expect(weekly.contains("пропустила уроки 20 ноября") && weekly.contains(": пропущено 3 урока =="), "\(weekly)")
+        #expect(weekly.contains("пропустила 3 урока за неделю") && weekly.contains(": пропущено 3 урока =="), "\(weekly)")
     }
 
     @Test("an unpaid trip that can wait leaves the opening to the failing mark and the remark") func crowdedOpening() async throws {

@@ -85,6 +85,8 @@ extension ChildOpening {
         var clause: Clause = isPlanned ? maker.possession(.calendar, text) : maker.circumstance(matter.weight, text)
         if let home = matter.homeDays ?? matter.only?.homeDaysNews?.days, home.kind != .holidays, text == words.headline(home) {
             clause = atHome(home, .calendar)
+        } else if let news = matter.only?.homeDaysNews, news.change == .entered {
+            clause = maker.possession(.calendar, text)
         } else if matter.homeDays.map({ $0.kind != .holidays }) == true {
             clause = maker.circumstance(.calendar, text)
         }
@@ -93,6 +95,11 @@ extension ChildOpening {
         clause.common = LetterContent.Lead(
             weight: matter.weight.rawValue, headline: text, sentence: isOfCalendar ? matter.line : ofAll)
         clause.isOfCalendar = isOfCalendar
+        if let notice = matter.only, let news = notice.homeDaysNews, news.days.first > notice.day + 2 * WhatComes.reach {
+            // Days that are weeks away follow the day's own news.
+            clause.weight = .other
+            clause.common = nil
+        }
         return clause
     }
 
@@ -165,9 +172,14 @@ extension ChildOpening {
         case .transfer(.confirmed, let place, let day?):
             return maker.state(weight, words.tr("moves to a new class on %@: %@", words.format.date(day), place))
         case .transfer(.done, let place, _): return maker.state(weight, words.tr("now learns in a new class: %@", place))
+        case .returnedWork(let work):
+            let place: String = words.inSubjects([work.subject])
+            return maker.deed(
+                weight, he: words.tr("needs (he) to correct a piece of work %@", place),
+                she: words.tr("needs (she) to correct a piece of work %@", place), noun: words.tr("a piece of work %@ to correct", place))
         case .newYear: return maker.circumstance(weight, words.tr("a new school year is beginning"))
         case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service,
-            .pickupList, .lesson, .refund, .recount, .returnedWork:
+            .pickupList, .lesson, .refund, .recount:
             return maker.circumstance(weight, headline)
         default: return maker.event(weight, headline)
         }

@@ -124,7 +124,8 @@ extension ChildOpening {
         let commented: [String] = subjects(ofWritings: notices)
         let comment: String = notices.count > 1 ? words.trn(notices.count, "%d comment", "%d comments") : words.tr("a comment")
         if commented.count == notices.count, let teachers = words.teachers(of: commented) {
-            return maker.event(.praise, "the \(teachers) left \(comment)") { "\($0)'s \(teachers) left \(comment)" }
+            let left: String = notices.count > 1 && Set(commented).count == notices.count ? "each left a comment" : "left \(comment)"
+            return maker.event(.praise, "the \(teachers) \(left)") { "\($0)'s \(teachers) \(left)" }
         }
         let isPlaced: Bool = words.language == .russian && commented.count == notices.count
         let what: String = comment + (isPlaced ? " " + words.inSubjects(commented) : "")

@@ -10,8 +10,8 @@ extension ChildOpening {
         guard story.isExcused, !clauses.contains(where: { $0.weight == .excusedAbsence }) else { return }
         add(
             maker.deed(
-                .excusedAbsence, he: words.tr("was (he) absent today with a note from home"),
-                she: words.tr("was (she) absent today with a note from home"), noun: words.tr("an absence note for today")))
+                .excusedAbsence, he: words.tr("was (he) off school today, and the school has a note"),
+                she: words.tr("was (she) off school today, and the school has a note"), noun: words.tr("an absence note for today")))
     }
 
     /// Counts all of the week's missed lessons where notes cover more than the register has entries for.
@@ -63,10 +63,10 @@ extension ChildOpening {
         let rose: [String] = week.subjects.filter { $0.movement > 0 }.map(\.name)
         let fell: [String] = week.subjects.filter { $0.movement < 0 }.map(\.name)
         let movement: [String] = [
-            rose.isEmpty ? nil : words.tr("rose %@", words.inSubjects(rose)),
-            fell.isEmpty ? nil : words.tr("fell %@", words.inSubjects(fell)),
-        ].compactMap(\.self).reversed()
+            fell.isEmpty ? nil : words.tr("the average %@ went down", words.inSubjects(fell)),
+            rose.isEmpty ? nil : words.tr("the average %@ went up", words.inSubjects(rose)),
+        ].compactMap(\.self)
         guard !movement.isEmpty, !clauses.contains(where: { [.failingResult, .result].contains($0.weight) }) else { return found }
-        return found + movement.map { maker.circumstance(.passage, words.tr("the average %@", $0)) }
+        return found + movement.map { maker.circumstance(.passage, $0) }
     }
 }

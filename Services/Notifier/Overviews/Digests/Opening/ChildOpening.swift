@@ -58,7 +58,7 @@ struct ChildOpening: Sendable {
         let sentences: [String] = [first.named] + chosen.dropFirst().prefix(1).map { maker.wording(of: $0, after: first) }
         let name: String? = maker.genitive.flatMap { first.named.hasPrefix(maker.name) ? nil : $0 }
         return LetterContent.Lead(
-            weight: (first.canWait ? .payment : first.weight).rawValue, headline: maker.headline(first).shortened(to: 80),
+            weight: (first.canWait ? .payment : first.weight).rawValue, headline: maker.headline(first).shortened(to: 110),
             sentence: sentences.map(\.asSentence).joined(separator: ". "), name: name ?? maker.name)
     }
 }

@@ -70,7 +70,7 @@ struct ClauseMaker: Sendable {
 
     /// Returns a clause as the child's second sentence. After «учитель оставил…» or «столовая ответила…» a pronoun would mislead.
     func wording(of clause: Clause, after first: Clause) -> String {
-        guard beginsWithChild(first) else { return clause.named }
+        guard beginsWithChild(first), first.weight != .praise else { return clause.named }
         let verb: Substring = first.bare.prefix { $0 != " " }
         return clause.bare.hasPrefix("\(verb) ") ? clause.afterSameVerb ?? clause.again : clause.again
     }
