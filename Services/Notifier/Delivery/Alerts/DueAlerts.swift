@@ -150,8 +150,9 @@ struct DueAlerts: Sendable {
             notice.attendance != nil && days.contains(notice.day) && notice.isUnexplainedAbsence(despite: notes)
                 && !told.contains { $0.id == notice.id }
         }
+        let sharing: Sharing = Sharing(guardianWith: grants[person]?[child] ?? [])
         return ChildReport(
-            alerts: told + others.map(Sharing(guardianWith: grants[person]?[child] ?? []).told), about: children[child], notes: standings[child]?.notes,
+            alerts: told + others.map(sharing.told), about: children[child], notes: standings[child]?.notes,
             trips: own.told(to: person, seesMoney: true, words), words)
     }
 

@@ -179,7 +179,7 @@ import Web
         let both: (daily: QueuedLetter, weekly: QueuedLetter) = try await letters()
         let text: String = both.daily.text.unbound
         #expect(text.contains("Маша получила 3 по алгебре. Оценка по алгебре исправлена с 4 на 5."))
-        #expect(both.weekly.text.contains("Маша получила 5 и 3 по алгебре. Средний балл вырос по алгебре."))
+        #expect(both.weekly.text.contains("Маша получила 5 и 3 по алгебре. Вырос средний балл по алгебре."))
         let lines =
             "- Алгебра: 5 (Текстовые задачи; исправлено с 4 на 5; за урок 18 ноября)\n- Алгебра: 3 (Линейные"
         #expect(text.contains(lines))
