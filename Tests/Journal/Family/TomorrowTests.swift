@@ -79,6 +79,10 @@ import Web
         expectEqual(found[1].map(\.isExpected), [true, true])
         let friday: Day = days[1]
         expectEqual([1, 6, 7].map { HomeworkExpectation.isExpected(from: friday, for: friday + 3, grade: $0, []) }, [false, false, true])
+        // A school day lies between Friday and Tuesday or Wednesday, unless Monday is a day off.
+        expectEqual([4, 5].map { HomeworkExpectation.isExpected(from: friday, for: friday + $0, grade: 5, []) }, [true, true])
+        let dayOff: SchoolCalendar.Holidays = SchoolCalendar.Holidays(first: friday + 3, last: friday + 3, name: "Праздник")
+        expect(!HomeworkExpectation.isExpected(from: friday, for: friday + 4, grade: 5, [dayOff]))
         expectEqual([1, 2].map { HomeworkExpectation.isExpected(from: friday - 1, for: friday, grade: $0, []) }, [false, true])
     }
 

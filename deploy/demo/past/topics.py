@@ -116,10 +116,10 @@ def of_course(course: list[Lesson], topics: list[str], busy: set[datetime.date],
 
 
 def sets_homework(lesson: Lesson, due: datetime.date | None) -> bool:
-    """Not in the first grade, over holidays, and over a weekend for those below the seventh."""
+    """Not in the first grade, over holidays, and for Monday below the seventh."""
     if lesson.subject not in HOMEWORK or lesson.grade == 1 or due is None or due - lesson.day > datetime.timedelta(days=7):
         return False
-    return lesson.grade >= 7 or lesson.day.isocalendar().week == due.isocalendar().week
+    return lesson.grade >= 7 or due.isoweekday() != 1
 
 
 def homework(lesson: Lesson, topic: int, page: int, exercise: int, due: datetime.date | None, chance: random.Random) -> str:

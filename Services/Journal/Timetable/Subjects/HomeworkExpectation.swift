@@ -33,8 +33,9 @@ struct HomeworkExpectation: Sendable {
     static func isExpected(in subject: String, of kind: SubjectKind) -> Bool { kind.hasAverage && SubjectHabits.hasHomework(subject) }
 
     /// Whether a lesson should set homework for the next one of its subject in the same period.
+    /// A weekend excuses only what is due on Monday. After a Monday off, the holiday excuses what is due on the first school day.
     static func isExpected(from given: Day, for due: Day, grade: Int, _ holidays: [SchoolCalendar.Holidays]) -> Bool {
-        grade > 1 && (grade >= firstGradeWithWeekends || given.monday == due.monday)
+        grade > 1 && (grade >= firstGradeWithWeekends || due.weekday != 1)
             && !holidays.contains { given < $0.last && $0.first < due }
     }
 

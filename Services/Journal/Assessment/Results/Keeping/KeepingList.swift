@@ -75,7 +75,7 @@ struct KeepingList: Sendable, Equatable {
         case .homework:
             [
                 visit.tr("Where nothing was set, press «No homework» in the lesson."),
-                visit.tr("None is expected in grade 1, after a test, before holidays, over a weekend below grade 7, in sports and arts."),
+                visit.tr("None is expected in grade 1, after a test, before holidays, for Monday below grade 7, in sports and arts."),
             ]
         case .marks: [visit.tr("Pupils who are released from the subject, or have «н/а» or «осв» for the period, are not listed.")]
         case .results where share == .nobody:
