@@ -117,7 +117,7 @@ package struct DiaryPage: Page {
     let signs: String
     /// In the present week and the one that the diary opens on.
     let next: Next?
-    /// Whether today's lessons are over, so that a phone too begins with ``next`` and keeps the days in order.
+    /// Whether today's lessons are over, so that a phone too keeps the days in order, after ``next`` if there is one.
     let leadsWithNext: Bool
     /// Where a parent says that the child will not come.
     let absence: String?
@@ -143,6 +143,7 @@ extension DiaryPage {
         let viewer = visit.viewer
         let read = try await database.read(keepingPlans: true) { tx in try DiaryReading(of: child, week: asked, visit, in: tx) }
         let monday: Day = read.monday
+        let nextDay: Day? = read.schoolDay(after: today)
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, visit: visit)
@@ -164,7 +165,7 @@ extension DiaryPage {
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
                 if !attends { row.change = nil }
                 row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
-                if row.link != nil && day >= today || read.opening.isAfterLessons && day == read.next?.day { row.isQuiet = false }
+                if row.link != nil && day >= today || read.opening.isAfterLessons && day == nextDay { row.isQuiet = false }
                 return row
             }
             rows = read.rowsOfFormerClasses(on: day, visit) + read.addingOwnLessons(to: rows, on: day, homework, visit)
@@ -225,7 +226,7 @@ extension DiaryPage {
         pickup = read.offersPickup ? Routes.address("/journal/children/{child}/pickup", child) : nil
         calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
         next = Next(read, homework)
-        leadsWithNext = read.next != nil && read.opening.isAfterLessons
+        leadsWithNext = read.opening.isAfterLessons
     }
 }
 

@@ -166,6 +166,13 @@ struct DiaryReading: Sendable {
         }
     }
 
+    /// Returns the next school day, in the present week and the one that the diary opens on.
+    /// At a school that he has yet to enter, the day has lessons but no ``next``, because only the timetable is shown.
+    func schoolDay(after today: Day) -> Day? {
+        guard monday == today.monday || monday == opening.week else { return nil }
+        return next?.day ?? (monday...(monday + 6)).first { $0 > today && slots(on: $0).contains(where: \.isHeld) }
+    }
+
     /// Returns the pupil's lessons on a day, in the class he was in then.
     /// Where the timetable has changed since, the recorded lessons replace the planned ones.
     func slots(on day: Day) -> [SchoolTimetable.Slot] {

@@ -62,6 +62,20 @@ struct PlaceOfDayTests: ClassChangeSuite {
         expectEqual(events.contains { "\($0)".contains("§ 77") }, isOwnSchool)
     }
 
+    @Test("On the eve of a transfer the diary keeps its days in order and unfolds the first day there, without homework")
+    func eveOfTransfer() async throws {
+        try await open()
+        try await write([:], on: 20, in: theirClass, subject: "Химия", homework: "§ 77")
+        try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: lyceum, classID: theirClass)])
+        try await school.serve(at: School.noon + 3600) { [self] client in
+            let pupil: Browser = try await school.reader(school.masha, client, isPupil: true)
+            try await expect(pupil.get(school.diary + "?week=2026-11-20").body.contains("spread--ahead"))
+            let page: String = try await pupil.get(school.diary).body
+            let first: String = try #require(page.components(separatedBy: "<section class=\"day").first { $0.contains("l-2026-11-23-") })
+            expect(first.contains("Химия") && !first.contains("day-fold") && !page.contains("§ 77"))
+        }
+    }
+
     @Test("A future lesson lists the pupils of its day, and takes nothing for one who has yet to come") func roll() async throws {
         struct Gradebook: Decodable {
             struct Row: Decodable { let name: String }
