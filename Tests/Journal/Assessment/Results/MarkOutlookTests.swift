@@ -73,7 +73,15 @@ import Web
             case .gives(let result, nil):
                 let best: String = Int(result) == nil ? "зач" : "5"
                 expect(proposal(with: 0, best) == result && proposal(with: MarkOutlook.mostMarks, best) == result)
-            case .lacksMarks(let count, _):
+            case .lacksMarks(let count, let byAverage, let raise):
+                if let raise {
+                    let before: Int = try #require(byAverage.flatMap { Int($0) })
+                    expect(raise.count >= count && (Int(raise.result) ?? 0) > before)
+                    expectEqual(proposal(with: raise.count, raise.mark), raise.result)
+                    expect(["н/а", byAverage].contains(proposal(with: raise.count - 1, raise.mark)))
+                } else if let byAverage {
+                    expectEqual(proposal(with: MarkOutlook.mostMarks, "5"), byAverage)
+                }
                 for value in ["5", "2", "зач"] {
                     expect(proposal(with: count - 1, value) == "н/а" && proposal(with: count, value) != "н/а")
                 }
@@ -101,7 +109,7 @@ import Web
             let teacher: Browser = try await school.reader(school.biologist, client)
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             try await give("4", at: "2026-11-13/3", teacher)
-            try await expect(mother.plainPage(card).contains("Пока выходит 4. Для итога нужны ещё 2 оценки."))
+            try await expect(mother.plainPage(card).contains("Пока выходит 4. Ещё две пятёрки — и выйдет 5. Для итога нужны ещё 2 оценки."))
             try await give("4", at: "2026-11-18/2", teacher)
             try await give("4", at: "2026-11-20/3", teacher)
             let page: String = try await mother.plainPage(card)

@@ -19,7 +19,8 @@ enum MarkOutlook: Sendable, Equatable {
     /// The rule proposes `result`. `raise` is nil for the best result, and beyond `mostMarks`.
     case gives(result: String, raise: Raise?)
     /// The rule proposes «н/а» until so many more marks come. `byAverage` is nil without an average.
-    case lacksMarks(count: Int, byAverage: String?)
+    /// `raise` gives a result above `byAverage`, so it never names fewer marks than `count`.
+    case lacksMarks(count: Int, byAverage: String?, raise: Raise?)
     /// The rule proposes «н/а», whatever marks come, while the pupil has missed so many lessons.
     case missedTooMuch(byAverage: String?)
 
@@ -44,17 +45,21 @@ enum MarkOutlook: Sendable, Equatable {
             personID: sample.personID, lessonID: sample.lessonID, day: sample.day, number: sample.number, subject: sample.subject,
             value: best, tenths: 10, work: nil, comment: nil, previous: nil, reason: nil, by: sample.by, at: sample.at)
         // The best mark never lowers a result, so the first different one is better.
-        var raise: Raise?
-        var tried: [WorkMark] = marks
-        for count in 1...max(Self.mostMarks, rules.fewestMarks) where raise == nil && result != best {
-            tried.append(further)
-            if let next = rules.proposal(in: kind, tried, absence), next != result { raise = Raise(mark: best, count: count, result: next) }
+        func raise(above known: [String]) -> Raise? {
+            guard !known.contains(best) else { return nil }
+            var tried: [WorkMark] = marks
+            for count in 1...max(Self.mostMarks, rules.fewestMarks) {
+                tried.append(further)
+                guard let next = rules.proposal(in: kind, tried, absence), !known.contains(next) else { continue }
+                return Raise(mark: best, count: count, result: next)
+            }
+            return nil
         }
         if result == AssessmentRules.notAssessed {
-            guard let raise else { return nil }
-            self = .lacksMarks(count: raise.count, byAverage: byAverage)
+            guard let first = raise(above: [result]) else { return nil }
+            self = .lacksMarks(count: first.count, byAverage: byAverage, raise: byAverage.flatMap { raise(above: [result, $0]) })
         } else {
-            self = .gives(result: result, raise: raise)
+            self = .gives(result: result, raise: raise(above: [result]))
         }
     }
 }
@@ -102,9 +107,9 @@ extension MarkOutlook {
         switch self {
         case .gives(let result, let raise):
             return [visit.tr("Heading for %@.", Self.quoted(result)), raise?.words(visit)].compactMap(\.self).joined(separator: " ")
-        case .lacksMarks(let count, let byAverage):
+        case .lacksMarks(let count, let byAverage, let raise):
             let needed: String = visit.trn(count, "A result needs %d more mark.", "A result needs %d more marks.")
-            return byAverage.map { visit.tr("So far %@.", $0) + " " + needed } ?? needed
+            return [byAverage.map { visit.tr("So far %@.", $0) }, raise?.words(visit), needed].compactMap(\.self).joined(separator: " ")
         case .missedTooMuch(let byAverage):
             guard seesAttendance else { return nil }
             let warning: String = visit.tr("Many lessons are missed, so there may be no result.")
