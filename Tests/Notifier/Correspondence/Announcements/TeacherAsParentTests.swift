@@ -52,24 +52,33 @@ import Testing
 
     private static let ownReason: String = "вы сами принимаете родителей"
 
+    /// Makes the first class's teacher a legal guardian of a child.
+    private func makeMother(of child: UUID, _ school: TalkingSchool) async throws {
+        let teacher: TalkingSchool.Person = school.person(.classTeacher)
+        let rights: RightsChanged = RightsChanged(
+            personID: teacher.id, version: 2, roles: teacher.roles,
+            children: [Guardianship(childID: child, topics: Topic.allCases, isPrimary: false, until: nil, isLegal: true)])
+        try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
+    }
+
+    /// Announces an evening for one class, and returns its address.
+    private func announce(for place: Int, until ends: String, _ school: TalkingSchool, _ browsers: Browsers) async throws -> String {
+        let head: Browser = try await browsers.of(school.person(.director, of: place / 2))
+        let sent: Sent = try await head.post(
+            "/notifier/evenings", [("day", (school.today + 7).iso), ("ends", ends), ("class", school.classes[place].id.text)])
+        try #require(sent.status == .seeOther)
+        return String(sent.location.prefix { $0 != "?" })
+    }
+
     /// Announces two evenings from 18:00, with ten minutes to meet and ten to walk.
     ///
     /// - Parameter index: the class of the teacher's child: 1 at her own school, 2 at the other.
     private func cast(_ school: TalkingSchool, childIn index: Int, until ends: String, _ browsers: Browsers) async throws -> Cast {
         let teacher: TalkingSchool.Person = school.person(.classTeacher)
         let child: UUID = school.pupil(index).id
-        let rights: RightsChanged = RightsChanged(
-            personID: teacher.id, version: 2, roles: teacher.roles,
-            children: [Guardianship(childID: child, topics: Topic.allCases, isPrimary: false, until: nil, isLegal: true)])
-        try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
+        try await makeMother(of: child, school)
         var pages: [String] = []
-        for place in [0, index] {
-            let head: Browser = try await browsers.of(school.person(.director, of: place / 2))
-            let sent: Sent = try await head.post(
-                "/notifier/evenings", [("day", (school.today + 7).iso), ("ends", ends), ("class", school.classes[place].id.text)])
-            try #require(sent.status == .seeOther)
-            pages.append(String(sent.location.prefix { $0 != "?" }))
-        }
+        for place in [0, index] { pages.append(try await announce(for: place, until: ends, school, browsers)) }
         let pair: MeetingPair = MeetingPair(child: child, teacher: school.lessons[index].teachers[0].personID)
         return Cast(
             mother: Booker(browser: try await browsers.of(teacher), page: pages[1], pair: pair),
@@ -118,6 +127,30 @@ import Testing
             expect(refused.status == .unprocessableContent && refused.body.contains("не успеете дойти"))
             try await expectEqual(cast.father.confirm().status, .seeOther)
             try await expectEqual(cast.family.times() + cast.father.times(), ["18:00", "18:00"])
+        }
+    }
+
+    @Test("PO-6: she cannot book herself, and the other parent can book her")
+    func herself() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6415)
+        try await school.story { browsers in
+            let teacher: TalkingSchool.Person = school.person(.classTeacher)
+            let pair: MeetingPair = MeetingPair(child: school.pupil(0).id, teacher: teacher.id)
+            try await makeMother(of: pair.child, school)
+            let page: String = try await announce(for: 0, until: "19:00", school, browsers)
+            let mother: Booker = Booker(browser: try await browsers.of(teacher), page: page, pair: pair)
+            let father: Booker = Booker(browser: try await browsers.of(school.mother(0)), page: page, pair: pair)
+            try await expect(!mother.browser.get(page).body.contains(pair.key))
+            try await expect(father.browser.get(page).body.contains(pair.key))
+            for action in ["proposal", "waiting"] {
+                let refused: Sent = try await mother.send(action)
+                expect(refused.status == .unprocessableContent && refused.body.contains("к себе нельзя"))
+            }
+            try await father.send("proposal")
+            try await expectEqual(mother.confirm().status, .unprocessableContent)
+            try await expectEqual(father.confirm().status, .seeOther)
+            try await expectEqual(mother.send("move", [("time", "18:30")]).status, .unprocessableContent)
+            try await expectEqual(father.times(), ["18:00"])
         }
     }
 

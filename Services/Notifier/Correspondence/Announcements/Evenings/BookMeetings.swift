@@ -50,6 +50,7 @@ struct BookMeetings: Sendable {
             guard !shown.isEmpty, meetings.count == shown.count else {
                 throw Self.refusal(visit.tr("These times are no longer reserved for you. Choose again."))
             }
+            if meetings.contains(where: { family.isWithOneself($0.pair) }) { throw Self.withOneself(visit) }
             // A meeting that the other parent chose passes to the user, who may be receiving a family then.
             for var meeting in meetings where meeting.bookedBy != visit.viewer.personID {
                 guard let evening = family.evening(meeting.eveningID) else { continue }
@@ -81,6 +82,7 @@ struct BookMeetings: Sendable {
             guard let old = family.meeting(pair), old.suspension != .teacher, let evening = family.evening(old.eveningID) else {
                 throw Self.refusal(visit.tr("This meeting is no longer booked."))
             }
+            guard !family.isWithOneself(pair) else { throw Self.withOneself(visit) }
             guard evening.takesBookings(at: visit.now) else { throw Self.refusal(visit.tr("Booking has closed.")) }
             guard old.slot.lowerBound > visit.now || old.suspension != nil else {
                 throw Self.refusal(visit.tr("This time has already passed."))
@@ -174,10 +176,15 @@ struct BookMeetings: Sendable {
         refusal(visit.tr("You receive a family yourself at this time, or too close to it to walk over. Choose another time."))
     }
 
+    private static func withOneself(_ visit: Visit) -> FieldErrors {
+        refusal(visit.tr("You cannot book a meeting with yourself. The child's other parent can."))
+    }
+
     private static func openOption(
         _ pair: MeetingPair, of family: FamilyEvening, _ visit: Visit
     ) throws -> FamilyEvening.Option {
         guard family.children.contains(where: { $0.id == pair.child }) else { throw Problem.notFound }
+        guard !family.isWithOneself(pair) else { throw withOneself(visit) }
         guard let option = family.option(pair), !option.offer.misses(option.evening) else {
             throw refusal(visit.tr("One of these teachers will not be there. Choose again."))
         }

@@ -73,7 +73,7 @@ extension EveningBooking {
             schools: try schools.count > 1 ? Directory.schools(schools, in: tx) : [],
             people: try Directory.people(
                 (family.options.map(\.pair) + family.meetings.map(\.pair)).map(\.teacher), in: tx))
-        let sorted: [FamilyEvening.Option] = family.options.sortedByName {
+        let sorted: [FamilyEvening.Option] = family.options.filter { !family.isWithOneself($0.pair) }.sortedByName {
             NameOrder(rows.people[$0.pair.teacher]?.name, id: $0.pair.teacher)
         }
         var free: [FamilyEvening.Option] = []
@@ -159,7 +159,8 @@ extension EveningBooking {
                     : FormRenderer(for: form.visit, typed: nil).field(
                         MeetingInputs.time, among: others.map { (value: $0, title: $0.text) },
                         id: "time-\(meeting.id.text)"), isAhead: meeting.slot.lowerBound > now,
-                mayKeep: meeting.suspension == .parent, hasTeacherLeft: meeting.suspension == .teacher,
+                mayKeep: meeting.suspension == .parent && !family.isWithOneself(meeting.pair),
+                hasTeacherLeft: meeting.suspension == .teacher,
                 isTeacherBusy: meeting.suspension == .obstacle)
         }
     }

@@ -60,6 +60,9 @@ struct FamilyEvening: Sendable {
 
     func option(_ pair: MeetingPair) -> Option? { options.first { $0.pair == pair } }
 
+    /// Whether the teacher is the booking parent herself, whom only the child's other parent can book.
+    func isWithOneself(_ pair: MeetingPair) -> Bool { pair.teacher == parent }
+
     func meeting(_ pair: MeetingPair) -> EveningMeeting? { meetings.first { $0.pair == pair } }
 
     func evening(_ id: UUID) -> Evening? { evenings.first { $0.id == id } }

@@ -25,9 +25,9 @@ struct TeacherAsParent: Sendable {
         meetings.contains { $0.bookedBy == teacher && isTooNear($0, to: slot, with: teacher) }
     }
 
-    /// Whether both the parent and the teacher are free of their other role in a slot.
+    /// Whether both the parent and the teacher are free of their other role in a slot. Nobody meets herself.
     func allows(_ slot: Range<Date>, for parent: UUID?, with teacher: UUID) -> Bool {
-        !receives(parent, near: slot, with: teacher) && !visits(teacher, near: slot)
+        parent != teacher && !receives(parent, near: slot, with: teacher) && !visits(teacher, near: slot)
     }
 
     private func isTooNear(_ other: EveningMeeting, to slot: Range<Date>, with teacher: UUID) -> Bool {
