@@ -81,6 +81,10 @@ import Web
             let profile = try await browser.get("/identity/profile")
             #expect(profile.status == .ok)
             for text in ["Мои данные", "ещё не подтверждён", "Ветрова", "Анна", "Пётр", "+7 916 123-45-67"] { #expect(profile.body.contains(text), "\(text)") }
+            // Her address is from the school's list and gets e-mails. One that she has only typed gets none.
+            expect(!own.body.contains("приходить не будут"))
+            try await story.school.database.execute("update contact set new_email = 'new@example.org' where email = 'olga@example.org'")
+            try await expect(browser.get("/identity/profile/confirmation").body.contains("на этот адрес приходить не будут"))
         }
     }
 

@@ -25,6 +25,8 @@ struct OwnAddressPage: Page {
     let login: String
     let email: String?
     let waits: Bool
+    /// The warning that the waiting address gets no digests or alerts; nil for an address from the school's list, which does.
+    let undelivered: String?
     /// Whether a letter with a link that is good has gone there.
     let isSent: Bool
     let isMailOff: Bool
@@ -92,9 +94,14 @@ struct ConfirmationRoutes: Sendable {
         let isAlone: Bool = try await cabinet.database.read { try OutOfReach.isOfEveryCurator(id, in: $0) }
         let isMailOff: Bool = try await cabinet.database.read { try MailSetting.isOff(in: $0) }
         let next: String? = SignInRoutes.local(visit.query(SignInRoutes.returnPath))
+        let waits: Bool = profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed)
+        let isListed: Bool = profile.isEmailFromSchool && (profile.newEmail ?? profile.email) == profile.email
         return OwnAddressPage(
             title: visit.tr("Confirm your data"), login: profile.login ?? "", email: profile.newEmail ?? profile.email,
-            waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent && !isMailOff,
+            waits: waits,
+            undelivered: waits && !isListed && !isMailOff
+                ? visit.tr("Until you confirm this address, the school's e-mails will not come to it.") : nil,
+            isSent: isSent && !isMailOff,
             isMailOff: isMailOff,
             next: next ?? "/", notice: isMailOff ? nil : notice,
             hasCurator: !isAlone, isNew: visit.query(SignInRoutes.returnPath) != nil,

@@ -32,6 +32,8 @@ struct OwnProfile: Sendable, Equatable {
     let phone: String?
     let email: String?
     let isEmailConfirmed: Bool
+    /// Whether `email` is from the school's list, so that it gets e-mails even while it is unconfirmed.
+    let isEmailFromSchool: Bool
     /// Entered and waiting for the answer to its letter.
     let newEmail: String?
     let language: String
@@ -77,7 +79,7 @@ struct OwnProfile: Sendable, Equatable {
             """
             select p.kind, p.surname, p.given_name, p.patronymic, p.birth_on, l.name as login, c.phone, c.email,
                 coalesce(c.email_confirmed, false) as email_confirmed, c.new_email, coalesce(c.language, 'ru') as language,
-                k.grade, k.letter, s.name as school_name, c.signature,
+                k.grade, k.letter, s.name as school_name, c.signature, coalesce(c.email_from_school, false) as email_from_school,
                 array(
                     select from_on from rights_ending where guardian_id = p.id and cancelled_at is null and carried_out_at is not null
                     union select last_on + 1 from guardianship
@@ -92,7 +94,8 @@ struct OwnProfile: Sendable, Equatable {
         ) { row in
             try OwnProfile(
                 kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, name: row.name(), birthDate: row["birth_on"], login: row["login"],
-                phone: row["phone"], email: row["email"], isEmailConfirmed: row["email_confirmed"], newEmail: row["new_email"],
+                phone: row["phone"], email: row["email"], isEmailConfirmed: row["email_confirmed"],
+                isEmailFromSchool: row["email_from_school"], newEmail: row["new_email"],
                 language: row["language"], signature: row["signature"], className: row.optionalClassName(), schoolName: row["school_name"],
                 children: children.filter { !$0.hasLeft }, leavers: children.filter(\.hasLeft),
                 accessEndedFrom: row["access_ended_from"], hasLostRoles: row["has_lost_roles"], sessions: sessions)
