@@ -128,8 +128,14 @@ struct MissedPartTests: ClassChangeSuite {
             try await expectEqual(proposed("?day=2026-11-13", client), "former-3 former-3")
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let form: [String: String] = ["from": "2026-11-13", "first": "former-3", "last": "former-3"]
+            try await expect(mother.plainPage(notesPath + "?day=2026-11-13").contains("Ещё пропущено: 2"))
             try await expectEqual(mother.post(notesPath, form).status, .seeOther)
+            let confirmation: String = try await mother.get(notesPath + "?done=sent").body
+            expect(confirmation.contains("ещё нет объяснения: 2") && confirmation.contains("href=\"\(notesPath)?day=2026-11-13\""))
             try await expectEqual(proposed("?day=2026-11-13", client), "new-2 new-2")
+            try await expect(!mother.plainPage(notesPath + "?day=2026-11-13").contains("Ещё пропущено"))
+            try await expectEqual(mother.post(notesPath, ["from": "2026-11-13", "first": "new-2", "last": "new-2"]).status, .seeOther)
+            try await expect(!mother.plainPage(notesPath + "?done=sent").contains("ещё нет объяснения"))
         }
     }
 }

@@ -46,6 +46,8 @@ struct AbsencePage: Page {
     let siblings: LinkRow?
     let done: String?
     let alarm: String?
+    /// Only on the page that confirms a new note.
+    let nextNote: NextNote?
     /// The form of a note; nil for a user who may not send notes, and for a child without a class.
     let form: AbsenceFields?
     /// Whether the form is missing because the child has left.
@@ -92,6 +94,7 @@ extension AbsencePage {
             var places: PupilPlaces? = days?.places
             if places == nil, record.hasLeft || maySend { places = try PupilPlaces(of: record, in: tx) }
             var fields: AbsenceFields?
+            var next: NextNote?
             if maySend, !record.hasLeft, let schoolClass = record.classID {
                 let corrected: AbsenceNote? = notes.first { $0.id == asked && AbsenceForms.Stage.of($0, timetable, visit) != .over }
                 let isRunning: Bool = corrected.map { AbsenceForms.Stage.of($0, timetable, visit) == .running } ?? false
@@ -107,13 +110,16 @@ extension AbsencePage {
                 }
                 fields = AbsenceFields(
                     of: child, begins: begins, lessons, missed: missed, corrected: corrected, isRunning: isRunning, noteForm)
+                if visit.query(Self.query.done) == .sent {
+                    next = try NextNote.after(notes, of: record, in: schoolClass, places, snapshot, visit, in: tx)
+                }
             }
             return Reading(
                 child: record, notes: try AbsenceNote.withHoursOfMoves(notes, known: timetable, in: tx),
                 files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
                 sent: sent, meals: try days.map { try NoteMeals(of: record, $0, today: visit.today, in: tx) },
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
-                form: fields, timetable: timetable, places: places, maySend: maySend,
+                form: fields, nextNote: next, timetable: timetable, places: places, maySend: maySend,
                 siblings: try Directory.children(of: viewer, .seeAbsenceNotes, at: visit.now, in: tx))
         }
         title = visit.tr("Absence note")
@@ -125,6 +131,7 @@ extension AbsencePage {
         let isAlarming: Bool = outcome?.isAlarming ?? false
         done = isAlarming ? nil : outcome.map { visit.tr($0.words) }
         alarm = isAlarming ? outcome.map { visit.tr($0.words) } : nil
+        nextNote = read.nextNote
         form = read.form
         isClosed = read.maySend && read.child.hasLeft
         mealsHint = form == nil || Self.explainsAbsence(visit) ? nil : read.meals?.hint(visit)
@@ -145,6 +152,7 @@ extension AbsencePage {
         let meals: NoteMeals?
         let people: [UUID: PersonRecord]
         let form: AbsenceFields?
+        let nextNote: NextNote?
         let timetable: SchoolTimetable
         /// Nil where the page has had no reason to read them.
         let places: PupilPlaces?
@@ -226,6 +234,8 @@ package struct AbsenceFields: Encodable, Sendable, Equatable {
     let until: Field
     let first: Field
     let last: Field
+    /// A sentence with the missed lessons that the proposed ones leave for another note.
+    let remaining: String?
     /// The listed lessons with their hours, for the hidden field of that name.
     let shown: String
     /// Whether the optional fields (lessons, message, files) have a value or an error, and so are shown unfolded.
@@ -294,6 +304,8 @@ extension AbsenceFields {
         let lastPick: LessonPick? = lessons.preselected(for: note).last
         first = lesson(inputs.firstLesson, visit.tr("the first lesson"), firstPick ?? missed.part?.first, \.starts)
         last = lesson(inputs.lastLesson, visit.tr("the last lesson"), lastPick ?? missed.part?.last, \.ends)
+        let left: String = lessons.titles(of: missed.remaining, visit)
+        remaining = left.isEmpty ? nil : visit.tr("Also missed: %@. Send this note, and you will get a link to the next one.", left)
         words = form.field(inputs.words, note?.words)
         files = note == nil ? form.field(AbsenceInputs.files) : nil
         isPart = [first, last, words].contains { !$0.value.isEmpty || $0.wrong != nil } || files?.wrong != nil

@@ -15,6 +15,11 @@ struct MissedPart: Sendable, Equatable {
         let part: MissedPart?
         /// The last of several days.
         let until: Day?
+        /// The missed lessons of the day that have neither a reason nor a note, in order of time.
+        var unexplained: [LessonPick] = []
+
+        /// The unexplained lessons after `part`, which need another note.
+        var remaining: [LessonPick] { Array(unexplained.drop { $0 != part?.last }.dropFirst()) }
     }
 
     /// A row of the register: one of his absences, a lesson that was held, or his release from a subject.
@@ -120,7 +125,7 @@ struct MissedPart: Sendable, Equatable {
         }
         // Who falls ill at noon and stays at home needs one note: its reason goes only to the lessons that he missed.
         guard until == nil || hasComeBack(in: hours) else { return wholeDays }
-        return Proposal(part: firstRun(in: hours), until: nil)
+        return Proposal(part: firstRun(in: hours), until: nil, unexplained: hours.filter { $0.needsReason }.map { $0.pick })
     }
 
     /// Returns the day asked for, or his last absence before a later day on which he was in a lesson; nil if one day is left.

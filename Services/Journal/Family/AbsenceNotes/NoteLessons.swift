@@ -165,6 +165,11 @@ struct NoteLessons {
         return visit.tr("Lesson %@", pick.number) + rings + name
     }
 
+    /// Returns «3-й урок, 10:30; 4-й урок, 11:25».
+    func titles(of picks: [LessonPick], _ visit: Visit) -> String {
+        picks.map { title(of: $0, \.starts, visit) }.joined(separator: "; ")
+    }
+
     /// Returns whether a lesson would be stored with the hours that the form showed. On the day of a move, a bare number from a form
     /// is refused: it was chosen from another day's list, which has only one class.
     ///
