@@ -120,6 +120,24 @@ def test_the_state_of_saving_leaves_the_button_beside_the_table_free(visitor: An
     assert state and save and state["x"] + state["width"] <= save["x"]
 
 
+def test_a_click_selects_the_entry_of_a_cell_to_which_the_keys_have_led(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    cell = page.locator(CELLS).nth(1)
+    cell.evaluate("cell => cell.defaultValue = 'б'")
+    page.locator(CELLS).first.click()
+    page.keyboard.press("ArrowDown")
+    cell.click()
+    assert cell.evaluate("cell => [cell.selectionStart, cell.selectionEnd]") == [0, 1]
+
+
+def test_typing_replaces_the_saved_words_for_no_homework(visitor: Any) -> None:
+    field = open_book(visitor("class-teacher"), "Труд").locator("input[name=homework]")
+    field.evaluate("field => field.defaultValue = 'не задано'")
+    field.click()
+    field.page.keyboard.type("упр. 5")
+    expect(field).to_have_value("упр. 5")
+
+
 def test_homework_restored_after_a_cut_network_is_shown_as_unsaved(visitor: Any) -> None:
     one = visitor("class-teacher")
     page = open_book(one, "Труд")

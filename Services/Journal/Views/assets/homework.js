@@ -1,4 +1,4 @@
-// Homework forms: files beside a lesson's marks, and the default of the tick that asks for work to be handed in.
+// Homework forms: files beside a lesson's marks, typing over «не задано», and the default of the tick that asks for handed-in work.
 "use strict";
 
 {
@@ -31,6 +31,16 @@
         formData.delete(name);
         formData.delete(was);
       }
+    });
+  }
+
+  const nothingSet = document.querySelector("[data-nothing-set]")?.getAttribute("data-nothing-set");
+  /** @type {HTMLInputElement | null} */
+  const homework = document.querySelector("input[name=homework]");
+  // The saved words are selected, so that typing replaces them. A click places the cursor after the focus has come.
+  for (const type of ["focus", "click"]) {
+    homework?.addEventListener(type, () => {
+      if (homework.value === nothingSet && homework.defaultValue === nothingSet) homework.select();
     });
   }
 

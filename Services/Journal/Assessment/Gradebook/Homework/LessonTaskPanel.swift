@@ -45,6 +45,8 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
 
     /// The label of the button that says there is no homework; nil if the lesson is closed or has homework.
     let nothingSet: String?
+    /// What that button stores, and typing in the field replaces.
+    let nothingSetText: String = HomeworkText.nothingSet
     let files: [File]
     /// Nil if the lesson is closed.
     let upload: Field?

@@ -23,6 +23,11 @@ let passed;
 let resumed;
 /** @type {Cell | undefined} */
 let lastFocused;
+/**
+ * The cell under the cursor, once it has been clicked.
+ * @type {Cell | undefined}
+ */
+let clicked;
 
 /** @param {Cell} cell */
 const isEdited = ({ field }) => field?.value !== field?.defaultValue;
@@ -113,20 +118,21 @@ book.addEventListener("focusout", ({ target, relatedTarget }) => {
   else commit(cell);
   if (!cellOf(relatedTarget)) release();
   else if (cell === resumed) finishCell();
-  [passed, resumed, lastFocused] = [undefined, undefined, cell];
+  [passed, resumed, clicked, lastFocused] = [undefined, undefined, undefined, cell];
   if (cell.was) return;
   const { field } = cell;
   cell.field = undefined;
   field.remove();
 });
 
-// The first press on a cell selects its text, and the second places the cursor.
+// The first press on a cell selects its text, even if the keys have led there, and the second places the cursor.
 book.addEventListener("mousedown", (event) => {
   const cell = cells.find(({ box, field, was }) => event.target === (was ? field : box));
   passed = undefined;
-  if (!cell || event.button || cell.field === document.activeElement) return;
+  if (!cell || event.button || (cell.field === document.activeElement && (cell === clicked || isEdited(cell)))) return;
   event.preventDefault();
   enter(cell);
+  clicked = cell;
 });
 
 /**
