@@ -63,14 +63,15 @@ struct AheadView: Encodable, Sendable {
                 named.insert(text)
                 return (day: trip.story.day, text: text)
             }
-            return stays + child.outingsAtHome.compactMap { outing -> (day: Day, text: String)? in
-                if let shown, outing.touches(shown, in: child.zone) { return nil }
-                let day: Day = child.zone.day(of: outing.begins)
-                let text: String = own.line(outing)
-                addresses[text] = child.address(of: outing) ?? addresses[text]
-                isNear = isNear || day <= child.day + 1
-                return (day: day, text: text)
-            }
+            return stays
+                + child.outingsAtHome.compactMap { outing -> (day: Day, text: String)? in
+                    if let shown, outing.touches(shown, in: child.zone) { return nil }
+                    let day: Day = child.zone.day(of: outing.begins)
+                    let text: String = own.line(outing)
+                    addresses[text] = child.address(of: outing) ?? addresses[text]
+                    isNear = isNear || day <= child.day + 1
+                    return (day: day, text: text)
+                }
         }
         guard !unusual.isEmpty || !outings.isEmpty || !works.isEmpty else { return nil }
         self.unusual = unusual

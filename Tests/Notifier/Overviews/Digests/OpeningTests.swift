@@ -224,7 +224,10 @@ import Web
                 [mark("2", "Тест"), remark, .comment(subject: "Физика", text: "Тайна")],
                 "получила 2 за тест по физике. Учитель оставил замечание по физике"
             ),
-            ([remark, .comment(subject: "Алгебра", text: "Тайна")], "получила замечание по физике. Учитель оставил комментарий по алгебре"),
+            (
+                [remark, .comment(subject: "Алгебра", text: "Тайна")],
+                "получила замечание по физике. Учитель оставил комментарий по алгебре"
+            ),
         ]
         for one in cases {
             let report: ChildReport = ChildReport(alerts: notices(one.facts, of: child.id), about: child, words)

@@ -77,8 +77,7 @@ import Web
         expect(overWeekend.first == school.day && overWeekend.last == school.day + 3)
     }
 
-    @Test("what waits is one row unless it is due today, with one main button, and programs get it all") func folded() async throws
-    {
+    @Test("what waits is one row unless it is due today, with one main button, and programs get it all") func folded() async throws {
         try await school.open()
         let school = school
         for child in [school.masha, school.egor] {
