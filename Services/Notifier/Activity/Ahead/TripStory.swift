@@ -99,18 +99,19 @@ struct TripStory: Sendable, Codable, Equatable {
 
     /// Returns the sentence that follows the child's name: «не едет («Планетарий», 10 января): вы отказались; 450 ₽ вернули на счёт».
     func sentence(for reader: UUID, seesMoney: Bool, _ words: Words) -> String {
-        let trip: String = "«\(title.replacing("«", with: "„").replacing("»", with: "“"))», \(words.format.date(day))"
+        let name: String = title.replacing("«", with: "„").replacing("»", with: "“")
+        let trip: String = words.tr("on the trip «%@» on %@", name, words.format.date(day))
         let state: String =
             if isCancelled {
-                words.tr("is not going (%@): the trip is called off", trip)
+                words.tr("is not going %@: the trip is called off", trip)
             } else if refusals.contains(Refusal(parent: reader)) {
-                words.tr("is not going (%@): you declined", trip)
+                words.tr("is not going %@: you declined", trip)
             } else if refusals.contains(where: { $0.parent != nil }) {
-                words.tr("is not going (%@): the other parent declined", trip)
+                words.tr("is not going %@: the other parent declined", trip)
             } else if isRefused {
-                words.tr("is not going (%@): the school has a refusal on paper", trip)
+                words.tr("is not going %@: the school has a signed refusal", trip)
             } else {
-                goes ? words.tr("is going (%@)", trip) : words.tr("is not going yet (%@): the school has no valid consent", trip)
+                goes ? words.tr("is going %@", trip) : words.tr("is not going yet %@: the school has no valid consent", trip)
             }
         return [state, seesMoney ? money(words) : nil].compactMap(\.self).joined(separator: "; ")
     }

@@ -13,7 +13,7 @@ extension MatterSorter {
             guard trip.isAnsweredAnew || !notices.isEmpty else { continue }
             matters.append(
                 Matter(
-                    weight: .place, headline: trip.sentence, line: trip.sentence.asSentence,
+                    weight: .place, headline: trip.sentence, line: String(trip.sentence.trimmingPrefix("is ")).asSentence,
                     link: Matter.Link(title: words.tr("About the trip"), path: trip.story.address), notices: notices, isOfTrip: true))
         }
         return matters

@@ -133,7 +133,7 @@ struct TripCard: Sendable {
             sentences.append(words.tr("Another %@ is due for other trips and services.", words.format.money(otherDues)))
         }
         if let forecast, leavesLittle, after >= otherDues {
-            sentences.append(words.tr("That leaves little: a day's meals usually cost %@.", words.format.money(forecast.dailyCost)))
+            sentences.append(words.tr("That will not last: a day's meals usually cost %@.", words.format.money(forecast.dailyCost)))
         }
         return sentences.joined(separator: " ")
     }

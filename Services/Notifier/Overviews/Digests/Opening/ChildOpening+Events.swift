@@ -65,8 +65,10 @@ extension ChildOpening {
             entries.count > 1
             ? words.trn(entries.count, "%d lesson missed", "%d lessons missed")
             : ofLessons.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(entries))
-        return maker.deed(
+        var clause: Clause = maker.deed(
             matter.weight, he: words.tr("missed (he) %@", what), she: words.tr("missed (she) %@", what), noun: "\(noun) \(why)")
+        clause.afterSameVerb = maker.addition(clause)
+        return clause
     }
 
     private func plan(_ matter: Matter, _ headline: String) -> Clause {
@@ -86,7 +88,9 @@ extension ChildOpening {
         if let home = matter.homeDays ?? matter.only?.homeDaysNews?.days, home.kind != .holidays, text == words.headline(home) {
             clause = atHome(home, .calendar)
         } else if let news = matter.only?.homeDaysNews, news.change == .entered {
-            clause = maker.possession(.calendar, text)
+            let days: String = words.tr("from %@ through %@", words.format.date(news.days.first), words.format.date(news.days.last))
+            let areComing: Bool = news.days.first > matter.notices[0].day && news.days.first < news.days.last
+            clause = areComing ? maker.state(.calendar, words.tr("will be on holiday %@", days)) : maker.possession(.calendar, text)
         } else if matter.homeDays.map({ $0.kind != .holidays }) == true {
             clause = maker.circumstance(.calendar, text)
         }

@@ -28,6 +28,7 @@ extension ChildOpening {
         if !others.isEmpty, !isJoint {
             var clause: Clause = got(.mark) { named(others, isObject: $0) }
             clause.shorter = maker.headline(got(.mark) { words.counted(marks: others.map(\.value), isObject: $0) })
+            if !clauses.isEmpty { clause.again = maker.addition(clause) }
             clauses.append(clause)
         }
         let corrected: [Notice.Mark] = notices.filter(isCorrection).compactMap(\.mark)
@@ -156,6 +157,10 @@ extension ChildOpening {
         let places: [String] = marks.map { mark in
             if sharesSubject { return words.forWork(mark.work) ?? words.tr("for a lesson") }
             return [words.forWork(mark.work), words.inSubjects([mark.subject])].compactMap(\.self).joined(separator: " ")
+        }
+        // «3 по русскому и 5 и 4 за тест» would have a list inside a list.
+        if marks.count == 3, Set(places).count == 2, Set(zip(places, marks).map { "\($0) \($1.value)" }).count == 3 {
+            return words.counted(marks: marks.map(\.value), isObject: isObject)
         }
         let text: String = words.list(
             places.withoutRepeats.map { place in

@@ -7,7 +7,9 @@ import Web
 extension ChildOpening {
     /// Says that the child stayed at home with a note, unless the register's entries say so already.
     mutating func addAbsence(of story: ChildDay) {
-        guard story.isExcused, !clauses.contains(where: { $0.weight == .excusedAbsence }) else { return }
+        let isRecorded: Bool = story.lessons.allSatisfy { $0.isClub || story.isMarkedAbsent(from: $0) }
+        guard story.isExcused, !isRecorded || !clauses.contains(where: { $0.weight == .excusedAbsence }) else { return }
+        clauses.removeAll { $0.weight == .excusedAbsence }
         add(
             maker.deed(
                 .excusedAbsence, he: words.tr("was (he) off school today, and the school has a note"),

@@ -50,9 +50,16 @@ struct ClauseMaker: Sendable {
         let text: String = gender == .female ? she : he
         let named: String = "\(name) \(text)"
         let again: String = gender == nil ? named : gender == .female ? words.tr("she %@", text) : words.tr("he %@", text)
-        let also: String = again.replacing(" \(text)", with: " also \(text)")
-        let varied: String? = words.language == .russian ? possession(weight, noun).again : text.hasPrefix("got ") ? also : nil
-        return Clause(weight: weight, named: named, again: again, bare: text, afterSameVerb: varied)
+        var clause: Clause = Clause(weight: weight, named: named, again: again, bare: text)
+        let also: String? = text.hasPrefix("got ") ? addition(clause) : nil
+        clause.afterSameVerb = words.language == .russian ? possession(weight, noun).again : also
+        return clause
+    }
+
+    /// Returns a deed as it adds to the sentence before it: «ещё она получила 5».
+    func addition(_ clause: Clause) -> String {
+        guard words.language == .russian else { return clause.again.replacing(" \(clause.bare)", with: " also \(clause.bare)") }
+        return gender == nil ? clause.again : "ещё \(clause.again)"
     }
 
     /// Says what the child does at present, which needs no gender.
@@ -98,7 +105,8 @@ struct ClauseMaker: Sendable {
     func circumstance(_ weight: Matter.Weight, _ text: String) -> Clause {
         event(weight, text) { owner in
             guard words.language == .english else { return words.tr("for %@, %@", owner, text) }
-            let isOwned: Bool = ["the trip ", "the account ", "the average ", "a mark ", "a meal "].contains(where: text.hasPrefix)
+            let isOwned: Bool = ["the trip ", "the account ", "the balance ", "the average ", "a mark ", "a meal "].contains(
+                where: text.hasPrefix)
             return isOwned ? "\(owner)'s\(text.drop { $0 != " " })" : words.tr("for %@, %@", owner, text)
         }
     }
