@@ -245,7 +245,7 @@ def open_part(page, title):
 
 def unfold(page):
     """Opens what the home page has folded: each child's whole day, and the rest of what waits."""
-    for fold in page.locator("main summary", has_text=re.compile(r"^(Весь день|Ещё \d)")).all():
+    for fold in page.locator("main summary", has_text=re.compile(r"^(Весь день|Ещё \d)")).or_(page.locator(".awaited summary")).all():
         if fold.evaluate("summary => !summary.parentElement.open"):
             fold.click()
     return page

@@ -2,6 +2,7 @@
 
 import base64
 import json
+import time
 import urllib.parse
 import urllib.request
 
@@ -31,6 +32,8 @@ def test_service_is_down(demo):
 
 
 def test_message_is_parked(demo):
+    # A line that is logged at the very start of a test may be blamed on the test before it.
+    time.sleep(1)
     broker = urllib.parse.urlsplit(demo.facts["management"])
     user, _, host = broker.netloc.rpartition("@")
     properties = {"message_id": "unreadable-menu", "type": "canteen.menu.published.v1"}

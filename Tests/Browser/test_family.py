@@ -24,14 +24,14 @@ def test_home_shows_all_children_side_by_side(visitor, family):
 
 
 def test_both_children_are_on_a_phones_first_screen(visitor, family):
-    """NT-02: what waits takes four rows at most, and the second child's name and state stand above the bar."""
+    """NT-02: each child's lines, with a remark, and the row of what waits stand above the bar."""
     page = visitor("guardian", PHONE).go("/")
+    expect(page.locator(".home-lines > div")).to_have_count(len(family))
+    expect(page.locator(".home-lines")).to_contain_text("Замечание")
     assert 1 <= page.locator(".awaited li:visible, .awaited summary").count() <= 4
-    expect(page.locator("main .btn--main:visible")).to_have_count(1)
+    expect(page.locator("main .btn--main")).to_have_count(1)
     expect(page.locator("main [aria-busy]")).to_have_count(0)
-    # Before an unusual day, and in the evening, what comes stands there instead, unless today was unusual itself.
-    leading = page.locator(".home-unusual, .home-next .home-hours, main:has(.home-next, .home-unusual) article header")
-    shown = (leading.first if leading.count() else page.locator("main article header").nth(1)).bounding_box()
+    shown = page.locator(".awaited h2").bounding_box()
     assert shown["y"] + shown["height"] < page.locator(".tabs-foot").bounding_box()["y"]
 
 
