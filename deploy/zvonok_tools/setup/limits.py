@@ -92,7 +92,7 @@ def write_for_database(schools: int, ask: Callable[[str], str]) -> bool:
 
 def reload_database(ask: Callable[[str], str], names: str) -> bool:
     """Returns whether one of the named settings awaits a restart. Refuses files with which the server would not start again."""
-    # Reading the files marks the waiting settings in this session at once, whereas a reload takes a moment.
+    # Reading the files marks the waiting settings on this connection at once, whereas a reload takes a moment.
     faults, is_waiting = json.loads(ask(f"""
         create temporary table fault as select * from pg_file_settings where error is not null and sourcefile is not null;
         select json_build_array(
