@@ -33,10 +33,11 @@ struct SweepEarlyLeave: ScheduledJob {
         ]
         if let permissionDays { terms.append(("leave_permission", "day", permissionDays)) }
         // The people of a report go first, or one batch of reports would cascade to all of them.
-        try await Batches().delete(from: "noted_presence", where: "day < \(today - WhenHoursChange.attendanceDays)", in: database)
+        try await Batches().delete(
+            from: "noted_presence", where: "day < \(today - WhenHoursChange.attendanceDays)", orderedBy: "day", in: database)
         var count: Int = 0
         for (table, column, days) in terms {
-            count += try await Batches().delete(from: table, where: "\(column) < \(today - days)", in: database)
+            count += try await Batches().delete(from: table, where: "\(column) < \(today - days)", orderedBy: column, in: database)
         }
         return count
     }

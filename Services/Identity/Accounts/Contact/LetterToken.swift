@@ -82,6 +82,7 @@ enum LetterToken {
     }
 
     static func sweep(now: Date, in database: Database) async throws {
-        try await Batches().delete(from: "letter_token", where: "expires_at < \(now)", in: database)
+        try await Batches().delete(
+            from: "letter_token", where: "expires_at < \(now)", orderedBy: "expires_at", in: database)
     }
 }

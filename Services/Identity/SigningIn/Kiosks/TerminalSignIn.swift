@@ -68,7 +68,8 @@ struct TouchVisit: Sendable {
 
     /// Forgets visits that are long over.
     static func sweep(now: Date, in database: Database) async throws {
-        try await Batches().delete(from: "terminal_visit", where: "touched_at < \(now - 35 * 86_400)", in: database)
+        try await Batches().delete(
+            from: "terminal_visit", where: "touched_at < \(now - 35 * 86_400)", orderedBy: "touched_at", in: database)
     }
 
     /// - Returns: whether the visit goes on.

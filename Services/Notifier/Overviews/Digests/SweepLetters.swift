@@ -20,7 +20,8 @@ struct SweepLetters: ScheduledJob {
         try await Batches().delete(from: "alert", where: "happened_at < \(now - 14 * 86_400)", orderedBy: "happened_at", in: database)
         try await PingQueue.sweep(at: now, in: database)
         try await PushDevice.sweep(in: database)
-        try await Batches().delete(from: "absence_note", where: "until_on < \(SchoolZone.moscow.day(of: now) - 30)", in: database)
+        try await Batches().delete(
+            from: "absence_note", where: "until_on < \(SchoolZone.moscow.day(of: now) - 30)", orderedBy: "until_on", in: database)
         // Of the version before.
         try await Batches().delete(from: "access_letter", where: "ended_at < \(now - 35 * 86_400)", orderedBy: "ended_at", in: database)
         return 0
