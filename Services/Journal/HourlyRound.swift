@@ -18,7 +18,7 @@ struct HourlyRound: ScheduledJob {
     func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0).map(\.id) }
         return try await Round.run(in: database) { round in
-            try await round.each("school", of: schools) { try await serve($0, at: now) }
+            try await round.shareSchools(schools) { try await serve($0, at: now) }
             // All of them once after they came into being, and what a command has changed without saying.
             for school in try await database.rows("select distinct school_id from study_group where told_version < version", as: UUID.self) {
                 try await round.step("school \(school.text)") { _ = try GroupStates.tell(of: school, in: $0, outbox: outbox) }

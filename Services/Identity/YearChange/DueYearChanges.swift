@@ -38,7 +38,7 @@ struct DueYearChanges: ScheduledJob {
                 and y.day_on > (\(now)::timestamptz at time zone s.time_zone)::date
             order by y.id
             """, as: UUID.self, UUID.self)
-        _ = try await Round.each("school", of: stale, id: { _, school in school }, in: database) { id, _ in
+        _ = try await Round.shareSchools(stale, id: { _, school in school }, in: database) { id, _ in
             try await database.transaction { [outbox] tx -> Int in
                 guard let change = try YearChange.lock(id, in: tx) else { return 0 }
                 // The digest first: what commits while the plan is read changes it again.
@@ -61,7 +61,7 @@ struct DueYearChanges: ScheduledJob {
                 today: row.zone().day(of: now)
             )
         }
-        return try await Round.each("school", of: due.filter { $0.day <= $0.today }, id: \.school, in: database) { one in
+        return try await Round.shareSchools(due.filter { $0.day <= $0.today }, id: \.school, in: database) { one in
             try await database.transaction { [outbox] tx -> Int in
                 guard let change = try YearChange.lock(one.id, in: tx), change.state == .scheduled, change.expectedDay <= one.today else {
                     return 0

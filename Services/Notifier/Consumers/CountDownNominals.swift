@@ -22,7 +22,7 @@ struct CountDownNominals: ScheduledJob {
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
-        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+        return try await Round.shareSchools(schools, id: \.id, in: database) { school in
             guard Self.hours.contains(school.zone.timeOfDay(of: now).hour) else { return 0 }
             let today = school.zone.day(of: now)
             guard let step = Self.step(on: today) else { return 0 }

@@ -10,7 +10,7 @@ public import ServiceLifecycle
 /// minute and never later than it would have come anyway. Operators see `zvonok_round_failures_total`, `zvonok_round_changes_total`,
 /// `zvonok_round_pause_seconds` and `zvonok_round_ended_timestamp_seconds` by `work`.
 ///
-/// A round over schools or items goes through ``Round``, so that one that fails keeps no other waiting.
+/// A round over schools or items goes through ``Round``, so that one that fails keeps no other waiting, and replicas share the schools.
 public protocol RepeatedWork: ServiceLifecycle.Service {
     /// What the log and the metrics call it, in a few words: "paid services".
     static var name: String { get }
@@ -40,13 +40,14 @@ extension RepeatedWork {
         let changes = Counter(label: "zvonok_round_changes_total", dimensions: labels)
         let ended = Gauge(label: "zvonok_round_ended_timestamp_seconds", dimensions: labels)
         Gauge(label: "zvonok_round_pause_seconds", dimensions: labels).record(pause / .seconds(1))
+        let turns = SchoolTurns(job: Self.name, pause: pause)
         await cancelWhenGracefulShutdown {
             var failed = 0
             var failedInPart = 0
             var items = FailingItems(work: Self.name, retryDelay: itemRetryDelay, logger: logger)
             while !Task.isCancelled {
                 do {
-                    let (count, errors) = try await outcomeOfRound()
+                    let (count, errors) = try await SchoolTurns.$current.withValue(turns) { try await outcomeOfRound() }
                     items.note(errors)
                     failed = 0
                     failedInPart = errors.isEmpty ? 0 : failedInPart + 1

@@ -60,6 +60,21 @@ public final class Round: Sendable {
         try await each(kind, of: ids, id: { $0 }, work)
     }
 
+    /// Does the schools as ``each(_:of:id:_:)`` does, except those that another replica has served within the job's pause.
+    ///
+    /// A job that is woken before its pause ends must not use it: the school may be another replica's. See `SchoolTurns`.
+    public func shareSchools<School>(_ schools: [School], id: (School) -> UUID, _ work: (School) async throws -> Int) async throws {
+        try await each("school", of: schools, id: id) { school in
+            if let turns = SchoolTurns.current, try await !turns.take(id(school), in: database) { return 0 }
+            return try await work(school)
+        }
+    }
+
+    /// Does the schools with these ids, except those that another replica has served within the job's pause.
+    public func shareSchools(_ ids: [UUID], _ work: (UUID) async throws -> Int) async throws {
+        try await shareSchools(ids, id: { $0 }, work)
+    }
+
     /// For work that takes many items in one transaction. If it fails, the items are halved until those that fail stand alone.
     ///
     /// - Parameters:
@@ -123,6 +138,18 @@ extension Round {
     /// A round of ``each(_:of:_:)`` alone.
     public static func each(_ kind: String, of ids: [UUID], in database: Database, _ work: (UUID) async throws -> Int) async throws -> Int {
         try await run(in: database) { try await $0.each(kind, of: ids, work) }
+    }
+
+    /// A round of ``shareSchools(_:id:_:)`` alone.
+    public static func shareSchools<School>(
+        _ schools: [School], id: (School) -> UUID, in database: Database, _ work: (School) async throws -> Int
+    ) async throws -> Int {
+        try await run(in: database) { try await $0.shareSchools(schools, id: id, work) }
+    }
+
+    /// A round of ``shareSchools(_:_:)`` alone.
+    public static func shareSchools(_ ids: [UUID], in database: Database, _ work: (UUID) async throws -> Int) async throws -> Int {
+        try await run(in: database) { try await $0.shareSchools(ids, work) }
     }
 
     /// A round of ``together(_:due:_:)`` alone.

@@ -20,7 +20,7 @@ struct EndTemporaryCards: ScheduledJob {
         let outbox = outbox
         let schools = try await database.rows(
             "select distinct s.school_id from spare_card s join card c on c.id = s.card_id where c.status = 'active'", as: UUID.self)
-        return try await Round.each("school", of: schools, in: database) { school in
+        return try await Round.shareSchools(schools, in: database) { school in
             try await database.transaction { tx in
                 let today = try Directory.zone(of: school, in: tx).day(of: now)
                 return try Self.end(at: school, before: today, in: tx, outbox: outbox)

@@ -35,7 +35,7 @@ struct EraseVisitors: ScheduledJob {
     /// - Returns: how many visits ended and how many visitors were forgotten.
     func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
-        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+        return try await Round.shareSchools(schools, id: \.id, in: database) { school in
             let outbox = outbox
             let today = school.zone.day(of: now)
             let (ended, days): (Int, Int) = try await database.transaction { tx in

@@ -19,7 +19,7 @@ struct RemindOfBooks: ScheduledJob {
     /// Publishes the reminders that are due, and returns how many.
     func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.openSchools(at: now, in: $0) }
-        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+        return try await Round.shareSchools(schools, id: \.id, in: database) { school in
             guard Self.hours.contains(school.zone.timeOfDay(of: now).hour) else { return 0 }
             var count = 0
             while true {

@@ -48,7 +48,7 @@ struct SweepGateRecords: ScheduledJob {
                 if let readingDays { count += try await sweepReadings(before: now - Double(readingDays) * 86_400) }
                 return count
             }
-            try await round.each("school", of: schools) { school in
+            try await round.shareSchools(schools) { school in
                 try await sweep(["refusal"], of: school, olderThanDays: readingDays, at: now)
                     + sweep(["passage", "ended_passage", "passage_correction"], of: school, olderThanDays: passageDays, at: now)
             }

@@ -27,7 +27,7 @@ struct SweepRollCalls: ScheduledJob {
         let recent: [UUID] = try await database.rows(
             "select distinct school_id from roll_call_start where began_at > \(now - RollCall.lessonsKnown) order by school_id",
             as: UUID.self)
-        _ = try await Round.each("school", of: recent, in: database) { id in
+        _ = try await Round.shareSchools(recent, in: database) { id in
             try await database.transaction { tx in
                 if let school = try Directory.school(id, in: tx) { try RollCall.noteSighted(at: school, now: now, in: tx) }
                 return 0

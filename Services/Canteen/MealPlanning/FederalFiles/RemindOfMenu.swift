@@ -28,7 +28,7 @@ struct RemindOfMenu: ScheduledJob {
             let ids = Set(active)
             return all.filter { ids.contains($0.id) }
         }
-        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+        return try await Round.shareSchools(schools, id: \.id, in: database) { school in
             try await database.transaction { [outbox] in try Self.check(school, at: now, in: $0, outbox) ? 1 : 0 }
         }
     }

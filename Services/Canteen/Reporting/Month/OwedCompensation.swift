@@ -13,7 +13,7 @@ struct OwedCompensation: ScheduledJob {
 
     func round(at now: Date) async throws -> Int {
         let schools: [UUID] = try await database.rows("select distinct school_id from compensation_due order by 1", as: UUID.self)
-        return try await Round.each("school", of: schools, id: \.self, in: database) { school in
+        return try await Round.shareSchools(schools, id: \.self, in: database) { school in
             try await database.transaction { [outbox] tx in
                 try BookedMonth.lock(school, in: tx)
                 return try CompensationDue.recount(at: school, in: tx, outbox)

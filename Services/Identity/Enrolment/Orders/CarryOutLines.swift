@@ -72,7 +72,7 @@ struct DueOrders: ScheduledJob {
                 group by l.school_id
                 """, as: UUID.self, [UUID].self)
         }
-        return try await Round.each("school", of: due, id: { school, _ in school }, in: database) { _, lines in
+        return try await Round.shareSchools(due, id: { school, _ in school }, in: database) { _, lines in
             try await database.transaction { [outbox] tx -> Int in
                 // A day may have been put off since it was read.
                 _ = try PupilHistories(ofLines: lines, in: tx)

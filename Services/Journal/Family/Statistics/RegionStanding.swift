@@ -98,7 +98,7 @@ package struct StandingRound: ScheduledJob {
     package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.run(in: database) { round in
-            try await round.each("school", of: schools, id: \.id) { school in
+            try await round.shareSchools(schools, id: \.id) { school in
                 try await database.transaction { try CountStandings(school: school).run(at: now, in: $0) }
             }
             for grade in try await database.rows("select distinct grade from term_standing", as: Int.self) {

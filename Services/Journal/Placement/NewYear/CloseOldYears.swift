@@ -18,7 +18,7 @@ package struct CloseOldYears: ScheduledJob {
     @discardableResult
     package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0).map(\.id) }
-        return try await Round.each("school", of: schools, in: database) { school in
+        return try await Round.shareSchools(schools, in: database) { school in
             try await database.transaction { tx in
                 let today = try Directory.zone(of: school, in: tx).day(of: now)
                 return try ClosedYears.close(through: ClosedYears.latest(closedOn: today), school: school, change: nil, at: now, in: tx)

@@ -17,63 +17,41 @@ struct PublishBookedDays: ScheduledJob {
 
     /// - Returns: for how many days a new sum was published.
     func round(at now: Date) async throws -> Int {
-        try await Round.together("school", due: "select school_id from school_books", in: database) { try await tell(of: $0, at: now) }
-    }
-
-    private func tell(of schools: ItemFilter, at now: Date) async throws -> Int {
-        let outbox = outbox
-        return try await database.transaction { tx in
-            let zones = try tx.rows("select distinct time_zone from school_books order by 1", as: String.self).compactMap { SchoolZone($0) }
-            var count = 0
-            for zone in zones {
-                let today = zone.day(of: now)
-                for day in [today - 1, today] { count += try Self.tell(day, of: schools, in: zone, at: now, tx, outbox) }
+        let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
+        return try await Round.shareSchools(schools, id: \.school, in: database) { books in
+            try await database.transaction { [outbox] tx -> Int in
+                let today: Day = books.zone.day(of: now)
+                var count: Int = 0
+                for day in [today - 1, today] { count += try Self.tell(day, of: books, at: now, tx, outbox) }
+                return count
             }
-            return count
         }
     }
 
     private static func tell(
-        _ day: Day, of schools: ItemFilter, in zone: SchoolZone, at now: Date, _ transaction: borrowing Transaction, _ outbox: Outbox
+        _ day: Day, of books: MonthBooks, at now: Date, _ transaction: borrowing Transaction, _ outbox: Outbox
     ) throws -> Int {
-        let bounds = zone.bounds(of: day)
+        let bounds = books.zone.bounds(of: day)
         // A whole second is the same moment in a message, which has no parts of a millisecond.
         let until = min(bounds.upperBound, Date(timeIntervalSince1970: (now.timeIntervalSince1970 - lag).rounded(.down)))
         guard until > bounds.lowerBound else { return 0 }
+        let id: UUID = .derived(from: books.school, "booked day \(day)")
         // A charge that was taken back stands among the lines with its way back.
-        let booked = try transaction.records(
-            """
-            with charged as (select b.school_id,
-                (count(distinct t.id) filter (where t.kind = 'charge') - count(distinct t.id) filter (where t.kind = 'reversal'))::integer as sales,
-                sum(t.moved)::bigint as amount
-            from organisation_line t join school_books b on b.supplier_id = t.line_of
-            where t.kind in ('charge', 'reversal') and t.made_at >= \(bounds.lowerBound) and t.made_at < \(until)
-                and b.time_zone = \(zone.identifier) and \(schools.allows("b.school_id"))
-            group by b.school_id
-            ), in_cash as (
-                select b.school_id, sum(\(CashSales.signedAmount))::bigint as cash
-                from school_books b join cash_movement c on c.school_id = b.school_id
-                where c.month = \(Month(of: day).first) and c.day = \(day) and c.made_at < \(until)
-                    and b.time_zone = \(zone.identifier) and \(schools.allows("b.school_id"))
-                group by b.school_id
-            )
-            select school_id, coalesce(sales, 0) as sales, coalesce(amount, 0) as amount, coalesce(cash, 0) as cash
-            from charged full join in_cash using (school_id) order by school_id
-            """
-        ) { row in
-            try (
-                school: row["school_id", as: UUID.self], sales: row["sales", as: Int.self],
-                amount: row["amount", as: Money.self], cash: row["cash", as: Money.self]
-            )
-        }
-        guard !booked.isEmpty else { return 0 }
-        let ids = booked.map { UUID.derived(from: $0.school, "booked day \(day)") }
         let told = try transaction.records(
             """
+            with charged as (
+                select (count(distinct t.id) filter (where t.kind = 'charge')
+                    - count(distinct t.id) filter (where t.kind = 'reversal'))::integer as sales, sum(t.moved)::bigint as amount
+                from organisation_line t
+                where t.line_of = \(books.supplier) and t.kind in ('charge', 'reversal')
+                    and t.made_at >= \(bounds.lowerBound) and t.made_at < \(until)
+            ), in_cash as (
+                select sum(\(CashSales.signedAmount))::bigint as cash from cash_movement c
+                where c.school_id = \(books.school) and c.month = \(Month(of: day).first) and c.day = \(day) and c.made_at < \(until)
+            )
             insert into booked_day as known (id, school_id, day, sales, amount, cash, until, version)
-            select id, school, \(day), sales, amount, cash, \(until), 1
-            from unnest(\(ids), \(booked.map(\.school)), \(booked.map(\.sales)), \(booked.map(\.amount)),
-                \(booked.map(\.cash))) as t (id, school, sales, amount, cash)
+            select \(id), \(books.school), \(day), sales, coalesce(amount, 0), coalesce(cash, 0), \(until), 1
+            from charged, in_cash where amount is not null or cash is not null
             on conflict (id) do update set sales = excluded.sales, amount = excluded.amount, until = excluded.until,
                 cash = excluded.cash, version = known.version + 1
             where excluded.until > known.until

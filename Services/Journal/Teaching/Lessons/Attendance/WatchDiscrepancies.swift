@@ -91,7 +91,7 @@ package struct DiscrepancyRound: ScheduledJob {
     @discardableResult
     package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.openSchools(at: now, in: $0) }
-        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+        return try await Round.shareSchools(schools, id: \.id, in: database) { school in
             let day = school.zone.day(of: now)
             try await database.transaction { tx in
                 try tx.execute("delete from sighting where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")

@@ -24,7 +24,7 @@ struct SettleEvenings: ScheduledJob {
         let schools: [UUID] = try await database.read { tx in
             try tx.rows("select distinct school_id from evening where ends_at > \(now) order by 1", as: UUID.self)
         }
-        return try await Round.each("school", of: schools, in: database) { school in
+        return try await Round.shareSchools(schools, in: database) { school in
             try await database.transaction { tx in
                 try Evening.lock([school], in: tx)
                 return try Self.settle(school, messages, at: now, in: tx)

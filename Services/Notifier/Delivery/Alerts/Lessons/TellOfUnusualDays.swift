@@ -47,7 +47,7 @@ struct TellOfUnusualDays: ScheduledJob {
             }
         }
         let due: [School] = schools.filter { $0.hasChangedBells || $0.told != Self.state(of: $0, at: now) }
-        return try await Round.each("school", of: due, id: \.id, in: database) { school in
+        return try await Round.shareSchools(due, id: \.id, in: database) { school in
             try await database.transaction { try Self.tell(school, at: now, in: $0) }
         }
     }
