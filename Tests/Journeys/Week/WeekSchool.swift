@@ -43,6 +43,8 @@ final class WeekSchool: Sendable {
         clock.withLock { $0 = SchoolZone.moscow.date(Self.monday + day, TimeOfDay.midnight.adding(minutes: hour * 60)) }
     }
 
+    func moveClock(by seconds: TimeInterval) { clock.withLock { $0 += seconds } }
+
     /// Introduces everybody, pays money in, grants the subsidy, and orders a lunch for every child and day.
     func open(_ model: WeekModel) async throws {
         try await hear(

@@ -36,14 +36,41 @@ struct MonthBooks: Sendable {
                 select day, category_id, amount from budget_part
                 where school_id = \(school) and month = \(month.first) and movement_id in (select id from line)
             )
+            select day, category_id, sum(amount)::bigint as amount from (\(Self.paid)) paid
+            group by day, category_id order by day, category_id
+            """
+        ) { try MealMonthSum(day: $0["day"], categoryID: $0["category_id"], amount: $0["amount"]) }
+    }
+
+    /// Returns a month's sums until the end of a period, from its sums until the period's beginning. It reads only that period's lines.
+    func sums(
+        of month: Month, adding period: Range<Date>, to earlier: [MealMonthSum], in transaction: borrowing Transaction
+    ) throws -> [MealMonthSum] {
+        try transaction.records(
+            """
+            with line as materialized (
+                select l.movement_id as id, l.day, l.amount as moved from \(Transaction.monthOfMeals(month, of: school))
+                    and l.made_at >= \(period.lowerBound) and l.made_at < \(period.upperBound)
+            ), part as (
+                select p.day, p.category_id, p.amount from (select distinct id from line) movement
+                cross join lateral (select * from budget_part where movement_id = movement.id offset 0) p
+                where p.school_id = \(school) and p.month = \(month.first)
+            )
             select day, category_id, sum(amount)::bigint as amount from (
-                select day, category_id, amount from part
-                union all select day, null, -amount from part
-                union all select day, null, moved from line
+                \(Self.paid)
+                union all select * from unnest(
+                    \(earlier.map(\.day))::date[], \(earlier.map(\.categoryID))::uuid[], \(earlier.map(\.amount))::bigint[])
             ) paid group by day, category_id order by day, category_id
             """
         ) { try MealMonthSum(day: $0["day"], categoryID: $0["category_id"], amount: $0["amount"]) }
     }
+
+    /// What each payer paid for the rows `line`, of which budgets paid the rows `part`.
+    private static let paid: SQL = """
+        select day, category_id, amount from part
+        union all select day, null, -amount from part
+        union all select day, null, moved from line
+        """
 
     /// What the accounts of the school's pupils held before and after a month, and what was paid in and moved (SM-6).
     func accounts(in month: Month, _ transaction: borrowing Transaction) throws -> [MealMonthAccount] {

@@ -18,22 +18,52 @@ struct PublishMealMonths: ScheduledJob {
     private static let lag: TimeInterval = 10
     /// How far a run looks back before the last one, so that a movement that was slow to commit is still found.
     private static let overlap: TimeInterval = 60
+    /// After this time a movement has committed, and enters the stored sums that later runs only add to.
+    private static let settling: TimeInterval = 900
 
     /// Publishes the months whose sums are new, and returns how many.
     func round(at now: Date) async throws -> Int {
         let until = Date(timeIntervalSince1970: (now.timeIntervalSince1970 - Self.lag).rounded(.down))
         let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
-        return try await Round.each("school", of: schools, id: \.school, in: database) { books in
+        return try await Round.shareSchools(schools, id: \.school, in: database) { books in
             try await database.transaction { [outbox] tx in
                 let (months, since) = try Self.dueMonths(of: books, at: until, in: tx)
                 let today: Day = books.zone.day(of: now)
                 try WhenRightsChange.noteLateLines(at: books.school, since: since, today: today, in: tx)
                 return try months.count { month in
-                    try Self.tell(month, of: books, sums: books.sums(of: month, until: until, in: tx), until: until, in: tx, outbox)
+                    try Self.update(month, of: books, until: until, in: tx, outbox)
                 }
             }
         }
     }
+
+    /// Adds the latest movements to a month's settled sums, and returns whether the result was published.
+    ///
+    /// The first count of each day reads the whole month, and so finds a movement that took even longer than ``settling`` to commit.
+    private static func update(
+        _ month: Month, of books: MonthBooks, until: Date, in transaction: borrowing Transaction, _ outbox: Outbox
+    ) throws -> Bool {
+        let id: UUID = monthID(month, of: books)
+        let settledUntil: Date = until - settling
+        let midnight: Date = books.zone.start(of: books.zone.day(of: until))
+        let stored: (JSON<[MealMonthSum]>, Date)? = try transaction.first(
+            """
+            select settled_sums, settled_until from told_month where id = \(id) and settled_until between \(midnight) and \(settledUntil)
+            """, as: JSON<[MealMonthSum]>.self, Date.self)
+        let settled: [MealMonthSum]
+        if let (earlier, since) = stored {
+            settled = try books.sums(of: month, adding: since..<settledUntil, to: earlier.value, in: transaction)
+        } else {
+            settled = try books.sums(of: month, until: settledUntil, in: transaction)
+        }
+        let sums: [MealMonthSum] = try books.sums(of: month, adding: settledUntil..<until, to: settled, in: transaction)
+        let isPublished: Bool = try tell(month, of: books, sums: sums, until: until, in: transaction, outbox)
+        try transaction.execute(
+            "update told_month set settled_sums = \(JSON(settled)), settled_until = \(settledUntil) where id = \(id) and not is_closed")
+        return isPublished
+    }
+
+    private static func monthID(_ month: Month, of books: MonthBooks) -> UUID { .derived(from: books.school, "meal month \(month.iso)") }
 
     /// Returns the months to publish, and the moment since which movements count as new.
     private static func dueMonths(
@@ -58,7 +88,7 @@ struct PublishMealMonths: ScheduledJob {
         _ month: Month, of books: MonthBooks, sums: [MealMonthSum], until: Date, isClosed: Bool = false,
         in transaction: borrowing Transaction, _ outbox: Outbox
     ) throws -> Bool {
-        let id = UUID.derived(from: books.school, "meal month \(month.iso)")
+        let id: UUID = monthID(month, of: books)
         let isOver = isClosed || until >= books.zone.start(of: month.next.first)
         let before = try transaction.first("select version from told_month where id = \(id) for update", as: Int64.self)
         let after = try transaction.first(
