@@ -42,6 +42,11 @@ struct MealHabits: Codable, Sendable {
         }
     }
 
+    /// The purchases that a read has already priced, by the day of the forecast and the child.
+    final class Priced: ReadMemory {
+        var purchases: [Day: [UUID: [MoneyForecast.Purchase]]] = [:]
+    }
+
     private let sales: [Sale]
     private let rights: [Right]
 

@@ -74,13 +74,14 @@ extension ChildStanding {
         let rows: [(UUID, JSON<Stored>)] = try tx.rows(
             "select wanted.id, \(json(of: "wanted.id", on: day)) from unnest(\(children)) as wanted (id)", as: UUID.self, JSON<Stored>.self)
         var standings: [UUID: ChildStanding] = [:]
-        for (child, stored) in rows { standings[child] = try ChildStanding(stored.value, on: day, in: tx) }
+        for (child, stored) in rows { standings[child] = try ChildStanding(stored.value, of: child, on: day, in: tx) }
         return standings
     }
 
-    init(_ stored: Stored, on day: Day, in tx: borrowing Transaction) throws {
+    init(_ stored: Stored, of child: UUID, on day: Day, in tx: borrowing Transaction) throws {
         let notices: [Notice] = stored.notices.compactMap(\.notice).sorted { ($0.at, $0.id) < ($1.at, $1.id) }
         let purchases: [MoneyForecast.Purchase] = try stored.habits.purchases(after: day, in: tx)
+        tx.memory(MealHabits.Priced.self).purchases[day, default: [:]][child] = purchases
         let listed: [ChildAccount.Due]? = stored.dues?.filter { $0.isOwed(on: day) }.map {
             ChildAccount.Due(title: $0.what, amount: $0.amount, isTrip: $0.tripPlaceID != nil)
         }

@@ -202,7 +202,7 @@ struct WeekMaterial: Sendable {
         }
         var found: [UUID: Own] = [:]
         for (child, var own, stored) in rows {
-            own.standing = try ChildStanding(stored, on: day, in: tx)
+            own.standing = try ChildStanding(stored, of: child, on: day, in: tx)
             found[child] = own
         }
         return found

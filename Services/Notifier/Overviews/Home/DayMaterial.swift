@@ -80,7 +80,7 @@ struct DayMaterial: Sendable {
         }
         var standings: [UUID: Standing] = [:]
         for (child, var standing, stored) in rows {
-            standing.state = try ChildStanding(stored, on: day, in: tx)
+            standing.state = try ChildStanding(stored, of: child, on: day, in: tx)
             standings[child] = standing
         }
         return standings

@@ -86,6 +86,16 @@ struct KidView: Encodable, Sendable {
         return told.isEmpty ? words.tr("Nothing has been recorded yet.") : told.joined(separator: ". ") + "."
     }
 
+    /// Of equal weight, the newest stands first. Finding a matter's lesson is too slow to repeat in every comparison.
+    private static func log(of matters: [Matter], on day: ChildDay, _ words: Words) -> [Row] {
+        let lessons: [Date?] = matters.map { day.lessonTime(of: $0) }
+        let moments: [Date] = zip(matters, lessons).map { matter, lesson in lesson ?? matter.notices.last?.at ?? day.now }
+        let order: [Int] = matters.indices.reversed().sorted { (one: Int, other: Int) -> Bool in
+            (matters[one].weight, moments[other]) < (matters[other].weight, moments[one])
+        }
+        return order.compactMap { Row(matters[$0], atLesson: lessons[$0], words) }
+    }
+
     init(_ day: ChildDay, _ words: Words) {
         let format = words.format
         id = day.child.id.text
@@ -122,13 +132,10 @@ struct KidView: Encodable, Sendable {
 
         let isAway: Bool = day.isExcused || day.homeKind != nil && !day.wasSeenAtSchool
         mealsPath = day.isToday && day.sharing.meals && !isAway && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
-        // Of equal weight, the newest stands first.
-        func moment(_ matter: Matter) -> Date { day.lessonTime(of: matter) ?? matter.notices.last?.at ?? day.now }
         let unsettled: [Notice] = day.notices.filter { !$0.isMereRequest || !day.standing.isSettled($0) }
         let report: ChildReport = ChildReport(unsettled, day.background, words)
         newsInShort = day.newsInShort(report, words)
-        log = report.matters.reversed().sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
-            .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
+        log = Self.log(of: report.matters, on: day, words)
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
             : day.gateGap != nil ? words.tr("Nothing has been recorded yet.")

@@ -64,7 +64,9 @@ struct TripCard: Sendable {
         of trips: [UUID], for children: [UUID], on today: Day, at now: Date, in tx: borrowing Transaction
     ) throws -> [TripCard] {
         guard !trips.isEmpty, !children.isEmpty else { return [] }
-        let rows: [(card: TripCard, habits: JSON<MealHabits>)] = try tx.records(
+        let priced: [UUID: [MoneyForecast.Purchase]] = tx.memory(MealHabits.Priced.self).purchases[today] ?? [:]
+        let unpriced: [UUID] = children.filter { priced[$0] == nil }
+        let rows: [(card: TripCard, habits: JSON<MealHabits>?)] = try tx.records(
             """
             select t.announcement_id, child.id as child_id, \(TripPlan.columns), t.revisions, q.is_cancelled,
                 q.closes_at > \(now) and not q.is_cancelled as is_open, coalesce(p.goes, false) as goes,
@@ -73,7 +75,7 @@ struct TripCard: Sendable {
                 coalesce(m.returned_kopecks, 0) as returned,
                 (select balance_kopecks - held_kopecks from child_account where child_id = child.id) as free,
                 p.id as place_id, coalesce((select dues from child_dues where child_id = child.id), '[]') as dues,
-                \(MealHabits.json(of: "child.id", upTo: today)) as habits,
+                case when child.id = any(\(unpriced)) then \(MealHabits.json(of: "child.id", upTo: today)) end as habits,
                 exists (select from question_answered where announcement_id = t.announcement_id and child_id = child.id) as is_answered,
                 (select max(answered_at) from trip_answer where trip_id = t.announcement_id and child_id = child.id) as answered_at
             from trip t join question q on q.announcement_id = t.announcement_id
@@ -86,7 +88,7 @@ struct TripCard: Sendable {
         var cards: [TripCard] = []
         for (var card, habits) in rows {
             if let free = card.free, card.price > card.paid {
-                let purchases: [MoneyForecast.Purchase] = try habits.value.purchases(after: today, in: tx)
+                let purchases: [MoneyForecast.Purchase] = try habits?.value.purchases(after: today, in: tx) ?? priced[card.childID] ?? []
                 card.forecast = MoneyForecast(free: free + card.paid - card.price - card.otherDues, purchases: purchases, today: today)
             }
             cards.append(card)
