@@ -175,51 +175,92 @@ function patch(place, wanted) {
 // <div data-live="/address" data-event="name">: its contents are replaced by each event's data; [data-say] in it is read aloud.
 // With data-patched only what differs is changed, so the page goes on also while somebody's focus is in it. A <template data-into="id"> in
 // the data is then for another place, and a [data-if-filled] around that place is hidden while it has no heading of a part.
-function follow(place, mayRenew) {
-  const source = new EventSource(place.dataset.live);
-  let waiting;
-  source.addEventListener("open", () => { mayRenew = true; clearTimeout(waiting); waiting = undefined; lost(place, false); });
-  source.addEventListener("error", () => {
-    // A stream ends with its token and is opened again at once; only a longer silence is worth a word.
-    waiting ??= setTimeout(() => lost(place, true), 8000);
-    // One that was refused needs a new token first, and the browser gives up on it: it is tried again calmly.
-    if (source.readyState !== EventSource.CLOSED) return;
-    if (mayRenew) renew().then((done) => { if (done) { clearTimeout(waiting); follow(place, false); } });
-    else setTimeout(() => { clearTimeout(waiting); follow(place, true); }, 15000);
-  });
-  source.addEventListener(place.dataset.event || "change", (event) => {
-    // An open stream would come again, and break off the reload of a slow page.
-    if (!event.data) { source.close(); return location.reload(); }
-    if ("patched" in place.dataset) {
-      const { content } = Object.assign(document.createElement("template"), { innerHTML: event.data });
-      const sentence = [content, ...[...content.querySelectorAll("template")].map((part) => part.content)]
-        .map((part) => part.querySelector("[data-say]")?.textContent.trim()).find(Boolean);
-      for (const part of content.querySelectorAll("template[data-into]")) {
-        part.remove();
-        const other = document.getElementById(part.dataset.into), around = other?.closest("[data-if-filled]");
-        if (other) patch(other, part.content);
-        if (around) around.hidden = !around.querySelector("h3");
-        for (const one of other?.querySelectorAll("[data-fragment]") ?? []) fill(one);
-      }
-      patch(place, content);
-      for (const one of place.querySelectorAll("[data-fragment]")) fill(one);
-      for (const details of place.querySelectorAll("details.confirm")) askInDialog(details);
-      return say(sentence);
+function redraw(place, data) {
+  if ("patched" in place.dataset) {
+    const { content } = Object.assign(document.createElement("template"), { innerHTML: data });
+    const sentence = [content, ...[...content.querySelectorAll("template")].map((part) => part.content)]
+      .map((part) => part.querySelector("[data-say]")?.textContent.trim()).find(Boolean);
+    for (const part of content.querySelectorAll("template[data-into]")) {
+      part.remove();
+      const other = document.getElementById(part.dataset.into), around = other?.closest("[data-if-filled]");
+      if (other) patch(other, part.content);
+      if (around) around.hidden = !around.querySelector("h3");
+      for (const one of other?.querySelectorAll("[data-fragment]") ?? []) fill(one);
     }
-    // Whoever types or reads with the keyboard there is not interrupted; what was folded stays folded.
-    if (place.contains(document.activeElement)) return;
-    const folded = new Map([...place.querySelectorAll("details[id]")].map((one) => [one.id, one.open]));
-    // What we sent is our own markup.
-    place.innerHTML = event.data;
-    for (const one of place.querySelectorAll("details[id]")) if (folded.has(one.id)) one.open = folded.get(one.id);
+    patch(place, content);
     for (const one of place.querySelectorAll("[data-fragment]")) fill(one);
-    say(place.querySelector("[data-say]")?.textContent.trim());
-  });
+    for (const details of place.querySelectorAll("details.confirm")) askInDialog(details);
+    return say(sentence);
+  }
+  // Whoever types or reads with the keyboard there is not interrupted; what was folded stays folded.
+  if (place.contains(document.activeElement)) return;
+  const folded = new Map([...place.querySelectorAll("details[id]")].map((one) => [one.id, one.open]));
+  // What we sent is our own markup.
+  place.innerHTML = data;
+  for (const one of place.querySelectorAll("details[id]")) if (folded.has(one.id)) one.open = folded.get(one.id);
+  for (const one of place.querySelectorAll("[data-fragment]")) fill(one);
+  say(place.querySelector("[data-say]")?.textContent.trim());
+}
+// A hidden tab keeps no stream, and catches up when it is shown. A server with too many streams sends what is due and then the event
+// «poll», which says how long to wait before asking again.
+function follow(place) {
+  let source, again, silence, cursor, pollingSince, mayRenew = true;
+  function close() {
+    source?.close();
+    source = undefined;
+    clearTimeout(again);
+  }
+  function openIn(pause) {
+    close();
+    again = setTimeout(open, pause);
+  }
+  function open() {
+    const address = place.dataset.live;
+    const after = cursor ? `${address.includes("?") ? "&" : "?"}after=${encodeURIComponent(cursor)}` : "";
+    const own = source = new EventSource(address + after);
+    own.addEventListener("open", () => { mayRenew = true; clearTimeout(silence); silence = undefined; lost(place, false); });
+    own.addEventListener("poll", (event) => {
+      // The cursor 0 asks for everything. Like a stream that outlives its token, that refreshes what depends on the time of day.
+      pollingSince ??= Date.now();
+      cursor = Date.now() - pollingSince < 5 * 60 * 1000 ? event.lastEventId : "0";
+      if (cursor === "0") pollingSince = undefined;
+      openIn(Number(event.data));
+    });
+    own.addEventListener("error", async () => {
+      // A stream ends with its token and is opened again at once; only a longer silence is worth a word.
+      silence ??= setTimeout(() => lost(place, true), 8000);
+      // One that was refused needs a new token first, and the browser gives up on it: it is tried again calmly.
+      if (own.readyState !== EventSource.CLOSED) return;
+      const isRenewed = mayRenew && await renew();
+      if (own !== source || (!isRenewed && (isSignedOut || !renewalAddress))) return;
+      mayRenew = !isRenewed;
+      openIn(isRenewed ? 0 : 10000 + Math.random() * 10000);
+    });
+    own.addEventListener(place.dataset.event || "change", ({ data }) => {
+      if (data) return redraw(place, data);
+      // An open stream would come again, and break off the reload of a slow page.
+      close();
+      location.reload();
+    });
+  }
+  let wasHidden;
+  function followIfShown() {
+    if (wasHidden === document.hidden) return;
+    wasHidden = document.hidden;
+    if (!document.hidden) return open();
+    close();
+    clearTimeout(silence);
+    silence = pollingSince = undefined;
+    mayRenew = true;
+    cursor = "0";
+  }
+  document.addEventListener("visibilitychange", followIfShown);
+  followIfShown();
 }
 for (const place of document.querySelectorAll("[data-live]")) {
   // A sentence instead of everything that was drawn anew.
   if (place.querySelector("[data-say]")) place.removeAttribute("aria-live");
-  follow(place, true);
+  follow(place);
 }
 
 // Returns the response's text, or null if it is refused. A redirection says that the token has run out: it is renewed once, and asked again.
