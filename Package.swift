@@ -158,7 +158,10 @@ let sharedModules: [Target] = [
         ]),
     .shared(
         "Web",
-        ["CGettextPO", "CQREncode", "Kernel", "Events", "Directory", "Postgres", .hummingbird, .httpTypes, .jwt, .crypto, .logging, .tracing, .lifecycle],
+        [
+            "CGettextPO", "CQREncode", "Kernel", "Events", "Directory", "Postgres", .hummingbird, .httpTypes, .jwt, .crypto, .logging,
+            .metrics, .tracing, .lifecycle,
+        ],
         resources: [.copy("Views"), .copy("Assets"), .copy("Migrations")]),
     .shared(
         "Files", ["Kernel", "Postgres", "Directory", "Web"], resources: [.copy("Migrations")]),

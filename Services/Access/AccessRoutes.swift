@@ -29,6 +29,13 @@ struct AccessRoutes {
             let child = try visit.uuid("child")
             return GateNews.live(visit, "attendance/today", pages) { try await ChildToday(of: child, for: visit, database) }
         }
+        book.poll(insteadOf: "/access/children/{child}/attendance/live") { visit in
+            let child: UUID = try visit.uuid("child")
+            let today: ChildToday = try await ChildToday(of: child, for: visit, database)
+            guard let html = pages.render(today, template: "attendance/today", language: visit.language) else { throw Problem.notFound }
+            let digest: String = UUID.derived(from: child, html).text
+            return LivePoll(digest == visit.liveCursor ? [] : [ServerEvent("change", html)], cursor: digest)
+        }
         PassageForm(database: database, outbox: outbox).add(to: &book)
         GuardRoutes(parts: parts).add(to: &book)
         DeviceDesk(database: database, outbox: outbox, addresses: DeviceAddresses(parts), broker: broker, users: users).add(to: &book)

@@ -42,6 +42,10 @@ struct NotifierRoutes {
             let child = try visit.uuid("child")
             return LivePage(database: database, pages: pages).events(of: child, for: visit)
         }
+        book.poll(insteadOf: "/notifier/live") { try await LivePage(database: database, pages: pages).poll(ofFamily: $0) }
+        book.poll(insteadOf: "/notifier/children/{child}/live") {
+            try await LivePage(database: database, pages: pages).poll(of: $0.uuid("child"), for: $0)
+        }
         book.page("/notifier/decisions", .seeSchoolToday, about: .anySchool) { try await DecisionsPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/decisions/lines", .seeSchoolToday, about: .anySchool, inputs: DecisionLines.room) {
             try await DecisionLines(for: $0, database, pages.catalogue)

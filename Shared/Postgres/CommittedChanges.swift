@@ -160,10 +160,23 @@ public final class CommittedChanges: Sendable {
     /// Only this copy can compare it, for one to three minutes. Otherwise everything counts as changed.
     public func version() -> String { "\(copy.text).\(state.withLock { $0.recent.version(at: .now) })" }
 
-    func mayHaveChanged(_ things: [UUID], since version: String?) -> Bool {
-        guard let parts = version?.split(separator: "."), parts.count == 2, parts[0] == copy.text, let number = Int(parts[1]) else {
-            return true
+    /// Returns a new version for a client that asks replicas in turn. It keeps the parts that up to three others gave him.
+    public func version(after earlier: String?) -> String {
+        let others: [String] = Self.parts(of: earlier).filter { $0.copy != copy }.map { "\($0.copy.text).\($0.number)" }
+        return ([version()] + others.prefix(3)).joined(separator: "_")
+    }
+
+    private static func parts(of version: String?) -> [(copy: UUID, number: Int)] {
+        (version ?? "").split(separator: "_").compactMap { part in
+            let halves: [Substring] = part.split(separator: ".")
+            guard halves.count == 2, let copy = UUID(uuidString: String(halves[0])), let number = Int(halves[1]) else { return nil }
+            return (copy, number)
         }
+    }
+
+    /// Returns false only if none of these things has changed since a version.
+    public func mayHaveChanged(_ things: [UUID], since version: String?) -> Bool {
+        guard let number = Self.parts(of: version).first(where: { $0.copy == copy })?.number else { return true }
         return state.withLock { $0.recent.mayHold(things, after: number, at: .now) }
     }
 

@@ -11,6 +11,8 @@ struct LiveStream: Sendable {
     let heartbeat: Duration
     /// Asked before each event: whether the reader is still signed in and entitled. It throws if that cannot be found out.
     var isAllowed: @Sendable () async throws -> Bool = { true }
+    /// Held until the last line is written.
+    var place: LiveStreamLimit.Place? = nil
 
     /// What a slow reader may fall behind by; what a page shows is whole in each event, so the oldest may go.
     private static let mostWaiting = 256
@@ -48,6 +50,7 @@ struct LiveStream: Sendable {
 
     var body: ResponseBody {
         ResponseBody { writer in
+            defer { place?.release() }
             for await line in lines { try await writer.write(ByteBuffer(string: line)) }
             try await writer.finish(nil)
         }

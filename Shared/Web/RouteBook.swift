@@ -63,6 +63,8 @@ public struct RouteBook: Sendable {
         var shape: (any Page.Type)? = nil
         /// The fields of its form, or the parameters of its query.
         var inputs: (any Inputs)? = nil
+        /// Answers in place of a stream that the replica has no room for.
+        var poll: (@Sendable (Visit) async throws -> LivePoll)? = nil
     }
 
     enum Act: Sendable {

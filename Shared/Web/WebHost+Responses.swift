@@ -181,11 +181,15 @@ extension WebHost {
         return try await Directory.judge(visit.viewer, permission, about: visit.subject, on: today, in: database).decision == .allowed
     }
 
-    func stream(_ live: LiveStream) -> Response {
+    func stream(_ live: LiveStream) -> Response { eventResponse(live.body) }
+
+    func response(to poll: LivePoll) -> Response { eventResponse(ResponseBody(byteBuffer: ByteBuffer(string: poll.text()))) }
+
+    private func eventResponse(_ body: ResponseBody) -> Response {
         var headers: HTTPFields = [.contentType: "text/event-stream", .cacheControl: "no-store"]
         headers[.xAccelBuffering] = "no"
         Self.guardHeaders(&headers)
-        return Response(status: .ok, headers: headers, body: live.body)
+        return Response(status: .ok, headers: headers, body: body)
     }
 
     private static let policy: HTTPField = HTTPField(
@@ -221,6 +225,7 @@ extension Visit {
 extension HTTPField.Name {
     // Names of the standards that HTTPTypes does not list; each is a valid token, so the initialiser cannot fail.
     static let secFetchSite = HTTPField.Name("Sec-Fetch-Site")!
+    static let lastEventID = HTTPField.Name("Last-Event-ID")!
     static let xForwardedFor = HTTPField.Name("X-Forwarded-For")!
     static let xAccelBuffering = HTTPField.Name("X-Accel-Buffering")!
     static let xAccelRedirect = HTTPField.Name("X-Accel-Redirect")!

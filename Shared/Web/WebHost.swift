@@ -29,6 +29,7 @@ public struct WebHost: Sendable {
     /// The time, which tests set.
     let clock: @Sendable () -> Date
     private let heartbeat: Duration
+    let streams: LiveStreamLimit
     private let looks: (@Sendable (Look) -> Void)?
     let schools = SchoolCache()
     let turns: Turns
@@ -38,11 +39,12 @@ public struct WebHost: Sendable {
 
     /// - Parameters:
     ///   - publicAddress: scheme and host, as browsers see them.
+    ///   - maximumStreams: with so many live streams open, further pages poll.
     ///   - heartbeat: how often a live stream says that it is still there.
     ///   - looks: hears of every allowed look of staff and second adults at a child (BY-10). It is called while the answer waits,
     ///     so it only notes.
     public init(
-        pages: Pages, database: Database, publicAddress: String, logger: Logger,
+        pages: Pages, database: Database, publicAddress: String, logger: Logger, maximumStreams: Int = .max,
         clock: @escaping @Sendable () -> Date = { Date() }, heartbeat: Duration = .seconds(15),
         looks: (@Sendable (Look) -> Void)? = nil
     ) {
@@ -55,6 +57,7 @@ public struct WebHost: Sendable {
         self.logger = logger
         self.clock = clock
         self.heartbeat = heartbeat
+        streams = LiveStreamLimit(maximum: maximumStreams)
         self.looks = looks
     }
 
@@ -130,10 +133,18 @@ public struct WebHost: Sendable {
 
     // MARK: A request
 
+    /// Answers in a child task. A task keeps the memory of its deepest call until it ends, which is over 50 KB here, and a connection's
+    /// own task lives as long as a stream that it carries.
+    ///
     /// - Parameter files: which fields of the route's form are files.
     private func answer(
         _ request: Request, parameters: Parameters, _ route: RouteBook.Route, files: [String]
     ) async -> Response {
+        async let response: Response = attempts(request, parameters: parameters, route, files: files)
+        return await response
+    }
+
+    private func attempts(_ request: Request, parameters: Parameters, _ route: RouteBook.Route, files: [String]) async -> Response {
         var sent: Sent?
         let response = await attempt(request, parameters: parameters, route, files: files, &sent)
         guard response.status == .notFound, case .permitted = route.door else { return response }
@@ -270,10 +281,13 @@ public struct WebHost: Sendable {
                     return stream(LiveStream(events: AsyncStream { $0.finish() }, life: .zero, heartbeat: heartbeat))
                 }
                 looked?()
+                let place: LiveStreamLimit.Place? = streams.admit(canPoll: route.poll != nil)
+                if place == nil, let poll = route.poll { return response(to: try await poll(visit)) }
                 let end = try? await token(of: request).exp.value
                 let seconds = max(1, min(SessionToken.seconds, end?.timeIntervalSince(now) ?? SessionToken.seconds))
                 var live: LiveStream = LiveStream(events: try await events(visit), life: .seconds(seconds), heartbeat: heartbeat)
                 live.isAllowed = { [visit] in try await isStillAllowed(visit, at: route.door) }
+                live.place = place
                 return stream(live)
             }
         } catch let errors as FieldErrors {

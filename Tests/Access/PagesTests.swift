@@ -73,12 +73,14 @@ private struct Gate: Sendable {
         }
     }
 
-    func story(_ tell: @escaping @Sendable (TestClient) async throws -> Void) async throws {
+    func story(maximumStreams: Int = .max, _ tell: @escaping @Sendable (TestClient) async throws -> Void) async throws {
         try await open()
         let parts = try await AccessService.parts(database: database)
         let router = Router()
-        WebHost(pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: Logger(label: "test"))
-            .register(AccessRoutes(parts: parts, users: nil).book, on: router)
+        WebHost(
+            pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: Logger(label: "test"),
+            maximumStreams: maximumStreams
+        ).register(AccessRoutes(parts: parts, users: nil).book, on: router)
         try await Application(router: router).test(.router) { try await tell($0) }
     }
 
@@ -222,6 +224,18 @@ private struct Gate: Sendable {
                 #expect(page.ranges(of: "нет данных турникетов с").count == (isMissing ? 2 : 0))
                 #expect(["вход не отмечен", "в школе с"].allSatisfy { page.contains($0) != isMissing })
             }
+        }
+    }
+
+    @Test("AX-01: a page that polls gets the child's day only when it has changed") func polledAttendance() async throws {
+        try await gate.story(maximumStreams: 0) { [gate] client in
+            let path: String = "/access/children/\(gate.masha.text)/attendance/live"
+            let first: String = try await gate.get(client, gate.mother, path).body
+            let cursor: Substring = try #require(first.firstMatch(of: /\nid: (.+)\n/)).output.1
+            let quiet: String = try await gate.get(client, gate.mother, "\(path)?after=\(cursor)").body
+            try await gate.enter()
+            let entered: String = try await gate.get(client, gate.mother, "\(path)?after=\(cursor)").body
+            expectEqual([first.contains("вход не отмечен"), quiet.hasPrefix("retry: "), entered.contains("в школе с")], [true, true, true])
         }
     }
 

@@ -26,6 +26,18 @@ import Testing
         }
     }
 
+    @Test("a client that asks two copies in turn is told by each only of what has changed") func inTurn() {
+        let copies: [CommittedChanges] = [CommittedChanges(channel: "test"), CommittedChanges(channel: "test")]
+        let thing: UUID = UUID()
+        var version: String = "0"
+        for copy in copies + copies { version = copy.version(after: version) }
+        expectEqual(version.split(separator: "_").count, 2)
+        expectEqual(copies.map { $0.mayHaveChanged([thing], since: version) }, [false, false])
+        copies[0].hear("\(UUID()),\(thing)")
+        version = copies[1].version(after: version)
+        expectEqual(copies.map { $0.mayHaveChanged([thing], since: version) }, [true, false])
+    }
+
     @Test("a copy trusts only the versions that it has given out") func foreign() {
         let changes: CommittedChanges = CommittedChanges(channel: "test")
         let own: String = changes.version()

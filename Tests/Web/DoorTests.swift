@@ -48,7 +48,10 @@ private final class Kept<Value: Sendable>: Sendable {
     let stranger = UUID.v7()
     private let looked = Kept<[WebHost.Look]>([])
 
-    private func withClient(clock: @escaping @Sendable () -> Date = { Date() }, _ body: @escaping @Sendable (TestClient) async throws -> Void) async throws {
+    private func withClient(
+        clock: @escaping @Sendable () -> Date = { Date() }, maximumStreams: Int = .max,
+        _ body: @escaping @Sendable (TestClient) async throws -> Void
+    ) async throws {
         let (key, keyID, mother, child, school, father, director) = (key, keyID, mother, child, school, father, director)
         let (stranger, strangerSchool) = (stranger, strangerSchool)
         try await database.transaction { tx in
@@ -95,13 +98,15 @@ private final class Kept<Value: Sendable>: Sendable {
                 continuation.finish()
             }
         }
+        book.live("/test/children/{child}/board", .seeDiary, about: .child(parameter: "child")) { _ in AsyncStream { $0.finish() } }
+        book.poll(insteadOf: "/test/children/{child}/live") { LivePoll([ServerEvent("change", $0.liveCursor ?? "all")], cursor: "next") }
         book.device(.post, "/test/nobody", { _ in till }) { _ in throw Problem(.notFound, "Nobody has this card") }
         book.open(.get, "/test/open") { .page(Hello(heading: $0.isSignedIn ? "in" : "out")) }
         let router = Router()
         let looked = looked
         WebHost(
             pages: try Pages(nil, prefix: "/test"), database: database, publicAddress: "https://school.test", logger: Logger(label: "test"),
-            clock: clock, looks: { look in looked.withLock { $0.append(look) } }
+            maximumStreams: maximumStreams, clock: clock, looks: { look in looked.withLock { $0.append(look) } }
         ).register(book, on: router)
         try await Application(router: router).test(.router) { try await body($0) }
     }
@@ -305,6 +310,30 @@ private final class Kept<Value: Sendable>: Sendable {
             #expect(String(buffer: answer.body) == "retry: 2000\n\nevent: change\ndata: <p>1</p>\ndata: <p>2</p>\n\n")
             let out = try await get(client, "/test/children/\(child.text)/live", nil, accept: "text/event-stream")
             #expect(out.status == .unauthorized && out.headers[.contentType] == "application/problem+json")
+        }
+    }
+
+    @Test("a stream that has ended leaves its place to the next") func places() async throws {
+        let token: String = try await token()
+        try await withClient(maximumStreams: 1) { [child] client in
+            for _ in 1...3 {
+                let answer = try await get(client, "/test/children/\(child.text)/live", token, accept: "text/event-stream")
+                expect(String(buffer: answer.body).hasPrefix("retry: 2000\n\n"))
+            }
+        }
+    }
+
+    @Test("without a place a page polls behind the same door, and a client that only knows the standard is paced too")
+    func polls() async throws {
+        let token: String = try await token()
+        try await withClient(maximumStreams: 0) { [child, stranger] client in
+            let headers: HTTPFields = [.accept: "text/event-stream", .cookie: "\(SessionToken.cookie)=\(token)", .lastEventID: "last"]
+            let answer = try await client.execute(uri: "/test/children/\(child.text)/live?after=0", method: .get, headers: headers)
+            expectEqual(answer.headers[.contentType], "text/event-stream")
+            expect(String(buffer: answer.body).contains(/^event: change\ndata: last\n\nretry: [234]\d{4}\nid: next\nevent: poll\n/))
+            try await expectEqual(get(client, "/test/children/\(stranger.text)/live", token, accept: "text/event-stream").status, .notFound)
+            let board = try await get(client, "/test/children/\(child.text)/board", token, accept: "text/event-stream")
+            expectEqual(String(buffer: board.body), "retry: 2000\n\n")
         }
     }
 

@@ -49,6 +49,15 @@ import Testing
         await expectEqual(iterator.next(), true)
     }
 
+    @Test("a stream that is dropped unsent gives its place back") func dropped() {
+        let limit: LiveStreamLimit = LiveStreamLimit(maximum: 1)
+        var live: LiveStream? = LiveStream(events: AsyncStream { $0.finish() }, life: .zero, heartbeat: .zero)
+        live?.place = limit.admit(canPoll: true)
+        withExtendedLifetime(live) { expectNil(limit.admit(canPoll: true)) }
+        live = nil
+        expect(limit.admit(canPoll: true) != nil)
+    }
+
     @Test("a frame holds any text: each of its lines is data, none can begin another event") func frames() {
         for text in ["", "a", "a\nb", "a\r\nb", "a\rb", "\n", "event: x\n\ndata: y"] {
             let frame = ServerEvent("change", text).frame

@@ -101,6 +101,9 @@ extension Setting {
         Setting(
             "http.publicAddress", "the address people type, as in links and origin checks: https://cabinet.example",
             default: "https://localhost"),
+        Setting(
+            "http.maximumStreams", "with so many live pages open at this replica, further pages of families ask every half minute instead",
+            .number, default: "2000"),
         Setting("health.host", "address of health, readiness and metrics, never the public one", default: "127.0.0.1"),
         Setting("health.port", "port of health, readiness and metrics; 0 = any free one", .number, default: "9080"),
         Setting("log.level", "trace, debug, info, notice, warning, error or critical", default: "info"),

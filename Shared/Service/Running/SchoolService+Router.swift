@@ -1,3 +1,4 @@
+import Configuration
 import Hummingbird
 import Web
 
@@ -14,6 +15,7 @@ extension SchoolService {
         }
         WebHost(
             pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: parts.logger,
+            maximumStreams: parts.configuration.int(forKey: "http.maximumStreams", default: .max),
             looks: { [looks = parts.looks] in looks.note($0) }
         ).register(book, on: router)
         return router

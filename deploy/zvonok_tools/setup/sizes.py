@@ -3,7 +3,8 @@
 import re
 
 MOST_SCHOOLS = 1000
-#: What a service's memory limit grows by with each further school, in MB. Journal holds timetables, and Notifier the open pages.
+#: What a service's memory limit grows by with each further school, in MB. Journal holds timetables. Notifier gets room for
+#: 50 more streams, by which the operator may raise `http.maximumStreams`.
 MEGABYTES_PER_SCHOOL = {"journal": 6, "notifier": 6}
 #: What Debian's nginx.conf and postgresql.conf set. A line with such a value is not the operator's choice.
 DEBIANS = {"worker_connections": "768", "max_connections": "100", "shared_buffers": "128MB", "max_wal_size": "1GB"}
@@ -12,7 +13,7 @@ NGINX_MARK = "# zvonok-setup wrote"
 
 
 def proxy_connections(schools: int) -> int:
-    """For each worker of nginx, since one may get most clients. An open page holds two connections."""
+    """For each worker of nginx, since one may get most clients. A stream holds two connections, and a page that polls one."""
     return max(8192, 256 * schools)
 
 

@@ -21,11 +21,12 @@ enum GateNews {
     /// A fragment that is sent anew whenever somebody passed; at most a few times a second.
     ///
     /// - Parameter school: whose news alone wake it. It is then also sent at once, for what happened while the page had no stream.
+    ///   Any fragment is sent at once to a page that was hidden or has polled.
     static func live<Fragment: Encodable & Sendable>(
         _ visit: Visit, _ template: String, _ pages: Pages, of school: UUID? = nil,
         _ read: @escaping @Sendable () async throws -> Fragment
     ) -> AsyncStream<ServerEvent> {
-        let heard = passagesHeard.changes(of: school, beginsNow: school != nil)
+        let heard = passagesHeard.changes(of: school, beginsNow: school != nil || visit.liveCursor != nil)
         return AsyncStream { continuation in
             let task = Task {
                 var last = ""

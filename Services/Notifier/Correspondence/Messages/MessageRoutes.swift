@@ -47,13 +47,15 @@ struct MessageRoutes: Sendable {
             again: { try await MessageHoursPage(for: $0, database, errors: $1) },
             { try await SetMessageHours(database: database).save($0) })
         let live: LiveThreads = LiveThreads(database: database, pages: copies.pages)
-        book.live("/notifier/messages/live", .readMessages, about: .oneself, inputs: MailboxPlace.query) { live.list($0) }
+        book.live("/notifier/messages/live", .readMessages, about: .oneself, inputs: MailboxPlace.query) { live.list($0).events() }
+        book.poll(insteadOf: "/notifier/messages/live") { try await live.list($0).poll() }
         book.page("/notifier/messages/{message}", .readMessages, about: .oneself, inputs: Input<Bool>.done.and(MailboxPlace.query)) {
             try await open($0)
         }
         book.live("/notifier/messages/{message}/live", .readMessages, about: .oneself, inputs: LiveThreads.first) {
-            try await live.thread($0)
+            try await live.thread($0).events()
         }
+        book.poll(insteadOf: "/notifier/messages/{message}/live") { try await live.thread($0).poll() }
         book.form(
             "/notifier/messages/{message}/replies", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
             inputs: ReplyForm.Fields().and(SendMessage.inputs.subject, MailboxPlace.query.inQuery),

@@ -27,24 +27,50 @@ struct LivePage: Sendable {
         return children.isEmpty ? nil : Routes.address("/notifier/live", query: ["children": children, "version": version])
     }
 
-    /// Returns the stream of one child, which begins with his article.
+    /// Returns the stream of one child, which begins with his article unless a poll has brought it.
     func events(of child: UUID, for visit: Visit) -> AsyncStream<ServerEvent> {
-        events(of: [child], since: nil, template: "home/live", for: visit)
+        events(of: [child], since: visit.liveCursor, template: "home/live", for: visit)
     }
 
     /// Returns the stream of a family, with an event for each child who has changed since the page was read.
     func events(ofFamily visit: Visit) async throws -> AsyncStream<ServerEvent> {
-        let named: [Substring] = (visit.query(Shown().children) ?? "").split(separator: ",")
-        let children: Set<UUID> = Set(named.compactMap { UUID(uuidString: String($0)) })
-        // Checked before subscribing: even the moment of an event would tell something about a stranger's child.
-        let own: [ChildRecord] = try await database.read(keepingPlans: true) { try Self.family(of: visit.viewer, at: visit.now, in: $0) }
-        guard children.isSubset(of: own.map(\.id)) else {
+        guard let children: Set<UUID> = try await namedChildren(of: visit) else {
             return AsyncStream { continuation in
                 continuation.yield(Self.reload)
                 continuation.finish()
             }
         }
-        return events(of: children, since: visit.query(Shown().version), template: "home/live-family", for: visit)
+        return events(of: children, since: Self.version(of: visit), template: "home/live-family", for: visit)
+    }
+
+    /// Returns the events with which the stream of one child would begin.
+    func poll(of child: UUID, for visit: Visit) async throws -> LivePoll {
+        try await poll(of: [child], since: visit.liveCursor, template: "home/live", for: visit)
+    }
+
+    /// Returns the events with which the stream of a family would begin.
+    func poll(ofFamily visit: Visit) async throws -> LivePoll {
+        guard let children: Set<UUID> = try await namedChildren(of: visit) else { return LivePoll([Self.reload], cursor: "0") }
+        return try await poll(of: children, since: Self.version(of: visit), template: "home/live-family", for: visit)
+    }
+
+    private static func version(of visit: Visit) -> String? { visit.liveCursor ?? visit.query(Shown().version) }
+
+    /// Returns the children whom a page names; nil if one is not the reader's, because even the moment of an event tells something.
+    private func namedChildren(of visit: Visit) async throws -> Set<UUID>? {
+        let named: [Substring] = (visit.query(Shown().children) ?? "").split(separator: ",")
+        let children: Set<UUID> = Set(named.compactMap { UUID(uuidString: String($0)) })
+        let own: [ChildRecord] = try await database.read(keepingPlans: true) { try Self.family(of: visit.viewer, at: visit.now, in: $0) }
+        return children.isSubset(of: own.map(\.id)) ? children : nil
+    }
+
+    private func poll(of children: Set<UUID>, since version: String?, template: String, for visit: Visit) async throws -> LivePoll {
+        let cursor: String = feed.version(after: version)
+        var due: [ServerEvent] = []
+        for child in children where feed.mayHaveChanged(LiveFeed.keys(of: child, for: visit.viewer.personID), since: version) {
+            if let event = try await event(about: child, template: template, for: visit) { due.append(event) }
+        }
+        return LivePoll(due, cursor: cursor)
     }
 
     /// Returns the children whom a reader's home page may show.
