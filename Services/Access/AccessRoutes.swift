@@ -27,7 +27,10 @@ struct AccessRoutes {
         }
         book.live("/access/children/{child}/attendance/live", .seeAttendance, about: .child(parameter: "child")) { visit in
             let child = try visit.uuid("child")
-            return GateNews.live(visit, "attendance/today", pages) { try await ChildToday(of: child, for: visit, database) }
+            guard let record = try await database.read({ try Directory.child(child, in: $0) }) else { throw Problem.notFound }
+            return GateNews.live(visit, "attendance/today", pages, of: record.schoolID, beginsNow: false) {
+                try await ChildToday(of: child, for: visit, database)
+            }
         }
         book.poll(insteadOf: "/access/children/{child}/attendance/live") { visit in
             let child: UUID = try visit.uuid("child")

@@ -17,7 +17,9 @@ struct VisitorRoutes {
         hosts(&book, database)
         desk(&book, VisitorDeskForm(database: database, outbox: outbox), database)
         book.live("/access/schools/{school}/visitors/live", .watchGate, about: .school(parameter: "school")) { visit in
-            GateNews.live(visit, "visitors/lists", pages) { try await VisitorLists(for: visit, database) }
+            GateNews.live(visit, "visitors/lists", pages, of: try visit.uuid("school"), beginsNow: false) {
+                try await VisitorLists(for: visit, database)
+            }
         }
         ByHandForm(database: database, outbox: outbox).add(to: &book)
         let term = VisitorTermForm(database: database)

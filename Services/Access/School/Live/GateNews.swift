@@ -2,7 +2,7 @@ import Foundation
 import Postgres
 import Web
 
-/// Wakes the guard's live pages of the schools where something happened, and of no others. Other live pages wake at any news.
+/// Wakes the live pages of the schools where something happened, and of no others.
 enum GateNews {
     /// The notification channel that wakes the live pages.
     static let passagesHeard = CommittedChanges(channel: "access_passages")
@@ -20,13 +20,15 @@ enum GateNews {
 
     /// A fragment that is sent anew whenever somebody passed; at most a few times a second.
     ///
-    /// - Parameter school: whose news alone wake it. It is then also sent at once, for what happened while the page had no stream.
-    ///   Any fragment is sent at once to a page that was hidden or has polled.
+    /// - Parameters:
+    ///   - school: whose news alone wake it.
+    ///   - beginsNow: whether it is also sent at once, for what happened while the page had no stream. A page that was hidden or has
+    ///     polled always gets it at once.
     static func live<Fragment: Encodable & Sendable>(
-        _ visit: Visit, _ template: String, _ pages: Pages, of school: UUID? = nil,
+        _ visit: Visit, _ template: String, _ pages: Pages, of school: UUID, beginsNow: Bool = true,
         _ read: @escaping @Sendable () async throws -> Fragment
     ) -> AsyncStream<ServerEvent> {
-        let heard = passagesHeard.changes(of: school, beginsNow: school != nil || visit.liveCursor != nil)
+        let heard = passagesHeard.changes(of: school, beginsNow: beginsNow || visit.liveCursor != nil)
         return AsyncStream { continuation in
             let task = Task {
                 var last = ""
