@@ -17,21 +17,16 @@ final class SchoolCache: Sendable {
 
     /// How long a change of a school may go unseen on pages. A changed name, time zone or closing day is seen at once.
     private static let seconds: TimeInterval = 300
-    /// A bound, not a policy: a city's families fit many times over.
-    private static let most = 50_000
 
-    private let zones = Mutex<[UUID: Kept<SchoolZone>]>([:])
-    private let homes = Mutex<[UUID: Kept<[SchoolRecord]>]>([:])
+    private let zones: BoundedCache<UUID, Kept<SchoolZone>> = BoundedCache(megabytes: 8)
+    private let homes: BoundedCache<UUID, Kept<[SchoolRecord]>> = BoundedCache(megabytes: 16)
     private let zonesChangedAt: Mutex<Date?> = Mutex(nil)
 
     /// Forgets what a decision shows to be outdated, and returns whether there was any.
     func forgetIfOutdated(by judged: Directory.Judgement, of viewer: Viewer) -> Bool {
         let workplaces: Set<UUID> = Set(judged.roles.map(\.schoolID))
-        let hasMoved: Bool = homes.withLock { homes in
-            guard let kept = homes[viewer.personID], kept.workplaces != workplaces else { return false }
-            homes[viewer.personID] = nil
-            return true
-        }
+        let hasMoved: Bool = homes[viewer.personID].map { $0.workplaces != workplaces } ?? false
+        if hasMoved { homes.remove(viewer.personID) }
         return forgetIfOutdated(zonesChangedAt: judged.zonesChangedAt) || hasMoved
     }
 
@@ -41,8 +36,8 @@ final class SchoolCache: Sendable {
         return zonesChangedAt.withLock { known in
             guard known != moment else { return false }
             known = moment
-            zones.withLock { $0.removeAll() }
-            homes.withLock { $0.removeAll() }
+            zones.removeAll()
+            homes.removeAll()
             return true
         }
     }
@@ -57,12 +52,12 @@ final class SchoolCache: Sendable {
     }
 
     private func keptZone(_ id: UUID, at now: Date) -> SchoolZone? {
-        guard let kept = zones.withLock({ $0[id] }), now.timeIntervalSince(kept.readAt) < Self.seconds else { return nil }
+        guard let kept = zones[id], now.timeIntervalSince(kept.readAt) < Self.seconds else { return nil }
         return kept.value
     }
 
     private func keptSchools(of viewer: Viewer, at now: Date) -> [SchoolRecord]? {
-        guard let kept = homes.withLock({ $0[viewer.personID] }), now.timeIntervalSince(kept.readAt) < Self.seconds else { return nil }
+        guard let kept = homes[viewer.personID], now.timeIntervalSince(kept.readAt) < Self.seconds else { return nil }
         return kept.value
     }
 
@@ -85,10 +80,7 @@ final class SchoolCache: Sendable {
         }
         guard let school else { return .moscow }
         let zone = try Directory.zone(of: school, in: transaction)
-        zones.withLock { zones in
-            if zones.count > Self.most { zones.removeAll() }
-            zones[key] = Kept(value: zone, readAt: now)
-        }
+        zones.store(Kept(value: zone, readAt: now), for: key, bytes: 0)
         return zone
     }
 
@@ -105,10 +97,12 @@ final class SchoolCache: Sendable {
         }
         guard !ids.isEmpty else { return [] }
         let schools = try Directory.schools(Array(Set(ids)), in: transaction)
-        homes.withLock { homes in
-            if homes.count > Self.most { homes.removeAll() }
-            homes[viewer.personID] = Kept(value: schools, readAt: now, workplaces: Set(workplaces))
+        let bytes: Int = schools.heapBytes { school in
+            let contacts: Int = school.contacts.heapBytes { $0.question.heapBytes + $0.name.heapBytes + $0.phone.heapBytes }
+            return school.name.heapBytes + school.modules.heapBytes + contacts
         }
+        let kept = Kept(value: schools, readAt: now, workplaces: Set(workplaces))
+        homes.store(kept, for: viewer.personID, bytes: bytes + workplaces.heapBytes)
         return schools
     }
 }

@@ -4,7 +4,6 @@ public import Foundation
 public import JWTKit
 import Kernel
 public import Postgres
-import Synchronization
 
 /// Who somebody is, signed by Identity for five minutes.
 public struct SessionToken: JWTPayload, Sendable {
@@ -109,9 +108,7 @@ public actor TokenKeys {
     private var lookedAt: ContinuousClock.Instant?
     private var looking: Task<Void, any Error>?
     /// Tokens whose signature was found right, with the moment up to which that is believed.
-    private let seen = Mutex<[String: (token: SessionToken, until: ContinuousClock.Instant)]>([:])
-    /// A bound, not a policy: what a busy morning brings in a minute fits.
-    private static let mostSeen = 20_000
+    private let seen: BoundedCache<String, (token: SessionToken, until: ContinuousClock.Instant)> = BoundedCache(megabytes: 16)
 
     public init(_ database: Database) { self.database = database }
 
@@ -125,7 +122,7 @@ public actor TokenKeys {
 
     /// The contents of a token that counts now.
     public nonisolated func verified(_ token: String) async throws(Refused) -> SessionToken {
-        if let kept = seen.withLock({ $0[token] }), ContinuousClock.now < kept.until {
+        if let kept = seen[token], ContinuousClock.now < kept.until {
             guard kept.token.exp.value > Date() else { throw .expired }
             return kept.token
         }
@@ -139,10 +136,8 @@ public actor TokenKeys {
         let read = try await checked(token, as: SessionToken.self)
         // Where the directory is away the keys are old, and each token is looked at anew.
         let until = (lookedAt ?? .now) + Self.freshness
-        seen.withLock { seen in
-            if seen.count >= Self.mostSeen { seen.removeAll(keepingCapacity: true) }
-            if until > .now { seen[token] = (read, until) }
-        }
+        // The contents take about as much as their encoded text.
+        if until > .now { seen.store((read, until), for: token, bytes: 2 * token.heapBytes) }
         return read
     }
 
@@ -189,7 +184,7 @@ public actor TokenKeys {
         known = names
         lookedAt = .now
         // Whatever a withdrawn key had signed is forgotten with it.
-        seen.withLock { $0.removeAll(keepingCapacity: true) }
+        seen.removeAll()
     }
 
     /// The key that the token says it is signed with; nil unless it says ES256, the one algorithm we know.

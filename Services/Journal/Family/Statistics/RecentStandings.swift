@@ -1,7 +1,6 @@
 import Foundation
 import Kernel
 import Postgres
-import Synchronization
 
 /// The ranks and averages of all pupils in the classes of one grade, with their ranks a week ago.
 struct StandingWeeks: Sendable, Equatable {
@@ -84,7 +83,7 @@ final class RecentStandings: Sendable {
         let weeks: StandingWeeks
     }
 
-    private let kept = Mutex<[[UUID]: Kept]>([:])
+    private let kept: BoundedCache<[UUID], Kept> = BoundedCache(megabytes: 16)
 
     func weeks(
         of classes: [UUID], school: UUID, from: Day, to: Day, at moment: Date, in transaction: borrowing Transaction
@@ -96,17 +95,17 @@ final class RecentStandings: Sendable {
                 select group_id from own_subject where school_id = \(school) and class_id = any(\(classes)) and until_on >= \(from)))
             order by stamp
             """, as: UUID.self)
-        if let found = kept.withLock({ $0[classes] }), (found.from, found.to, found.stamps) == (from, to, stamps),
+        if let found = kept[classes], (found.from, found.to, found.stamps) == (from, to, stamps),
             found.readAt <= moment, moment <= found.weeks.holdsUntil
         {
             return found.weeks
         }
         let weeks = try StandingWeeks(of: classes, from: from, to: to, at: moment, in: transaction)
-        kept.withLock { kept in
-            // Schools in other time zones may still have yesterday.
-            kept = kept.filter { $0.value.to >= to - 1 }
-            kept[classes] = Kept(from: from, to: to, stamps: stamps, readAt: moment, weeks: weeks)
-        }
+        // Schools in other time zones may still have yesterday.
+        kept.removeAll { $0.to < to - 1 }
+        kept.store(
+            Kept(from: from, to: to, stamps: stamps, readAt: moment, weeks: weeks), for: classes,
+            bytes: weeks.pupils.heapBytes + stamps.heapBytes + classes.heapBytes)
         return weeks
     }
 }

@@ -15,6 +15,9 @@ package struct Roll: Sendable {
     /// The stays in the classes that have a last day.
     private let ended: [ClassStay]
 
+    /// An estimate of the memory that it takes.
+    var bytes: Int { stays.heapBytes(with: \.heapBytes) + ended.heapBytes }
+
     /// The roll of a whole class.
     package init(ofClass id: UUID, in transaction: borrowing Transaction) throws {
         self.init(try Directory.stays(inClasses: [id], in: transaction), members: nil)

@@ -31,7 +31,7 @@ final class GroupSnapshot: Sendable {
 
     /// How many days before and after today ``recent`` covers: a half-year.
     private static let reach: Int = 150
-    private static let cache: BoundedCache<UUID, (stamps: [Int64], snapshot: GroupSnapshot)> = BoundedCache(capacity: 2000)
+    private static let cache: BoundedCache<UUID, (stamps: [Int64], snapshot: GroupSnapshot)> = BoundedCache(megabytes: 40)
 
     /// Reads a snapshot from the database, bypassing the cache.
     init(reading id: UUID, today: Day, in tx: borrowing Transaction) throws {
@@ -65,8 +65,15 @@ final class GroupSnapshot: Sendable {
         // An erased pupil's name must not stay in the snapshot of a group that nobody opens again.
         let expiry: ContinuousClock.Instant = snapshot.readAt - .seconds(86_400)
         cache.removeAll { $0.snapshot.readAt < expiry }
-        cache.store((try snapshot.stamps(in: tx), snapshot), for: id)
+        let stamps: [Int64] = try snapshot.stamps(in: tx)
+        cache.store((stamps, snapshot), for: id, bytes: stamps.heapBytes + snapshot.bytes)
         return snapshot
+    }
+
+    /// An estimate of the memory that it takes. A pupil's name takes about 160 bytes, and the group and its rules two kilobytes.
+    private var bytes: Int {
+        let people: Int = pupils.heapBytes + recent.heapBytes { _ in 160 }
+        return 2048 + people + roll.bytes + (ahead?.bytes ?? 0) + moveDays.heapBytes(with: \.heapBytes) + buckets.heapBytes
     }
 
     /// Returns these pupils by surname, whether or not they ever learned here.

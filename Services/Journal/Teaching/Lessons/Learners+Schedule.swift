@@ -11,7 +11,7 @@ extension Learners {
     }
 
     private static let schedules: BoundedCache<ScheduleKey, (timetable: UUID, last: Day, lessons: [LessonKey])> =
-        BoundedCache(capacity: 4000)
+        BoundedCache(megabytes: 16)
 
     /// Returns the lessons in a subject that the timetable gives their class and all its groups, in the order of time.
     ///
@@ -33,7 +33,9 @@ extension Learners {
             }
         }
         lessons.sort { ($0.day, $0.number) < ($1.day, $1.number) }
-        if journal == nil { Self.schedules.store((snapshot.version, days.upperBound, lessons), for: key) }
+        if journal == nil {
+            Self.schedules.store((snapshot.version, days.upperBound, lessons), for: key, bytes: lessons.heapBytes + subject.heapBytes)
+        }
         return lessons
     }
 }

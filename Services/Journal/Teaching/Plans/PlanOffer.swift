@@ -37,7 +37,7 @@ struct PlanOffer: Sendable {
 
     static let inputs = Fields()
     /// A line is current as long as the ``GroupSnapshot`` with which it was read.
-    private static let lines: BoundedCache<Lines, (snapshot: UUID, line: PlanLine?)> = BoundedCache(capacity: 4000)
+    private static let lines: BoundedCache<Lines, (snapshot: UUID, line: PlanLine?)> = BoundedCache(megabytes: 4)
 
     private let address: String
     private var found: (numbers: ClosedRange<Int>, count: Int, line: PlanLine)?
@@ -58,7 +58,8 @@ struct PlanOffer: Sendable {
     private static func line(_ wanted: Lines, _ snapshot: GroupSnapshot, in tx: borrowing Transaction) throws -> PlanLine? {
         if let known = lines[wanted], known.snapshot == snapshot.version { return known.line }
         let line: PlanLine? = PlanLine(joining: try PlanLine.of(wanted.plan, wanted.numbers, in: tx))
-        if tx.isRead { lines.store((snapshot.version, line), for: wanted) }
+        let texts: [String?] = [line?.section, line?.topic, line?.work, line?.homework]
+        if tx.isRead { lines.store((snapshot.version, line), for: wanted, bytes: texts.reduce(0) { $0 + ($1?.heapBytes ?? 0) }) }
         return line
     }
 

@@ -3,7 +3,6 @@ import Events
 import Foundation
 import Kernel
 import Postgres
-import Synchronization
 
 /// Everything that a school's public page says: what the school has opened, and nothing else.
 struct PublicSchool: Sendable {
@@ -19,6 +18,13 @@ struct PublicSchool: Sendable {
 
     /// The maximum number of news stories on the page.
     private static let maximumNews = 10
+
+    /// An estimate of the memory that it takes. The school's record and its holidays take a few kilobytes.
+    var bytes: Int {
+        let stories: Int = news.heapBytes { $0.title.heapBytes + $0.text.heapBytes }
+        let menu: Int = meals.heapBytes { $0.dishes.heapBytes(with: \.heapBytes) }
+        return 4096 + page.about.heapBytes + bells.heapBytes + atHome.heapBytes + stories + menu
+    }
 
     /// Nil for a school that has no open page, or has switched the informer off.
     init?(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
@@ -55,20 +61,18 @@ final class RecentSchools: Sendable {
     static let shared = RecentSchools()
     private static let seconds: TimeInterval = 60
 
-    private let kept = Mutex<[UUID: Kept]>([:])
+    private let kept: BoundedCache<UUID, Kept> = BoundedCache(megabytes: 16)
 
     func school(_ id: UUID, at now: Date, _ database: Database) async throws -> PublicSchool? {
-        if let found = kept.withLock({ $0[id] }), Self.isFresh(found, at: now) { return found.school }
+        if let found = kept[id], Self.isFresh(found, at: now) { return found.school }
         guard let school = try await database.read({ try PublicSchool(id, at: now, in: $0) }) else { return nil }
-        kept.withLock { kept in
-            kept = kept.filter { Self.isFresh($0.value, at: now) }
-            kept[id] = Kept(school: school, readAt: now)
-        }
+        kept.removeAll { !Self.isFresh($0, at: now) }
+        kept.store(Kept(school: school, readAt: now), for: id, bytes: school.bytes)
         return school
     }
 
     /// Drops a school from this instance's cache after a change; other instances follow within a minute.
-    func forget(_ id: UUID) { kept.withLock { $0[id] = nil } }
+    func forget(_ id: UUID) { kept.remove(id) }
 
     private static func isFresh(_ kept: Kept, at now: Date) -> Bool { abs(now.timeIntervalSince(kept.readAt)) < seconds }
 }

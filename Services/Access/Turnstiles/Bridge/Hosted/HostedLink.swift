@@ -36,7 +36,9 @@ final class HostedLink: BridgeLink {
     private let logger: Logger
     private let send: Publish
     private let known = Mutex<[String: Known]>([:])
-    private let memories = Mutex<[UUID: StoredMemory]>([:])
+    private let memories: BoundedCache<UUID, StoredMemory> = BoundedCache(megabytes: 128)
+    /// Each device's last state without its cards, so that fire mode is known even if its memory has been evicted.
+    private let states: Mutex<[UUID: ControllerState]> = Mutex([:])
 
     init(database: Database, exchange: String, logger: Logger, publish: @escaping Publish) {
         self.database = database
@@ -50,7 +52,12 @@ final class HostedLink: BridgeLink {
         let all = try await database.read { try Self.known(try Device.all(in: $0), in: $0) }
         known.withLock { $0 = Dictionary(all.map { ($0.device.name, $0) }, uniquingKeysWith: { first, _ in first }) }
         let inService = Set(all.map(\.device.id))
-        memories.withLock { $0 = $0.filter { inService.contains($0.key) } }
+        states.withLock { states in
+            for retired in Set(states.keys).subtracting(inService) {
+                states[retired] = nil
+                memories.remove(retired)
+            }
+        }
     }
 
     func devices(_ lookup: BridgedDevice.Lookup) async throws -> [BridgedDevice] {
@@ -86,7 +93,7 @@ final class HostedLink: BridgeLink {
         memoryOf bridged: BridgedDevice, _ change: @escaping @Sendable (inout ControllerMemory) -> Result
     ) async throws -> Result {
         let device = try record(of: bridged)
-        let cached = memories.withLock { $0[device.id] }
+        let cached = memories[device.id]
         let (stored, result) = try await database.transaction { tx in
             var stored = try StoredMemory.locked(of: device.id, cached: cached, in: tx)
             var memory = stored.memory
@@ -99,12 +106,15 @@ final class HostedLink: BridgeLink {
             try stored.save(memory, of: device.id, in: tx)
             return (stored, result)
         }
-        memories.withLock { $0[device.id] = stored }
+        memories.store(stored, for: device.id, bytes: stored.memory.bytes)
+        states.withLock { $0[device.id] = stored.memory.state.withoutCards }
         return result
     }
 
     func lastMemory(of device: BridgedDevice) -> ControllerMemory? {
-        (try? record(of: device).id).flatMap { id in memories.withLock { $0[id]?.memory } }
+        guard let id = try? record(of: device).id else { return nil }
+        if let stored = memories[id] { return stored.memory }
+        return states.withLock { $0[id] }.map { ControllerMemory(state: $0) }
     }
 
     func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async throws {

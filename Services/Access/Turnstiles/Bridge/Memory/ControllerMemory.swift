@@ -7,6 +7,12 @@ struct ControllerMemory: Sendable, Equatable {
     var list = ReceivedList()
     var state = ControllerState()
 
+    /// An estimate of the memory that it takes. A set may be more than half empty.
+    var bytes: Int {
+        let cards: Int = 2 * list.entries.count * MemoryLayout<GateList.Entry>.stride
+        return cards + state.held.heapBytes(with: \.heapBytes) + state.failures.heapBytes + state.sent.heapBytes
+    }
+
     /// Returns the list version to report in the device's status; nil for a device without a list.
     func confirmedVersion(of device: BridgedDevice) -> Int64? {
         guard device.settings.keepsList else { return nil }

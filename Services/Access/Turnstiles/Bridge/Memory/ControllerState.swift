@@ -107,6 +107,15 @@ struct ControllerState: Codable, Sendable, Equatable {
     private var calledAt: Date?
     private var lastID: Int?
 
+    /// The same state without anything that grows with the list of cards.
+    var withoutCards: ControllerState {
+        var small: ControllerState = self
+        small.held = [:]
+        small.failures = [:]
+        small.sent = []
+        return small
+    }
+
     /// Notes a call.
     ///
     /// - Parameters:
