@@ -12,6 +12,8 @@ struct HourlyRound: ScheduledJob {
     static let name = "class days and waiting lines"
     let context: JobContext
     var pause = Duration.seconds(3600)
+    /// The sources from which this replica last announced each school's days.
+    private let announced: BoundedCache<UUID, AnnouncedSources> = BoundedCache(megabytes: 1)
 
     /// - Returns: how many class days were announced anew.
     @discardableResult
@@ -29,11 +31,21 @@ struct HourlyRound: ScheduledJob {
     }
 
     private func serve(_ school: UUID, at now: Date) async throws -> Int {
-        try await database.transaction { try FollowTimetable(school: school).run(at: now, in: $0) }
-        let count = try await database.transaction { try AnnounceClassDays(school: school).run(at: now, in: $0, outbox: outbox) }
-        try await database.transaction { try outbox.publish(try ExtraHomework.followNextLessons(at: school, now: now, in: $0), in: $0) }
+        try await database.transaction { try FollowTimetable(school: school).runWithoutCache(at: now, in: $0) }
+        let count = try await announce(school, at: now)
         try await database.transaction { _ = try WaitingLines.apply(school: school, at: now, in: $0, outbox: outbox) }
         try await database.transaction { _ = try RemindOfOwed(school: school).run(at: now, in: $0, outbox: outbox) }
+        return count
+    }
+
+    /// Announces a school's days and moves its homework, if either may have changed.
+    private func announce(_ school: UUID, at now: Date) async throws -> Int {
+        // Read first, so that a change that commits later makes the next round announce again.
+        let sources = try await database.read { try AnnouncedSources(school: school, at: now, in: $0) }
+        guard announced[school] != sources else { return 0 }
+        let count = try await database.transaction { try AnnounceClassDays(school: school).run(at: now, in: $0, outbox: outbox) }
+        try await database.transaction { try outbox.publish(try ExtraHomework.followNextLessons(at: school, now: now, in: $0), in: $0) }
+        announced.store(sources, for: school, bytes: 64)
         return count
     }
 }

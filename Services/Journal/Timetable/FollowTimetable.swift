@@ -21,8 +21,17 @@ package struct FollowTimetable {
     }
 
     package func run(at now: Date, in transaction: borrowing Transaction) throws {
+        try run(at: now, SchoolCalendar.of(school: school, in: transaction), in: transaction)
+    }
+
+    /// The same for a job that goes through all schools: it loads no timetable into the cache.
+    package func runWithoutCache(at now: Date, in transaction: borrowing Transaction) throws {
+        try run(at: now, SchoolCalendar.read(school: school, in: transaction), in: transaction)
+    }
+
+    private func run(at now: Date, _ calendar: SchoolCalendar, in transaction: borrowing Transaction) throws {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        let day = Self.day(followedOn: today, try SchoolCalendar.of(school: school, in: transaction))
+        let day = Self.day(followedOn: today, calendar)
         let holds: SQL = "(s.from_on is null or s.from_on <= \(day)) and (s.until_on is null or s.until_on >= \(day))"
         // In an array: by a join the server would read the teachers of all schools for each school.
         let isOfSchool: SQL = "t.group_id = any(array(select id from study_group where school_id = \(school)))"

@@ -3,7 +3,6 @@ import Events
 import Foundation
 import Kernel
 import Postgres
-import Synchronization
 
 /// The lessons of a school's classes on any day: the lines that held then, the bells and the calendar put together.
 package struct SchoolTimetable: Sendable, Equatable {
@@ -67,48 +66,25 @@ package struct SchoolTimetable: Sendable, Equatable {
     package var clubs: ClubTimetable = .empty
     /// The numbers of meetings outside the weekly hours, by group and day.
     var addedMeetings: [UUID: [Day: Set<Int>]] = [:]
-    /// By class, in the order of the week; what several classes have together stands at each of them.
-    private let lines: [UUID: [TimetableLine]]
+    /// The lines and changes of the whole school.
+    let years: TimetableYears
+    /// The class or group to whose lessons it is narrowed; nil for the whole school.
+    private var only: UUID?
     /// The groups that are not a whole class.
-    private let parts: [UUID: Part]
-    /// By the days that they are about.
-    private let changes: [Day: [LessonChange]]
-    private let usualDays: UsualDays = UsualDays()
-
-    /// The days that have been put together: a year has few different ones, and pages ask for hundreds.
-    private final class UsualDays: Sendable, Equatable {
-        struct Key: Hashable {
-            let schoolClass: UUID
-            /// The places of the lines that hold, among those of the class.
-            let lines: [Int]
-            /// Other bells may put the same lines in another order.
-            let bells: SchoolBells.Source
-        }
-
-        let slots: Mutex<[Key: [Slot]]> = Mutex([:])
-
-        /// It holds nothing that the timetable does not say.
-        static func == (_: UsualDays, _: UsualDays) -> Bool { true }
-    }
+    private(set) var parts: [UUID: Part]
 
     /// - Parameter only: one class, nil for all of the school.
     package static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> SchoolTimetable {
         try TimetableSnapshot.of(school: school, in: transaction).timetable(only: only)
     }
 
-    /// - Parameter parts: at least the groups of the lines and changes that are not a whole class.
+    /// - Parameters:
+    ///   - parts: at least the groups of the lines and changes that are not a whole class.
+    ///   - year: the school year before which lines and changes are kept packed; nil for none.
     init(
         school: UUID, _ calendar: SchoolCalendar, _ ringing: SchoolBells, lines: [TimetableLine], changes: [LessonChange],
-        parts: [UUID: Part], grades: [UUID: Int] = [:]
+        parts: [UUID: Part], grades: [UUID: Int] = [:], packingBefore year: Int? = nil
     ) {
-        var byClass: [UUID: [TimetableLine]] = [:]
-        for line in lines {
-            for schoolClass in parts[line.group]?.classIDs ?? [line.group] { byClass[schoolClass, default: []].append(line) }
-        }
-        var byDay: [Day: [LessonChange]] = [:]
-        for change in changes {
-            for day in Set([change.home?.day, change.held.day].compactMap(\.self)) { byDay[day, default: []].append(change) }
-        }
         let groups = Set(lines.map(\.group) + changes.map(\.group))
         self.school = school
         self.calendar = calendar
@@ -116,9 +92,58 @@ package struct SchoolTimetable: Sendable, Equatable {
         self.grades = grades
         numbers = Set(ringing.plans.values.flatMap(\.keys) + ringing.classHours.flatMap(\.bells.keys)).sorted()
         teacherIDs = Set(lines.flatMap(\.teachers) + changes.flatMap(\.now.teachers)).sorted()
-        self.lines = byClass
         self.parts = parts.filter { groups.contains($0.key) }
-        self.changes = byDay
+        years = TimetableYears(lines: lines, changes: changes, parts: self.parts, packingBefore: year)
+    }
+
+    /// Returns the timetable of one class with everybody who learns in its groups, or of one group.
+    ///
+    /// - Parameters:
+    ///   - groups: the groups of its lines and changes.
+    ///   - teachers: everybody whom those name, sorted.
+    func narrowed(to id: UUID, groups: [UUID], teachers: [UUID]) -> SchoolTimetable {
+        var narrowed: SchoolTimetable = self
+        narrowed.only = id
+        narrowed.parts = groups.reduce(into: [:]) { $0[$1] = parts[$1] }
+        narrowed.teacherIDs = teachers
+        return narrowed
+    }
+
+    /// Whether the lines and changes of a group belong to this timetable.
+    private func includes(_ group: UUID) -> Bool {
+        guard let only, only != group else { return true }
+        return parts[group]?.classIDs.contains(only) ?? false
+    }
+
+    /// The places of a class's lines among those of a year, in the order of the week.
+    private func places(of schoolClass: UUID, in year: TimetableYear) -> [Int] {
+        let places: [Int] = year.linesByClass[schoolClass] ?? []
+        return only == nil || only == schoolClass ? places : places.filter { includes(year.lines[$0].group) }
+    }
+
+    private func lines(of schoolClass: UUID, in year: TimetableYear) -> [TimetableLine] {
+        places(of: schoolClass, in: year).map { year.lines[$0] }
+    }
+
+    /// The lines of all classes; what several classes have together comes once for each.
+    private func lines(in year: TimetableYear) -> [TimetableLine] {
+        guard let only else { return year.linesByClass.values.joined().map { year.lines[$0] } }
+        return Set([only] + parts.values.flatMap(\.classIDs)).flatMap { lines(of: $0, in: year) }
+    }
+
+    /// The changes that are about a day.
+    private func changes(on day: Day, in year: TimetableYear) -> [LessonChange] {
+        (year.changesByDay[day] ?? []).compactMap { includes(year.changes[$0].group) ? year.changes[$0] : nil }
+    }
+
+    private func changes(on day: Day) -> [LessonChange] { changes(on: day, in: years.year(with: day)) }
+
+    /// The changes of each day between two days, in the order of time; nil is no limit.
+    private func changesByDay(from first: Day?, to last: Day?) -> [(day: Day, changes: [LessonChange])] {
+        years.withChanges(from: first, to: last).flatMap { year -> [(day: Day, changes: [LessonChange])] in
+            let days: [Day] = year.changesByDay.keys.filter { (first ?? $0) <= $0 && $0 <= (last ?? $0) }
+            return days.sorted().map { ($0, changes(on: $0, in: year)) }
+        }
     }
 
     /// Returns the timetable with the school days and periods at home of a draft.
@@ -129,16 +154,6 @@ package struct SchoolTimetable: Sendable, Equatable {
         followed.enteredPeriods = draft.entered
         let present: [UUID] = draft.classes.filter { !$0.hasEnded }.map(\.id)
         followed.closedDays = ClosedDays(followed.schoolDays, entered: draft.entered, classes: present)
-        return followed
-    }
-
-    /// Returns the timetable with the school days and periods at home of another one of its school.
-    func following(_ other: SchoolTimetable) -> SchoolTimetable {
-        var followed: SchoolTimetable = self
-        followed.calendar.breaks = other.calendar.breaks
-        followed.schoolDays = other.schoolDays
-        followed.enteredPeriods = other.enteredPeriods
-        followed.closedDays = other.closedDays
         return followed
     }
 
@@ -169,7 +184,8 @@ package struct SchoolTimetable: Sendable, Equatable {
     func planWithoutHomePeriods(of schoolClass: UUID, on day: Day) -> [Slot] {
         guard calendar.notBeforeHorizon(day) == day else { return [] }
         let usual = usual(of: schoolClass, on: day)
-        guard let changes = changes[day], !changes.isEmpty else { return usual }
+        let changes: [LessonChange] = changes(on: day)
+        guard !changes.isEmpty else { return usual }
         let byLesson = Dictionary(changes.map { ($0.lesson, $0) }, uniquingKeysWith: { first, _ in first })
         var slots = usual.flatMap { slot -> [Slot] in
             guard let change = byLesson[slot.key(in: schoolClass, on: day).lessonID] else { return [slot] }
@@ -201,19 +217,17 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// What ``slots(of:on:)`` says of each of some days that has lessons. A year has few different days, and each is
     /// put together once.
     func alikeDays(of schoolClass: UUID, within days: ClosedRange<Day>) -> [AlikeDays] {
-        let own: [TimetableLine] = lines[schoolClass] ?? []
         var found: [AlikeDays] = []
         // The places in `found`, by the lines and the bells that hold.
-        var places: [UsualDays.Key: Int] = [:]
+        var places: [TimetableYear.UsualDay: Int] = [:]
         let isClub: Bool = clubs.group(schoolClass) != nil
         for day in days where calendar.notBeforeHorizon(day) == day {
-            let isChanged: Bool = changes[day]?.contains { classes(of: $0.group).contains(schoolClass) } ?? false
+            let year: TimetableYear = years.year(with: day)
+            let isChanged: Bool = changes(on: day, in: year).contains { classes(of: $0.group).contains(schoolClass) }
             if isClub || isChanged || closedDays.closure(of: schoolClass, on: day) != nil || ringing.variant(on: day) != nil {
                 found.append(AlikeDays(slots: slots(of: schoolClass, on: day), days: [day]))
             } else if let weekday = calendar.weekday(followedOn: day) {
-                let holding: UsualDays.Key = UsualDays.Key(
-                    schoolClass: schoolClass, lines: holding(among: own, on: day, following: weekday),
-                    bells: ringing.source(of: schoolClass, on: day, following: weekday))
+                let holding: TimetableYear.UsualDay = usualDay(of: schoolClass, on: day, following: weekday, in: year)
                 if let place = places[holding] {
                     found[place].days.append(day)
                 } else {
@@ -225,32 +239,32 @@ package struct SchoolTimetable: Sendable, Equatable {
         return found.filter { !$0.slots.isEmpty }
     }
 
-    /// The places of the lines that hold on a day which has the lessons of `weekday`.
-    private func holding(among own: [TimetableLine], on day: Day, following weekday: Int) -> [Int] {
+    /// The lines and bells that hold on a day which has the lessons of `weekday`.
+    private func usualDay(of schoolClass: UUID, on day: Day, following weekday: Int, in year: TimetableYear) -> TimetableYear.UsualDay {
         let week: Int = calendar.cycleWeek(of: day)
-        return own.indices.filter {
-            own[$0].weekday == weekday && own[$0].holds(on: day) && own[$0].weeks.holds(inWeek: week)
+        let holding: [Int] = places(of: schoolClass, in: year).filter {
+            year.lines[$0].weekday == weekday && year.lines[$0].holds(on: day) && year.lines[$0].weeks.holds(inWeek: week)
         }
+        return TimetableYear.UsualDay(
+            year: year.number, schoolClass: schoolClass, lines: holding,
+            bells: ringing.source(of: schoolClass, on: day, following: weekday))
     }
 
     /// What the timetable alone says.
     private func usual(of schoolClass: UUID, on day: Day) -> [Slot] {
         if let club = clubs.group(schoolClass) { return usualSlots(of: club, on: day) }
         guard let weekday = calendar.weekday(followedOn: day) else { return [] }
-        let own: [TimetableLine] = lines[schoolClass] ?? []
-        let holding: [Int] = holding(among: own, on: day, following: weekday)
-        guard !holding.isEmpty else { return [] }
-        // The bells of a short day may order the lessons otherwise.
-        let key: UsualDays.Key? =
-            ringing.variant(on: day) == nil
-            ? .init(schoolClass: schoolClass, lines: holding, bells: ringing.source(of: schoolClass, on: day, following: weekday)) : nil
-        if let key, let known = usualDays.slots.withLock({ $0[key] }) { return known }
-        let unsorted: [Slot] = holding.map { own[$0] }.map {
-            Slot(number: $0.number, subject: $0.subject, rooms: $0.rooms, teachers: $0.teachers, part: parts[$0.group])
+        let year: TimetableYear = years.year(with: day)
+        let usual: TimetableYear.UsualDay = usualDay(of: schoolClass, on: day, following: weekday, in: year)
+        guard !usual.lines.isEmpty else { return [] }
+        func make() -> [Slot] {
+            let unsorted: [Slot] = usual.lines.map { year.lines[$0] }.map {
+                Slot(number: $0.number, subject: $0.subject, rooms: $0.rooms, teachers: $0.teachers, part: parts[$0.group])
+            }
+            return sorted(unsorted, of: schoolClass, on: day)
         }
-        let slots: [Slot] = sorted(unsorted, of: schoolClass, on: day)
-        if let key { usualDays.slots.withLock { $0[key] = slots } }
-        return slots
+        // The bells of a short day may order the lessons otherwise.
+        return ringing.variant(on: day) == nil ? year.slots(of: usual, make: make) : make()
     }
 
     /// In the order in which they begin (LS-11); by their numbers where a bell is missing.
@@ -276,21 +290,24 @@ package struct SchoolTimetable: Sendable, Equatable {
     func shortDay(_ day: Day) -> String? { ringing.variant(on: day)?.name }
 
     /// Whether anybody has said when a class has lessons.
-    func hasLessons(_ schoolClass: UUID) -> Bool { lines[schoolClass]?.isEmpty == false }
+    func hasLessons(_ schoolClass: UUID) -> Bool {
+        !places(of: schoolClass, in: years.current).isEmpty || !places(of: schoolClass, in: years.lines(since: nil)).isEmpty
+    }
 
     /// Whether a class, or for nil any class, has a timetable that holds on a day, whichever weekdays it fills.
     func hasWeek(_ schoolClass: UUID?, on day: Day) -> Bool {
-        (schoolClass.map { [lines[$0] ?? []] } ?? Array(lines.values)).joined().contains { $0.holds(on: day) }
+        let year: TimetableYear = years.year(with: day)
+        return (schoolClass.map { lines(of: $0, in: year) } ?? lines(in: year)).contains { $0.holds(on: day) }
     }
 
     /// The lessons about which something is otherwise on a day.
-    func changed(on day: Day) -> Set<UUID> { Set((changes[day] ?? []).map(\.lesson)) }
+    func changed(on day: Day) -> Set<UUID> { Set(changes(on: day).map(\.lesson)) }
 
     /// The days on which single changes have cancelled or moved away all of a class's lessons, by class and in the order of time.
     var daysWithAllLessonsCancelled: [UUID: [Day]] {
         var found: [UUID: [Day]] = [:]
-        for day in changes.keys.sorted() {
-            let gone: [LessonChange] = (changes[day] ?? []).filter { $0.isCancelled || $0.held.day != day }
+        for (day, changes) in changesByDay(from: nil, to: nil) {
+            let gone: [LessonChange] = changes.filter { $0.isCancelled || $0.held.day != day }
             for schoolClass in Set(gone.flatMap { classes(of: $0.group) }) {
                 let slots: [Slot] = planWithoutHomePeriods(of: schoolClass, on: day)
                 if !slots.isEmpty, !slots.contains(where: \.isHeld) { found[schoolClass, default: []].append(day) }
@@ -301,16 +318,17 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// The changes whose lessons are held, or would have been, within some days.
     func changes(heldWithin days: ClosedRange<Day>) -> [LessonChange] {
-        changes.keys.filter(days.contains).sorted().flatMap { day in (changes[day] ?? []).filter { $0.held.day == day } }
+        changesByDay(from: days.lowerBound, to: days.upperBound).flatMap { day, changes in changes.filter { $0.held.day == day } }
     }
 
     /// Who has lessons of his own only on single days, or those of others.
-    func substitutes(from: Day, to: Day) -> Set<UUID> { Set((from...to).flatMap { changes[$0] ?? [] }.flatMap(\.now.teachers)) }
+    func substitutes(from: Day, to: Day) -> Set<UUID> { Set((from...to).flatMap { changes(on: $0) }.flatMap(\.now.teachers)) }
 
     /// To whom and in what the timetable or a single day's change gives a teacher lessons within some days, with repeats.
     func lessons(of teacher: UUID, from: Day, to: Day) -> [(group: UUID, subject: String)] {
-        let usual = lines.values.joined().filter { $0.teachers.contains(teacher) && ($0.from ?? to) <= to && from <= ($0.until ?? from) }
-        let taken = changes.filter { from <= $0.key && $0.key <= to }.values.joined().filter { $0.now.teachers.contains(teacher) }
+        let known: [TimetableLine] = lines(in: years.lines(since: from))
+        let usual = known.filter { $0.teachers.contains(teacher) && ($0.from ?? to) <= to && from <= ($0.until ?? from) }
+        let taken = changesByDay(from: from, to: to).flatMap(\.changes).filter { $0.now.teachers.contains(teacher) }
         return usual.map { ($0.group, $0.subject) } + taken.map { ($0.group, $0.now.subject) }
     }
 
@@ -344,7 +362,7 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// The lines that hold at any time of the school year of a day.
     func lines(inYearWith day: Day) -> [TimetableLine] {
         let begin = calendar.firstDay(ofYearWith: day)
-        return lines.values.joined().filter { $0.until.map { $0 >= begin } ?? true }
+        return lines(in: years.lines(since: begin)).filter { $0.until.map { $0 >= begin } ?? true }
     }
 
     // MARK: - Looking around
@@ -394,27 +412,35 @@ package struct SchoolTimetable: Sendable, Equatable {
     package func subjects(of schoolClass: UUID, part: UUID? = nil, inYearWith day: Day) -> [String] {
         if let club = clubs.group(schoolClass) { return [club.subject] }
         let year = calendar.studyYear(with: day)
-        let own = (lines[schoolClass] ?? []).filter { $0.group == part ?? schoolClass && $0.holds(within: year) }
+        let known: [TimetableLine] = lines(of: schoolClass, in: years.lines(since: year.lowerBound))
+        let own = known.filter { $0.group == part ?? schoolClass && $0.holds(within: year) }
         return Set(own.map(\.subject)).sorted()
     }
 
     /// The groups of a class that have lessons of their own in the school year of a day.
     package func parts(of schoolClass: UUID, inYearWith day: Day) -> [Part] {
         let year = calendar.studyYear(with: day)
-        let groups = Set((lines[schoolClass] ?? []).filter { $0.holds(within: year) }.map(\.group))
+        let groups = Set(lines(of: schoolClass, in: years.lines(since: year.lowerBound)).filter { $0.holds(within: year) }.map(\.group))
         return groups.compactMap { parts[$0] }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }
     }
 
     /// The groups into which a class is divided for a subject.
     func parts(of schoolClass: UUID, learning subject: String, on day: Day) -> [Part] {
         // Comparing Russian names is slow, and most lines are of the whole class.
-        let divided = (lines[schoolClass] ?? []).filter { $0.group != schoolClass && $0.holds(on: day) && $0.subject == subject }
-        return Set(divided.map(\.group)).compactMap { parts[$0] }
+        let year: TimetableYear = years.year(with: day)
+        let divided = places(of: schoolClass, in: year).filter {
+            year.lines[$0].group != schoolClass && year.lines[$0].holds(on: day) && year.lines[$0].subject == subject
+        }
+        return Set(divided.map { year.lines[$0].group }).compactMap { parts[$0] }
     }
 
     /// Who teaches a subject to a class now; whoever did last, where nobody does.
     func teachers(of subject: String, to schoolClass: UUID) -> [UUID] {
-        let known = (lines[schoolClass] ?? []).filter { $0.subject == subject && !$0.teachers.isEmpty }
+        func taught(in year: TimetableYear) -> [TimetableLine] {
+            lines(of: schoolClass, in: year).filter { $0.subject == subject && !$0.teachers.isEmpty }
+        }
+        var known: [TimetableLine] = taught(in: years.current)
+        if !known.contains(where: { $0.until == nil }) { known = taught(in: years.lines(since: nil)) }
         return known.max { ($0.until == nil ? 1 : 0, $0.from?.iso ?? "") < ($1.until == nil ? 1 : 0, $1.from?.iso ?? "") }?.teachers ?? []
     }
 }

@@ -10,39 +10,77 @@ import Postgres
 /// source. So a snapshot is never stale, a transaction sees its own changes, and copies of the service agree. It holds
 /// no names, and of pupils only the identifiers in their periods at home and curricula.
 ///
+/// Only the current school year is held ready for use; ``TimetableYears`` keeps the earlier ones packed.
+///
 /// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {
+    /// What the lines and changes of a class with its groups, or of one group, have named in any year.
+    private struct Named {
+        let groups: [UUID]
+        let teachers: [UUID]
+    }
+
     /// Tells this snapshot from all others, for caches of what is computed from it.
     let version: UUID = UUID.v7()
-    /// All timetable lines of the school, ended ones included, sorted by weekday and number.
-    ///
-    /// Those that a scheduled change of year will end have that end already, though it is not stored yet.
-    let lines: [TimetableLine]
-    /// The same lines with the ends that are stored.
-    let storedLines: [TimetableLine]
     /// The classes and groups in which any line names a teacher.
     let groupsByTeacher: [UUID: Set<UUID>]
     let subjects: SubjectSettings
     let clubs: ClubTimetable
     let days: SchoolDaysDraft
     private let whole: SchoolTimetable
-    /// The timetable of each class or group, with the lessons of its subgroups, by its ID.
+    private let named: [UUID: Named]
+    /// The timetable of each present class, with the lessons of its subgroups. Other timetables are made when they are asked for.
     private let narrowed: [UUID: SchoolTimetable]
-    /// The timetable that is returned for a class without lessons.
-    private let empty: SchoolTimetable
+    /// The stored ends of the lines that a scheduled change of year will end.
+    private let storedEnds: [UUID: Day?]
 
     var calendar: SchoolCalendar { whole.calendar }
     var bells: SchoolBells { whole.ringing }
 
-    /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.
-    func timetable(only: UUID? = nil) -> SchoolTimetable { only.map { narrowed[$0] ?? empty } ?? whole }
+    /// All timetable lines of the school, sorted by weekday and number. This unpacks the ended ones, which ``lines(since:)`` seldom does.
+    ///
+    /// Those that a scheduled change of year will end have that end already, though it is not stored yet.
+    var lines: [TimetableLine] { whole.years.lines(since: nil).lines }
 
-    /// Reads a snapshot from the database, bypassing the cache.
-    static func read(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
-        try TimetableSnapshot(school: school, in: transaction)
+    /// The same lines with the ends that are stored.
+    var storedLines: [TimetableLine] {
+        lines.map { line in
+            var stored: TimetableLine = line
+            if let end = storedEnds[line.id] { stored.until = end }
+            return stored
+        }
     }
 
-    private init(school: UUID, in transaction: borrowing Transaction) throws {
+    /// An estimate of the memory that it takes.
+    var bytes: Int {
+        let classes: Int = narrowed.heapBytes { $0.parts.heapBytes + $0.teacherIDs.heapBytes }
+        let groups: Int = named.heapBytes { $0.groups.heapBytes + $0.teachers.heapBytes }
+        let parts: Int = whole.parts.heapBytes { $0.title.heapBytes + $0.classIDs.heapBytes }
+        let teachers: Int = groupsByTeacher.heapBytes { 96 + 24 * $0.capacity }
+        let indexes: Int = classes + groups + parts + teachers + storedEnds.heapBytes
+        // The bells, terms and subjects take a few kilobytes each.
+        return whole.years.bytes + clubs.bytes + days.bytes + indexes + 32_768
+    }
+
+    /// Returns those of ``lines`` that have not ended before a day.
+    func lines(since day: Day) -> [TimetableLine] { whole.years.lines(since: day).lines.filter { day <= $0.until ?? day } }
+
+    /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.
+    func timetable(only: UUID? = nil) -> SchoolTimetable {
+        guard let only else { return whole }
+        return narrowed[only] ?? Self.narrow(whole, to: only, named[only])
+    }
+
+    /// Reads a snapshot from the database, bypassing the cache.
+    ///
+    /// - Parameter today: decides which years are packed, and changes no answer.
+    static func read(
+        school: UUID, today: Day = SchoolZone.moscow.day(of: Date()), in transaction: borrowing Transaction
+    ) throws -> TimetableSnapshot {
+        try TimetableSnapshot(school: school, year: TimetableYear.number(of: today), in: transaction)
+    }
+
+    private init(school: UUID, year: Int, in transaction: borrowing Transaction) throws {
         let bells = try SchoolBells.read(school: school, in: transaction)
         let calendar = try SchoolCalendar.read(school: school, in: transaction)
         let stored = try TimetableLine.read(school: school, in: transaction)
@@ -53,33 +91,42 @@ final class TimetableSnapshot: Sendable {
         let bare: SchoolTimetable = SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts)
         let days: SchoolDaysDraft = try SchoolDaysDraft(bare, lines: lines, in: transaction)
         let whole: SchoolTimetable = SchoolTimetable(
-            school: school, calendar, bells, lines: lines, changes: changes, parts: parts, grades: days.grades
+            school: school, calendar, bells, lines: lines, changes: changes, parts: parts, grades: days.grades, packingBefore: year
         ).following(days)
-        func timetable(_ lines: [TimetableLine], _ changes: [LessonChange]) -> SchoolTimetable {
-            SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts, grades: days.grades)
-                .following(whole)
-        }
-        func concerned(by group: UUID) -> Set<UUID> { Set([group] + (parts[group]?.classIDs ?? [])) }
-        var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]
-        for line in lines { for id in concerned(by: line.group) { own[id, default: ([], [])].lines.append(line) } }
-        for change in changes { for id in concerned(by: change.group) { own[id, default: ([], [])].changes.append(change) } }
         let taught: Set<String> = Set(stored.map(\.subject) + changes.map(\.now.subject) + whole.curricula.all.map(\.subject))
         subjects = try SubjectSettings.read(school: school, taught: taught, in: transaction)
-        self.lines = lines
         self.days = days
-        storedLines = stored
+        storedEnds = Dictionary(zip(stored, lines).filter { $0.until != $1.until }.map { old, _ in (old.id, old.until) }) { $1 }
         groupsByTeacher = lines.reduce(into: [:]) { groups, line in
             for teacher in line.teachers { groups[teacher, default: []].insert(line.group) }
         }
         let clubs: ClubTimetable = try ClubTimetable.read(
             school: school, calendar, whole.closedDays, whole.schoolDays, changes: changes, in: transaction)
-        let empty: SchoolTimetable = timetable([], []).including(clubs, naming: [])
-        var narrowed: [UUID: SchoolTimetable] = own.mapValues { timetable($0.lines, $0.changes).including(clubs, naming: []) }
-        for club in clubs.groups { narrowed[club.id] = (narrowed[club.id] ?? empty).including(clubs, naming: [club]) }
+        let withClubs: SchoolTimetable = whole.including(clubs, naming: clubs.groups)
+        let named: [UUID: Named] = Self.named(by: lines, changes, parts)
         self.clubs = clubs
-        self.whole = whole.including(clubs, naming: clubs.groups)
+        self.whole = withClubs
+        self.named = named
+        var narrowed: [UUID: SchoolTimetable] = [:]
+        for one in days.classes where !one.hasEnded { narrowed[one.id] = Self.narrow(withClubs, to: one.id, named[one.id]) }
         self.narrowed = narrowed
-        self.empty = empty
+    }
+
+    private static func narrow(_ whole: SchoolTimetable, to id: UUID, _ named: Named?) -> SchoolTimetable {
+        let narrowed: SchoolTimetable = whole.narrowed(to: id, groups: named?.groups ?? [], teachers: named?.teachers ?? [])
+        return whole.clubs.group(id).map { narrowed.including(whole.clubs, naming: [$0]) } ?? narrowed
+    }
+
+    private static func named(by lines: [TimetableLine], _ changes: [LessonChange], _ parts: [UUID: SchoolTimetable.Part]) -> [UUID: Named]
+    {
+        var teachers: [UUID: Set<UUID>] = [:]
+        for line in lines { teachers[line.group, default: []].formUnion(line.teachers) }
+        for change in changes { teachers[change.group, default: []].formUnion(change.now.teachers) }
+        var groups: [UUID: Set<UUID>] = [:]
+        for group in teachers.keys {
+            for id in [group] + (parts[group]?.classIDs ?? []) { groups[id, default: []].insert(group) }
+        }
+        return groups.mapValues { own in Named(groups: Array(own), teachers: Set(own.flatMap { teachers[$0] ?? [] }).sorted()) }
     }
 
     private static func ending(
@@ -121,8 +168,8 @@ extension TimetableSnapshot {
         var today: Day?
     }
 
-    /// A school of a thousand pupils takes two or three megabytes.
-    private static let cache: BoundedCache<UUID, (stamp: Stamp, snapshot: TimetableSnapshot)> = BoundedCache(capacity: 200)
+    /// A school of a thousand pupils takes one or two megabytes, so a hundred schools fit.
+    private static let cache: BoundedCache<UUID, (stamp: Stamp, snapshot: TimetableSnapshot)> = BoundedCache(megabytes: 200)
 
     /// Returns a school's snapshot. While the cached one is current, this costs one SQL statement.
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
@@ -144,6 +191,11 @@ extension TimetableSnapshot {
         return "select school_id, id, current_date from timetable_stamp where \(condition) order by id"
     }
 
+    /// Returns the identifiers that change with any source of a school's snapshot.
+    static func stampIDs(of school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        try transaction.rows("select id from timetable_stamp where school_id = \(school) order by id", as: UUID.self)
+    }
+
     private static func stamps(of schools: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Stamp] {
         let rows = try transaction.rows(stampQuery(of: schools), as: UUID.self, UUID.self, Day.self)
         var stamps: [UUID: Stamp] = [:]
@@ -155,9 +207,8 @@ extension TimetableSnapshot {
         if let known = cache[school], known.stamp == stamp { return known.snapshot }
         let snapshot = try read(school: school, in: transaction)
         // A transaction that writes may have seen half of a change that was committed between its statements.
-        let after = try transaction.rows("select id from timetable_stamp where school_id = \(school) order by id", as: UUID.self)
-        guard after == stamp.ids else { return snapshot }
-        cache.store((stamp, snapshot), for: school)
+        guard try stampIDs(of: school, in: transaction) == stamp.ids else { return snapshot }
+        cache.store((stamp, snapshot), for: school, bytes: snapshot.bytes)
         return snapshot
     }
 }

@@ -62,10 +62,11 @@ struct CountStandings {
     /// - Returns: the number of pupils whose sums were stored.
     func run(at now: Date, in transaction: borrowing Transaction) throws -> Int {
         let today = school.zone.day(of: now)
-        let calendar = try SchoolCalendar.of(school: school.id, in: transaction)
+        let calendar = try SchoolCalendar.read(school: school.id, in: transaction)
         var found: [(person: UUID, grade: Int, sum: Standing.Sum)] = []
         for (grade, classes) in Dictionary(grouping: try Directory.classes(ofSchool: school.id, in: transaction), by: \.name.grade) {
             let from = calendar.terms(of: grade).last { $0.starts <= today }?.starts ?? today.monday
+            guard try hasLessons(classes.map(\.id), from: from, to: today, in: transaction) else { continue }
             let standings = try Standing.of(classes.map(\.id), from: from, to: today, givenBefore: now, in: transaction)
             for (person, standing) in standings where standing.all.weights > 0 { found.append((person, grade, standing.all)) }
         }
@@ -81,6 +82,17 @@ struct CountStandings {
                 weights = excluded.weights, counted_at = excluded.counted_at
             """)
         return found.count
+    }
+
+    /// Whether these classes or any group of the school have recorded a lesson within some days. Counting marks loads the timetable.
+    private func hasLessons(_ classes: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> Bool {
+        let found: Bool? = try transaction.first(
+            """
+            select exists (
+                select from unnest(\(classes)::uuid[] || array(select id from study_group where school_id = \(school.id))) as asked (id)
+                cross join lateral (select from lesson where class_id = asked.id and day between \(from) and \(to) limit 1) recorded)
+            """, as: Bool.self)
+        return found ?? false
     }
 }
 

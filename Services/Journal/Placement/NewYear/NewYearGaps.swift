@@ -35,7 +35,7 @@ struct NewYearGaps: Sendable {
         guard let (ending, day, isAhead, taken) = found, ending == year ?? ending else { return nil }
         let first: Day = max(day, snapshot.calendar.firstDay(ofYearWith: day))
         let timetable: SchoolTimetable = snapshot.timetable()
-        let lines: [TimetableLine] = snapshot.lines.filter { first <= $0.until ?? first }
+        let lines: [TimetableLine] = snapshot.lines(since: first)
         let pupils: [UUID: [UUID]] = try Self.pupils(at: school, isAhead: isAhead, in: tx)
         var weeks: [UUID: [TimetableLine]] = [:]
         for line in lines {

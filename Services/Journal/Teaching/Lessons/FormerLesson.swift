@@ -16,7 +16,7 @@ enum FormerLesson {
             let timetable: SchoolTimetable = snapshot.timetable().ofGradebooks.seen { false }
             let begin: Day = timetable.calendar.firstDay(ofYearBegunBy: visit.today)
             if let meeting = meeting(lesson, of: teacher, since: begin, timetable, today: visit.today) { return meeting }
-            for line in snapshot.lines where line.teachers.contains(teacher) {
+            for line in snapshot.lines(since: begin) where line.teachers.contains(teacher) {
                 let first: Day = max(begin, line.from ?? begin)
                 guard let last = line.until, first <= last, last < visit.today,
                     let home = timetable.classes(of: line.group).first

@@ -184,6 +184,12 @@ package struct ClubTimetable: Sendable, Equatable {
         return Dictionary(grouping: clubs + courses + programmes, by: \.group).mapValues { $0.map(\.hours) }
     }
 
+    /// An estimate of the memory that it takes, without the calendars. A change, a week's hours and a day's numbers point to small lists.
+    var bytes: Int {
+        let own: Int = groups.heapBytes { $0.title.heapBytes + $0.teachers.heapBytes + $0.keptNumbers.heapBytes { _ in 160 } }
+        return own + places.heapBytes + changes.heapBytes { $0.heapBytes { _ in 320 } } + hours.heapBytes { $0.heapBytes { _ in 96 } }
+    }
+
     package func group(_ id: UUID) -> Group? { places[id].map { groups[$0] } }
 
     /// The meetings that are held on a day, in the order in which they begin.

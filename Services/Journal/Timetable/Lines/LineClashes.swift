@@ -29,7 +29,7 @@ package struct LineClashes: Sendable {
         first = day
         roomCapacities = try RoomCapacities.of(school: timetable.school, in: transaction)
         individualHours = GroupHour.all(for: .individual, timetable, from: day)
-        lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
+        lines = try TimetableSnapshot.of(school: timetable.school, in: transaction).lines(since: day)
         let learners = try transaction.records(
             """
             select group_id, person_id from study_group_member m join study_group g on g.id = m.group_id

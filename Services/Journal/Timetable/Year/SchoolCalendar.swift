@@ -186,7 +186,7 @@ package struct SchoolCalendar: Sendable, Equatable {
         try TimetableSnapshot.of(school: school, in: transaction).calendar
     }
 
-    /// Reads a school's calendar from the database, bypassing the cache. Only `TimetableSnapshot` should call it.
+    /// Reads a school's calendar from the database, without its ``breaks``. This is for the cache, and for jobs that need no lessons.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
         let terms = try transaction.records(
             "select name, starts_on, ends_on, grades, current_date as today from term where school_id = \(school) order by starts_on, grades"

@@ -51,6 +51,13 @@ struct SchoolDaysDraft: Sendable {
         cancelledDays = timetable.daysWithAllLessonsCancelled
     }
 
+    /// An estimate of the memory that it takes, with the ``SchoolDays`` that a timetable makes of it.
+    var bytes: Int {
+        let records: Int = classes.count + entered.count + ownSubjects.count + termHolidays.count
+        let days: Int = weekendDays.heapBytes(with: \.heapBytes) + cancelledDays.heapBytes(with: \.heapBytes)
+        return 512 * records + 2 * days + calendar.unusual.heapBytes
+    }
+
     /// All periods at home that concern somebody.
     var homePeriods: [HomePeriod] { entered.map(published).filter { $0.pupilID != nil || !$0.classIDs.isEmpty } + termHolidays }
 

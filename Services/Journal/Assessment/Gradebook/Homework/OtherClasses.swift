@@ -93,9 +93,8 @@ struct OtherClasses: Sendable {
         }
         let timetable: SchoolTimetable = learners.snapshot.timetable().ofGradebooks
         let year: Range<Day> = timetable.calendar.studyYear(with: key.day)
-        let lines: [TimetableLine] = learners.snapshot.lines.filter {
+        let lines: [TimetableLine] = learners.snapshot.lines(since: key.day).filter {
             $0.teachers.contains(visit.viewer.personID) && $0.group != learners.id && $0.subject == subject
-                && key.day <= $0.until ?? key.day
         }
         let own: [UUID] = timetable.classes(of: learners.id)
         let isWhole: Bool = timetable.part(learners.id)?.isWhole ?? true

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -31,7 +32,7 @@ enum ClosedYears {
     /// - Returns: how many years were closed.
     @discardableResult
     static func close(through last: Int, school: UUID, change: UUID?, at now: Date, in tx: borrowing Transaction) throws -> Int {
-        let calendar = try SchoolCalendar.of(school: school, in: tx)
+        let calendar = try SchoolCalendar.read(school: school, in: tx)
         let today = try Directory.zone(of: school, in: tx).day(of: now)
         let withTerms = Dictionary(grouping: calendar.terms) { StudyPeriods.year(of: $0.starts) }
             .filter { $0.key <= last && $0.value.allSatisfy { $0.ends < today } }.keys
@@ -72,7 +73,8 @@ enum ClosedYears {
         guard let end = Day(year: min(last + 1, today.month >= 9 ? today.year : today.year - 1), month: 8, day: 31),
             try Directory.classes(ofSchool: school, in: tx).isEmpty
         else { return [] }
-        let groups: [UUID] = try ClubTimetable.of(school: school, in: tx).groups.map(\.id)
+        let groups: [UUID] = try tx.rows(
+            "select id from study_group where school_id = \(school) and kind = any(\(ClubLessons.kinds.map(\.rawValue)))", as: UUID.self)
         return try tx.rows(
             "select distinct extract(year from day - interval '8 months')::integer from lesson where class_id = any(\(groups)) and day <= \(end)",
             as: Int.self)

@@ -101,6 +101,7 @@ package struct DiscrepancyRound: ScheduledJob {
             }
             // Nobody waits for a child that has no lessons, or at night.
             let classes = try await database.read { tx -> [ClassRecord] in
+                guard try Self.mayHaveBegun(at: school.id, on: day, by: school.zone.timeOfDay(of: now), in: tx) else { return [] }
                 let timetable = try SchoolTimetable.of(school: school.id, in: tx)
                 let variants: [[Int: SchoolTimetable.Bell]] = timetable.ringing.variant(on: day).map { Array($0.bells.values) } ?? []
                 let own: [[Int: SchoolTimetable.Bell]] = timetable.ringing.classHours.map(\.bells)
@@ -118,5 +119,24 @@ package struct DiscrepancyRound: ScheduledJob {
             let watch = WatchDiscrepancies(classes: classes, zone: school.zone)
             return try await database.transaction { [outbox] in try watch.run(at: now, in: $0, outbox: outbox) }
         }
+    }
+
+    /// Whether a day may have lessons and any of the school's bells has rung, as far as that shows without its timetable.
+    private static func mayHaveBegun(at school: UUID, on day: Day, by time: TimeOfDay, in tx: borrowing Transaction) throws -> Bool {
+        let found: Bool? = try tx.first(
+            """
+            select (
+                coalesce(
+                    (select works_as is not null from unusual_day where school_id = \(school) and day = \(day)),
+                    exists (select from term where school_id = \(school) and \(day) between starts_on and ends_on))
+                or exists (select from lesson_change where school_id = \(school) and held_on = \(day))
+            ) and \(time) >= any(
+                select starts_at from bell where school_id = \(school)
+                union all select starts_at from special_bell where school_id = \(school)
+                union all select starts_at from variant_bell
+                    where variant_id = (select variant_id from short_day where school_id = \(school) and day = \(day))
+                union all select (own ->> 'startsAt')::time from class_hours, jsonb_array_elements(bells) own where school_id = \(school))
+            """, as: Bool.self)
+        return found ?? false
     }
 }
