@@ -39,7 +39,7 @@ enum JournalStates {
                     moves: row["moves", as: JSON<[LessonMove]>?.self]?.value, ended: false)
             }
         },
-        .of(MarkChanged.self, revision: 2) { page, tx in
+        .of(MarkChanged.self, revision: 2, unarchived: unarchived(MarkChanged.self) { ($0.classID, $0.day) }) { page, tx in
             try tx.records(
                 """
                 select mark.id, mark.version, person_id, class_id, mark.lesson_id, day, number, subject, value,
@@ -60,10 +60,10 @@ enum JournalStates {
                 ).changed(mark)
             }
         },
-        .of(LessonRecorded.self, revision: 3) { page, tx in
+        .of(LessonRecorded.self, revision: 3, unarchived: unarchived(LessonRecorded.self) { ($0.classID, $0.day) }) { page, tx in
             try LessonRecorded.all(where: page.rows(by: "id"), in: tx)
         },
-        .of(HomeworkChanged.self) { page, tx in
+        .of(HomeworkChanged.self, unarchived: unarchived(HomeworkChanged.self) { ($0.classID, $0.due) }) { page, tx in
             try ExtraHomework.told(page.rows(by: "id"), in: tx)
         },
         .of(AttendanceChanged.self) { page, tx in
@@ -146,6 +146,23 @@ enum JournalStates {
             }
         },
     ]
+
+    /// Returns a filter that leaves out the records of years that their class's school has archived. Those of courses all stay.
+    private static func unarchived<E: Event>(
+        _ type: E.Type, _ place: @escaping @Sendable (E) -> (classID: UUID, day: Day)
+    ) -> @Sendable ([E], borrowing Transaction) throws -> [E] {
+        { events, tx in
+            let classes: [UUID] = Array(Set(events.map { place($0).classID }))
+            let found: [(UUID, Int)] = try tx.rows(
+                """
+                select c.id, y.year from directory_class c join closed_year y on y.school_id = c.school_id
+                where c.id = any(\(classes)) and y.is_archived
+                """, as: UUID.self, Int.self)
+            var archived: [UUID: Set<Int>] = [:]
+            for (schoolClass, year) in found { archived[schoolClass, default: []].insert(year) }
+            return events.filter { archived[place($0).classID]?.contains(StudyPeriods.year(of: place($0).day)) != true }
+        }
+    }
 
     private static func words(_ table: String, _ page: KeysetPage) -> SQL {
         """

@@ -86,22 +86,24 @@ public enum DirectoryParts {
             })
     }
 
-    static func endUnnamedRights(_ run: UUID, _ tx: borrowing Transaction) throws {
-        try end("directory_rights", unnamedIn: run, in: tx)
+    @discardableResult
+    static func endUnnamedRights(_ run: ClosedRun, _ tx: borrowing Transaction) throws -> Int {
+        let ended: Int = try end("directory_rights", unnamedIn: run, in: tx)
         try tx.execute(
             """
             delete from directory_guardianship g using directory_rights r where r.id = g.guardian_id and r.ended
             """)
+        return ended
     }
 
-    /// Ends what its owner did not name when it named everything, but not what it said after it had begun.
-    static func end(_ table: String, unnamedIn run: UUID, in tx: borrowing Transaction) throws {
-        guard let begun = run.moment else { return }
-        try tx.execute(
+    /// Ends a batch of what its owner did not name when it named everything, but not what it said after it had begun.
+    static func end(_ table: String, unnamedIn run: ClosedRun, in tx: borrowing Transaction) throws -> Int {
+        guard let begun = run.id.moment else { return 0 }
+        return try tx.execute(
             """
-            update \(unescaped: table) set ended = true
-            where not ended and told_at < \(begun)
-                and id not in (select aggregate_id from republished where run_id = \(run))
+            update \(unescaped: table) set ended = true where id = any(array(
+                select id from \(unescaped: table) t where not ended and told_at < \(begun) and \(run.omits("t.id"))
+                limit \(ClosedRun.limit) for no key update))
             """)
     }
 }

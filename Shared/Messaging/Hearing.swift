@@ -39,7 +39,7 @@ public struct Subscription: Sendable {
     let read: @Sendable (Arrived, JSONDecoder) throws -> any Sendable
     /// Carries out what was read, each by `read`, for messages of a queue.
     let handle: @Sendable ([any Sendable], _ queue: String, borrowing Transaction, Outbox) throws -> Void
-    let endUnnamed: (@Sendable (UUID, borrowing Transaction) throws -> Void)?
+    let endUnnamed: (@Sendable (ClosedRun, borrowing Transaction) throws -> Int)?
     /// The revision at which ``CatchUp`` fetches these states; nil for what is not fetched, such as facts and commands.
     var revision: Int?
     var table: String?
@@ -89,11 +89,6 @@ public struct Subscription: Sendable {
         return kept
     }
 
-    func dropForgotten(before epoch: Int64, in transaction: borrowing Transaction) throws {
-        guard let table else { return }
-        try transaction.execute("delete from \(unescaped: table) where version < \(Envelope.packed(epoch: epoch, version: 0))")
-    }
-
     /// A message with what the hearing found out about it.
     struct Arrived: Sendable {
         let body: [UInt8]
@@ -117,10 +112,11 @@ public struct Subscription: Sendable {
     /// them names its cause: `outbox.publish(each:)`.
     ///
     /// - Parameter endUnnamed: for full states: called when their owner has said all of them again. Whatever is older than
-    ///   the run and is not among `select aggregate_id from republished where run_id = …` has ended.
+    ///   the run and that the run ``ClosedRun/omits(_:)`` has ended. It ends at most ``ClosedRun/limit`` records and returns how
+    ///   many; after a full batch it is called again.
     public static func batch<E: Event>(
         _ type: E.Type, neverSkip: Bool = false,
-        endUnnamed: (@Sendable (_ run: UUID, borrowing Transaction) throws -> Void)? = nil,
+        endUnnamed: (@Sendable (ClosedRun, borrowing Transaction) throws -> Int)? = nil,
         _ react: @escaping @Sendable ([Received<E>], borrowing Transaction, Outbox) throws -> Void
     ) -> Subscription {
         typed(type, neverSkip: neverSkip, endUnnamed: endUnnamed) { events, transaction, outbox in
@@ -130,7 +126,7 @@ public struct Subscription: Sendable {
     }
 
     private static func typed<E: Event>(
-        _ type: E.Type, neverSkip: Bool, endUnnamed: (@Sendable (UUID, borrowing Transaction) throws -> Void)?,
+        _ type: E.Type, neverSkip: Bool, endUnnamed: (@Sendable (ClosedRun, borrowing Transaction) throws -> Int)?,
         _ react: @escaping @Sendable ([Received<E>], borrowing Transaction, Outbox) throws -> Void
     ) -> Subscription {
         Subscription(
@@ -139,7 +135,8 @@ public struct Subscription: Sendable {
             handle: { read, queue, transaction, outbox in
                 let events = read.compactMap { $0 as? Received<E> }
                 try Republication.note(events, queue: queue, in: transaction)
-                try react(events, transaction, outbox)
+                let wanted = try RecentErasures.screen(events, in: transaction)
+                if !wanted.isEmpty { try react(wanted, transaction, outbox) }
             }, endUnnamed: endUnnamed, revision: E.self is any VersionedEvent.Type ? 1 : nil)
     }
 

@@ -18,6 +18,8 @@ public struct InboxSweeper: Sendable {
         let isOld: SQL = "seen_at < now() - make_interval(days => \(Int32(Self.keptDays)))"
         let count: Int = try await batches.delete(from: "inbox", where: isOld, in: database)
         try await batches.delete(from: "attempted", where: "last_at < now() - interval '7 days'", in: database)
+        try await batches.delete(from: "recent_erasure", where: isOld, in: database)
+        try await batches.delete(from: "run_closing", where: "try_after < now() - interval '7 days'", in: database)
         try await RepublishedNames.sweep(runsWhere: isOld, batches, in: database)
         return count
     }

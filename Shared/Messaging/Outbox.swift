@@ -21,8 +21,12 @@ public struct Outbox: Sendable {
     public let prefix: String
     /// Fired by every commit that published something.
     public let signal: CommitSignal
+    /// How many messages of history and replays leave in a second, after live ones. With nil they are written as live ones.
+    var backlogRate: Int?
 
-    public init(service: String, epoch: Int64 = 1, prefix: String = "") {
+    /// - Parameter historyPerSecond: the limit for history and replays; 0 sets none.
+    public init(service: String, epoch: Int64 = 1, prefix: String = "", historyPerSecond: Int = 0) {
+        backlogRate = historyPerSecond > 0 ? historyPerSecond : nil
         self.service = service
         sharedEpoch = SharedEpoch(epoch)
         self.prefix = prefix
@@ -30,9 +34,9 @@ public struct Outbox: Sendable {
     }
 
     /// The outbox of a service with the epoch that its database knows.
-    public static func open(service: String, prefix: String = "", in database: Database) async throws -> Outbox {
+    public static func open(service: String, prefix: String = "", historyPerSecond: Int = 0, in database: Database) async throws -> Outbox {
         let epochs: [Int64] = try await database.rows("select epoch from owner_epoch", as: Int64.self)
-        return Outbox(service: service, epoch: epochs.first ?? 1, prefix: prefix)
+        return Outbox(service: service, epoch: epochs.first ?? 1, prefix: prefix, historyPerSecond: historyPerSecond)
     }
 
     /// From now on this outbox and all its copies publish under a higher epoch; a lower one changes nothing.
@@ -62,11 +66,11 @@ public struct Outbox: Sendable {
     }
 
     /// Says what happened on an earlier day and is brought in only now, as when a school changes systems: everybody hears it, marked as
-    /// said again, so that it stands at its time and raises no alert and no letter.
+    /// said again, so that it stands at its time and raises no alert and no letter. Live events of other aggregates overtake it.
     public func publish<E: Event>(history events: [E], in transaction: borrowing Transaction) throws {
         // Its story is its own: a correlation would name a republication that it is no part of.
         let cause = traced(nil).map { Cause(causationID: $0.causationID, traceParent: $0.traceParent) }
-        try write(events.map { ($0, cause) }, to: nil, isRepublished: true, in: transaction)
+        try write(events.map { ($0, cause) }, to: nil, isRepublished: true, isHistory: true, in: transaction)
     }
 
     /// Says state again; marked, so that it raises no alert.
@@ -95,8 +99,13 @@ public struct Outbox: Sendable {
         return short
     }
 
+    /// The aggregate whose live events must not overtake this one.
+    ///
+    /// A passage's own aggregate is its gate, whose next swipe would take the whole imported log along. Its correction names the passage.
+    private static func backlogKey(of event: some Event) -> UUID { (event as? PassageRecorded)?.passageID ?? event.aggregate }
+
     private func write<E: Event>(
-        _ events: [(E, Cause?)], to queue: String?, key: String = E.name, isRepublished: Bool = false,
+        _ events: [(E, Cause?)], to queue: String?, key: String = E.name, isRepublished: Bool = false, isHistory: Bool = false,
         in transaction: borrowing Transaction
     ) throws {
         guard !events.isEmpty else { return }
@@ -106,11 +115,12 @@ public struct Outbox: Sendable {
         var bodies: [Bytes] = []
         var correlations: [String?] = []
         var keys: [UUID] = []
+        let isBacklog = isRepublished && backlogRate != nil
         for (event, cause) in events {
             let id = UUID.v7(at: now)
             ids.append(id)
             correlations.append(cause?.correlationID.map(Self.shortened))
-            keys.append(event.aggregate)
+            keys.append(isBacklog ? Self.backlogKey(of: event) : event.aggregate)
             bodies.append(
                 Bytes(
                     try Envelope.encode(
@@ -118,12 +128,14 @@ public struct Outbox: Sendable {
                         with: encoder)))
         }
         let exchange = queue != nil ? "school.republish" : E.self is any Command.Type ? "school.commands" : "school.events"
+        // A replayed row is never withdrawn, because its closing marker counts it.
+        let erasures: [UUID?] = events.map { isHistory && isBacklog ? RecentErasures.digest(ofPersonIn: $0.0) : nil }
         try transaction.executeLater(
             """
-            insert into outbox (event_id, exchange, routing_key, type, body, correlation_id, partition_key)
-            select id, \(prefix + exchange), \(queue ?? key), \(E.name), body, correlation, key
-            from unnest(\(ids), \(bodies), \(correlations), \(keys))
-                with ordinality as said (id, body, correlation, key, position)
+            insert into outbox (event_id, exchange, routing_key, type, body, correlation_id, partition_key, is_backlog, erased_with)
+            select id, \(prefix + exchange), \(queue ?? key), \(E.name), body, correlation, key, \(isBacklog), erasure
+            from unnest(\(ids), \(bodies), \(correlations), \(keys), \(erasures))
+                with ordinality as said (id, body, correlation, key, erasure, position)
             order by position
             """)
         transaction.afterCommit(signal)

@@ -27,7 +27,7 @@ extension Relay {
     /// How long the outbox has been stuck, for the health check; nil when it is not.
     ///
     /// This is the age of the oldest unsent row, even a postponed one and whichever instance sends, or the time for
-    /// which the outbox could not be read.
+    /// which the outbox could not be read. History and replays that only wait for their turn do not count.
     public var oldestAge: TimeInterval? {
         standing.withLock { [$0.oldest, $0.failingSince].compactMap(\.self).min() }.map { Date().timeIntervalSince($0) }
     }
@@ -92,6 +92,13 @@ extension Relay {
         }
     }
 
+    /// The condition that a row of `pg_locks` is the lock of the relay that sends this service's outbox.
+    static let isSendersLock: SQL = """
+        locktype = 'advisory' and granted and objsubid = 1
+            and database = (select oid from pg_database where datname = current_database())
+            and (classid::bigint << 32 | objid::bigint) = \(Relay.key)
+        """
+
     /// Records which session holds the sender's lock when a message has waited long: an instance that hangs or is gone.
     func findHolder(since first: Date?) async throws {
         guard let first, Date().timeIntervalSince(first) > Self.longWait else { return note(obstacle: nil) }
@@ -99,9 +106,7 @@ extension Relay {
             """
             select pid, coalesce(host(client_addr), 'this machine')
             from pg_locks join pg_stat_activity using (pid)
-            where locktype = 'advisory' and granted and objsubid = 1
-                and database = (select oid from pg_database where datname = current_database())
-                and (classid::bigint << 32 | objid::bigint) = \(Self.key)
+            where \(Self.isSendersLock)
             """, as: Int32.self, String.self)
         note(
             obstacle: found.first.map { pid, address in

@@ -10,6 +10,9 @@ import Synchronization
 /// Carries what was said from the outbox to the broker: batches in the order of their rows. Confirmed rows are deleted
 /// together, once a second or when the traffic pauses.
 ///
+/// History and replays are the backlog. It leaves in slices at a limited rate, and live rows overtake it. A live row takes along the
+/// earlier backlog of its own aggregate, so a correction never leaves before what it corrects.
+///
 /// One per service works: a session-wide advisory lock decides, and another copy takes over when its holder goes or hangs. A crash
 /// at any point leads to the same messages under the same identifiers again; every reader drops those it knows.
 ///
@@ -39,6 +42,7 @@ public final class Relay: Service {
     /// Where a copy that may not send says that something waits.
     private var channel: String { "relay_\(outbox.service)" }
     private let confirmed: ConfirmedRows
+    private let pace: BacklogPace
     private let published: Counter
     private let age: Gauge
     private let putOffRows: Gauge
@@ -53,6 +57,7 @@ public final class Relay: Service {
     ) {
         self.outbox = outbox
         confirmed = ConfirmedRows(deletedAfter: deletionDelay)
+        pace = BacklogPace(rate: outbox.backlogRate)
         var own = database.byKey("relay", poolSize: 1)
         if let version { own.sessionName = "\(own.applicationName) \(version)" }
         // What is lost of its deletions when the server dies is published once more under the same identifiers.
@@ -82,7 +87,9 @@ public final class Relay: Service {
                     failures = 0
                     note(failure: nil)
                     if turn.moved == 0, Task.isShuttingDownGracefully { break }
-                    if turn.isLast, !Task.isShuttingDownGracefully, try await waitForCommit(), !turn.isMine {
+                    if let pause = turn.pause {
+                        if pause > .zero { _ = await outbox.signal.wait(upTo: pause) }
+                    } else if turn.isLast, !Task.isShuttingDownGracefully, try await waitForCommit(), !turn.isMine {
                         // Something was said in this copy, and another one sends.
                         try await database.notify(channel)
                     }
@@ -122,6 +129,9 @@ public final class Relay: Service {
         let seq: Int64
         let eventID: UUID
         let aggregate: UUID?
+        let isBacklog: Bool
+        /// Whether it belongs to a slice of the backlog, and does not merely precede a live row.
+        let isInSlice: Bool
         let message: BrokerMessage
         /// Exchange and aggregate: within them the order of the rows holds.
         var key: String? { aggregate.map { "\(message.exchange)/\($0.text)" } }
@@ -134,6 +144,8 @@ public final class Relay: Service {
         var isLast = true
         /// Whether this copy is the one that sends.
         var isMine = true
+        /// The time until the next slice, if only backlog may be waiting.
+        var pause: Duration?
     }
 
     /// Carries one batch and deletes it at once; gives how many messages the broker took over.
@@ -145,12 +157,14 @@ public final class Relay: Service {
     }
 
     /// Publishes one batch, and deletes the confirmed rows if they are due.
-    func turn() async throws -> Turn {
+    func turn(at now: ContinuousClock.Instant = .now) async throws -> Turn {
+        // The backlog does not delay a shutdown: the next relay sends it.
+        let slice = Task.isShuttingDownGracefully ? 0 : pace.allowance(at: now)
         note(askingSince: Date())
         defer { note(askingSince: nil) }
         let rows: [Row]?
         do {
-            rows = try await due()
+            rows = try await due(slice: slice)
         } catch {
             // Another copy may work before the database answers again.
             late.withLock { $0 = nil }
@@ -158,12 +172,14 @@ public final class Relay: Service {
         }
         isMine.store(rows != nil, ordering: .relaxed)
         guard let rows else { return Turn(isMine: false) }
-        guard !rows.isEmpty else { return Turn() }
+        guard !rows.isEmpty else { return Turn(pause: slice == 0 ? pace.pause(at: .now) : nil) }
+        let sliced = rows.count(where: \.isInSlice)
+        pace.note(sent: sliced, at: now)
         let moved = try await carry(rows)
         if moved < rows.count || confirmed.areDue { try await deleteConfirmed() }
-        let isLast = rows.count < Self.batch
+        let isLast = rows.count(where: { !$0.isBacklog }) < Self.batch
         if isLast, moved == rows.count, late.withLock({ $0?.isEmpty == true }) { show(oldest: nil) }
-        return Turn(moved: moved, isLast: isLast)
+        return Turn(moved: moved, isLast: isLast, pause: isLast && sliced == slice ? pace.pause(at: .now) : nil)
     }
 
     private func carry(_ rows: [Row]) async throws -> Int {
@@ -191,7 +207,9 @@ public final class Relay: Service {
     }
 
     /// The next rows that may leave, in their order; nil when another copy holds the lock.
-    private func due() async throws -> [Row]? {
+    ///
+    /// A full batch of live rows takes no slice, because a row of the slice might follow a live row that did not fit.
+    private func due(slice: Int) async throws -> [Row]? {
         var isFresh = false
         if late.withLock({ $0?.isEmpty != true }) {
             guard try await lookUp() else { return nil }
@@ -205,23 +223,39 @@ public final class Relay: Service {
             : """
             and (try_after > '-infinity' or partition_key is null or exchange || '/' || partition_key <> all(\(late)))
             """
+        let mayLeave: SQL = "try_after <= now() and not \(confirmed.condition) \(held)"
         let found = try await database.records(
             """
-            with mine as materialized (select \(Self.lock) as held)
-            select seq, event_id, exchange, routing_key, type, body, correlation_id, created_at, partition_key
-            from mine, outbox where held and try_after <= now() and not \(confirmed.condition) \(held)
-            order by seq limit \(Self.batch)
+            with mine as materialized (select \(Self.lock) as held),
+            live as materialized (
+                select * from outbox where (select held from mine) and not is_backlog and \(mayLeave) order by seq limit \(Self.batch)),
+            slice as materialized (
+                select * from outbox
+                where (select held from mine) and (select count(*) from live) < \(Self.batch) and is_backlog and \(mayLeave)
+                order by seq limit \(slice))
+            select distinct on (seq) seq, event_id, exchange, routing_key, type, body, correlation_id, created_at, partition_key,
+                is_backlog, is_in_slice
+            from (
+                select *, false as is_in_slice from live
+                union all
+                select *, true from slice
+                union all
+                select earlier.*, false from live cross join lateral (
+                    select * from outbox where is_backlog and partition_key = live.partition_key and seq < live.seq and \(mayLeave)
+                    offset 0) earlier) leaving
+            order by seq, is_in_slice desc
             """
         ) { [service = outbox.service] row in
             try Row(
-                seq: row["seq"], eventID: row["event_id"], aggregate: row["partition_key"],
+                seq: row["seq"], eventID: row["event_id"], aggregate: row["partition_key"], isBacklog: row["is_backlog"],
+                isInSlice: row["is_in_slice"],
                 message: BrokerMessage(
                     exchange: row["exchange"], routingKey: row["routing_key"], body: row["body", as: Bytes.self].bytes,
                     messageID: row["event_id", as: UUID.self].text, type: row["type", as: String.self], contentType: Envelope.contentType,
                     correlationID: row["correlation_id", as: String?.self], appID: service, timestamp: row["created_at", as: Date.self]))
         }
-        if let first = found.first {
-            if late.isEmpty { show(oldest: first.message.timestamp) }
+        if !found.isEmpty {
+            if late.isEmpty { show(oldest: found.first { !$0.isBacklog }?.message.timestamp) }
         } else if !isFresh, try await !lookUp() {
             return nil
         }
@@ -238,7 +272,7 @@ public final class Relay: Service {
         try await deleteConfirmed()
         let found = try await database.rows(
             """
-            select \(Self.lock), (select created_at from outbox order by seq limit 1),
+            select \(Self.lock), (select created_at from outbox where not is_backlog order by seq limit 1),
                 array(select distinct exchange || '/' || partition_key from outbox
                     where try_after > '-infinity' and partition_key is not null),
                 (select count(*) from outbox where try_after > '-infinity')
@@ -347,13 +381,14 @@ public final class Relay: Service {
         try await database.transaction { try Self.putOff(rows, for: seconds, reason, in: $0) }
     }
 
+    /// A row that is put off leaves the backlog, so that its wait counts in the health check.
     private static func putOff(
         _ rows: [Int64], for seconds: Double, _ reason: String, in transaction: borrowing Transaction
     ) throws {
         guard !rows.isEmpty else { return }
         try transaction.execute(
             """
-            update outbox set try_after = clock_timestamp() + make_interval(secs => \(seconds)), failure = \(reason)
+            update outbox set try_after = clock_timestamp() + make_interval(secs => \(seconds)), failure = \(reason), is_backlog = false
             where seq = any(\(rows))
             """)
     }

@@ -12,49 +12,58 @@ public struct Republication: Sendable {
     public let name: String
     /// Grows when the state gets a field, or a field gets a new meaning.
     var revision: Int = 1
+    /// Whether a replay to all readers leaves out the states of archived years.
+    var omitsArchived: Bool = false
     /// Sends one page of states to a queue that catches up; nil for facts.
     var sendPage: SendPage?
-    let say: @Sendable (Outbox, Database, _ queue: String?, DateInterval?) async throws -> Int
+    let say: @Sendable (Outbox, Database, _ queue: String, DateInterval?) async throws -> Int
 
     typealias SendPage =
         @Sendable (borrowing Transaction, Outbox, _ queue: String?, _ run: UUID, _ after: UUID?) throws -> (count: Int, continuesAfter: UUID?)
 
     /// How many states are read and said in one transaction.
-    private static let page = 500
+    static let page = 500
 
     /// States, read in pages after an aggregate's identifier, in its order.
     public static func of<E: VersionedEvent>(
         _ type: E.Type, revision: Int = 1, _ page: @escaping @Sendable (KeysetPage, borrowing Transaction) throws -> [E]
     ) -> Republication {
+        states(type, revision: revision, page) { events, _ in events }
+    }
+
+    /// The same for states that no reader ends when a run does not name them.
+    ///
+    /// - Parameter unarchived: chooses from a page what a replay to all readers sends. A single queue that is filled gets everything.
+    public static func of<E: VersionedEvent>(
+        _ type: E.Type, revision: Int = 1, unarchived: @escaping @Sendable ([E], borrowing Transaction) throws -> [E],
+        _ page: @escaping @Sendable (KeysetPage, borrowing Transaction) throws -> [E]
+    ) -> Republication {
+        var republication = states(type, revision: revision, page, broadcast: unarchived)
+        republication.omitsArchived = true
+        return republication
+    }
+
+    private static func states<E: VersionedEvent>(
+        _ type: E.Type, revision: Int, _ page: @escaping @Sendable (KeysetPage, borrowing Transaction) throws -> [E],
+        broadcast: @escaping @Sendable ([E], borrowing Transaction) throws -> [E]
+    ) -> Republication {
         let sendPage: SendPage = { transaction, outbox, queue, run, after in
             let events = try page(KeysetPage(after: after, limit: Self.page), transaction)
-            try outbox.republish(events, to: queue, run: run, in: transaction)
             guard let last = events.last?.aggregate else { return (0, nil) }
+            let sent: [E] = try queue == nil ? broadcast(events, transaction) : events
+            try outbox.republish(sent, to: queue, run: run, in: transaction)
             // A page that leaves rows out is short without being the last.
             let isLast = try events.count < Self.page && page(KeysetPage(after: last, limit: Self.page), transaction).isEmpty
-            return (Set(events.map(\.aggregate)).count, isLast ? nil : last)
+            return (Set(sent.map(\.aggregate)).count, isLast ? nil : last)
         }
         return Republication(name: E.name, revision: revision, sendPage: sendPage) { outbox, database, queue, _ in
-            let run = UUID.v7()
-            try await database.transaction { transaction in
-                try outbox.republish([RepublicationOpened(run: run, event: E.name)], to: queue, about: E.name, run: run, in: transaction)
+            var cursor = ReplayCursor()
+            while !cursor.isClosed {
+                try await Self.keepPace(with: outbox, in: database)
+                let before = cursor
+                cursor = try await database.transaction { try Self.advance(before, of: E.name, by: sendPage, to: queue, outbox, in: $0) }
             }
-            var after: UUID?
-            var count = 0
-            while true {
-                let last = after
-                let sent = try await database.transaction { try sendPage($0, outbox, queue, run, last) }
-                count += sent.count
-                guard let end = sent.continuesAfter else { break }
-                after = end
-                if queue == nil { try await Self.makeWay(in: database) }
-            }
-            let named = count
-            try await database.transaction { transaction in
-                try outbox.republish(
-                    [RepublicationClosed(run: run, event: E.name, count: named)], to: queue, about: E.name, run: run, in: transaction)
-            }
-            return named
+            return cursor.sent
         }
     }
 
@@ -69,6 +78,7 @@ public struct Republication: Sendable {
             var after: UUID?
             var count = 0
             while true {
+                try await Self.keepPace(with: outbox, in: database)
                 let last = after
                 let events = try await database.transaction { transaction -> [E] in
                     let events = try page(period, KeysetPage(after: last, limit: Self.page), transaction)
@@ -93,25 +103,35 @@ public struct Republication: Sendable {
         return said
     }
 
-    /// Republishes every state to every queue that listens to it, under one epoch and while the service works; gives how many.
+    /// Publishes the page after the cursor, with the opening marker before the first and the closing marker after the last.
     ///
-    /// The markers travel under the routing key of their state, so nobody needs to know the readers' queues.
-    public static func broadcast(_ all: [Republication], outbox: Outbox, database: Database) async throws -> Int {
-        let fixed = outbox.fixed(atEpoch: outbox.epoch)
-        var count = 0
-        for one in all { count += try await one.say(fixed, database, nil, nil) }
-        return count
+    /// - Returns: the cursor after that page.
+    static func advance(
+        _ cursor: ReplayCursor, of name: String, by sendPage: SendPage, to queue: String?, _ outbox: Outbox,
+        in transaction: borrowing Transaction
+    ) throws -> ReplayCursor {
+        let run = cursor.run ?? UUID.v7()
+        if cursor.run == nil {
+            try outbox.republish([RepublicationOpened(run: run, event: name)], to: queue, about: name, run: run, in: transaction)
+        }
+        let page = try sendPage(transaction, outbox, queue, run, cursor.lastID)
+        let next = ReplayCursor(run: run, lastID: page.continuesAfter, sent: cursor.sent + page.count, isClosed: page.continuesAfter == nil)
+        if next.isClosed {
+            let closed = RepublicationClosed(run: run, event: name, count: next.sent)
+            try outbox.republish([closed], to: queue, about: name, run: run, in: transaction)
+        }
+        return next
     }
 
-    /// Waits half a second, and until the last page has left: the answer to a sale then stands behind one page at most.
-    private static func makeWay(in database: Database) async throws {
-        repeat {
-            try await Task.sleep(for: .milliseconds(500))
-        } while try await database.rows("select exists (select from outbox offset \(page - 1))", as: Bool.self) == [true]
+    /// Lets a command write no faster than a running relay sends the backlog. Without a relay the command writes everything at once.
+    private static func keepPace(with outbox: Outbox, in database: Database) async throws {
+        guard outbox.backlogRate != nil else { return }
+        let mustWait: SQL = """
+            select exists (select from outbox where is_backlog offset \(page - 1))
+                and exists (select from pg_locks where \(Relay.isSendersLock))
+            """
+        while try await database.rows(mustWait, as: Bool.self) == [true] { try await Task.sleep(for: .milliseconds(100)) }
     }
-
-    /// How long a closing marker waits for states that were named and have not been handled.
-    private static let longestRun: TimeInterval = 86400
 
     /// Remembers which aggregates a run has named. Each message says its run, so it does not matter whether another copy
     /// has handled the opening marker yet.
@@ -143,7 +163,7 @@ public struct Republication: Sendable {
             """)
     }
 
-    /// Everything was named: what was not has ended.
+    /// Everything was named: what was not has ended. ``CatchUp/closeRuns()`` finishes what takes more than one step.
     ///
     /// - Throws: ``NotYet`` while another copy is still handling what was named, or a name waits at a retry level;
     ///   ``Unacceptable`` when that has lasted a day.
@@ -152,21 +172,14 @@ public struct Republication: Sendable {
     ) throws {
         let closed = marker.event
         let key = "\(hearing.queue)/\(closed.event)"
-        let named = try transaction.first(
-            """
-            select count(*) from republished where run_id = \(closed.run) and queue = \(key) and aggregate_id <> run_id
-            """, as: Int.self) ?? 0
-        guard named >= closed.count else {
-            let missing = "\(closed.count - named) of \(closed.count) named states have not been handled"
-            if let begun = closed.run.moment, -begun.timeIntervalSinceNow > longestRun {
-                throw Unacceptable("\(missing) in a day; see what was parked, then republish again")
-            }
-            throw NotYet("\(missing) yet")
-        }
+        let closing = RunClosing(run: closed.run, key: key, epoch: marker.epoch, expected: closed.count, markerAt: marker.time)
         let subscription = hearing.subscriptions.first { $0.name == closed.event }
-        try subscription?.endUnnamed?(closed.run, transaction)
-        try subscription?.dropForgotten(before: marker.epoch, in: transaction)
-        try RepublishedNames.discard(run: closed.run, queue: key, in: transaction)
+        guard case .missing(let count) = try closing.advance(for: subscription, in: transaction) else { return }
+        let missing = "\(count) of \(closed.count) named states have not been handled"
+        if -marker.time.timeIntervalSinceNow > RunClosing.longestWait {
+            throw Unacceptable("\(missing) in a day; see what was parked, then republish again")
+        }
+        throw NotYet("\(missing) yet")
     }
 }
 

@@ -36,7 +36,7 @@ public struct ExportInventory: Sendable {
             .settings: "list_column",
             .working: """
             directory_* web_* migration living_text outbox inbox attempted owner_epoch republished backup_outcome
-            database_history database_heartbeat peer needed_state
+            database_history database_heartbeat peer needed_state recent_erasure replay_cursor run_closing
             """,
         ])
 }

@@ -12,7 +12,7 @@ select number::integer, digit from unnest('{0,1,2,3,6,9,a,b,c}'::text[]) with or
 
 create temporary table lasting as
 select oid from pg_class where oid::regclass::text ~ any (array[
-    '\.(directory_.*|inbox|outbox|web_.*|push_.*|database_.*|migration|living_text|needed_state)$',
+    '\.(directory_.*|inbox|outbox|web_.*|push_.*|database_.*|migration|living_text|needed_state|recent_erasure|replay_cursor|run_closing)$',
     '\.(books_check|brought_list|year_change.*)$',
     '^identity\.(?!audit$|look$|pupil_order$|order_line$|invitation$)',
     '^access\.(allow_list.*|card|former_card_status|device|spare_card|library_book|library_copy)$',

@@ -74,7 +74,7 @@ import Testing
         }
         let ending = DirectoryParts.hearing(queue: "test.directory").subscriptions.first { $0.name == RightsChanged.name }
         #expect(ending?.neverSkip == true)
-        try await database.transaction { tx in try DirectoryParts.endUnnamedRights(run, tx) }
+        try await database.transaction { tx in _ = try DirectoryParts.endUnnamedRights(ClosedRun(id: run, key: "q"), tx) }
         let guardians = try await database.read { tx in try Directory.guardians(of: child, on: World.today, in: tx) }
         #expect(Set(guardians) == [named, late])
     }

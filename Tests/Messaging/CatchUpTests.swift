@@ -79,8 +79,9 @@ private struct Pair {
         for side in [self.owner, self.consumer] { try await side.advance(hasJustStarted: true) }
     }
 
-    private static func endUnnamed(_ run: UUID, _ tx: borrowing Transaction) throws {
-        try tx.execute("delete from pupil where told_at < \(run.moment) and id not in (select aggregate_id from republished)")
+    private static func endUnnamed(_ run: ClosedRun, _ tx: borrowing Transaction) throws -> Int {
+        let isLost: SQL = "told_at < \(run.id.moment) and \(run.omits("pupil.id"))"
+        return try tx.execute(.deleteBatch(from: "pupil", where: isLost, limit: ClosedRun.limit))
     }
 
     func lacking() async throws -> [String: Int] { try await consumer.database.read { try consumer.catchUp.lacking(in: $0) } }
@@ -165,6 +166,16 @@ private struct Pair {
             try await pair.settle()
             try await expectEqual(pair.lacking(), [:])
             try await expectEqual(pair.consumer.pupils().count, max(pupils, 1))
+        }
+    }
+
+    @Test("more stray copies than one transaction may end are all ended before the need is done") func manyStrays() async throws {
+        try await Pair.with(pupils: 3) { pair async throws in
+            try await pair.consumer.database.execute(
+                "insert into pupil select gen_random_uuid(), 1, now() - interval '1 day' from generate_series(0, \(2 * ClosedRun.limit))")
+            try await pair.settle()
+            try await expectEqual(pair.lacking(), [:])
+            try await expectEqual(pair.consumer.pupils(), pair.owner.pupils())
         }
     }
 

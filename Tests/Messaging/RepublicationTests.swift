@@ -91,7 +91,7 @@ import Testing
         for begun in [Date(), Date(timeIntervalSinceNow: -90_000)] {
             let closed = RepublicationClosed(run: .v7(at: begun), event: BellRang.name, count: 1)
             // Also when it has waited at every level.
-            var delivery = try Delivery.bell(closed)
+            var delivery = try Delivery.bell(closed, at: begun)
             delivery.properties.headers[HearingLoop.Header.level] = 4
             await loop.handle(loop.taken([delivery]))
         }

@@ -168,7 +168,7 @@ func bells(_ queue: String = "school.bells", batch: Int = 100) -> Hearing {
     Hearing(queue: queue, batch: batch, [
         .batch(BellRang.self, endUnnamed: { run, transaction in
             try transaction.execute(
-                "update state set ended = true where bell not in (select aggregate_id from republished where run_id = \(run))")
+                .updateBatch("state", set: "ended = true", where: "not ended and \(run.omits("state.bell"))", limit: ClosedRun.limit))
         }) { events, transaction, _ in
             if events.contains(where: { $0.event.version == 666 }) { throw Unacceptable("a cursed bell") }
             if events.contains(where: { $0.event.version == 404 }) {
@@ -191,14 +191,15 @@ func bells(_ queue: String = "school.bells", batch: Int = 100) -> Hearing {
 extension Delivery {
     /// A message as the broker would bring it.
     static func bell(
-        _ event: some Event, id: UUID = .v7(), isRedelivered: Bool = false, cause: Cause? = nil, isRepublished: Bool = false
+        _ event: some Event, id: UUID = .v7(), isRedelivered: Bool = false, cause: Cause? = nil, isRepublished: Bool = false,
+        at time: Date = Date()
     ) throws -> Delivery {
         var properties = MessageProperties()
         properties.messageID = id.uuidString.lowercased()
         properties.type = Swift.type(of: event).name
         properties.contentType = Envelope.contentType
         let body = try Envelope.encode(
-            event, id: id, service: "school", epoch: 1, at: Date(), cause: cause, isRepublished: isRepublished,
+            event, id: id, service: "school", epoch: 1, at: time, cause: cause, isRepublished: isRepublished,
             with: EventCoding.encoder)
         return Delivery(
             tag: 1, generation: 0, isRedelivered: isRedelivered, exchange: "x", routingKey: Swift.type(of: event).name, body: body,

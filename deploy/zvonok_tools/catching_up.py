@@ -17,11 +17,12 @@ PATIENCE_WITH_ABSENT_OWNERS = 20
 
 
 def fetched(installation: Installation, services: list[str]) -> int:
-    """How many states the services have been sent. It grows while `/ready` says the same, as during years of marks."""
+    """How many states the services have been sent or have republished. It grows while `/ready` says the same, as during years of marks."""
     count = 0
     for service in services:
         with contextlib.suppress(*ERRORS):
-            count += sum(row[0] for row in Schema(service, installation.setting(service, "postgres.url")).rows("needed_state", "sent"))
+            schema = Schema(service, installation.setting(service, "postgres.url"))
+            count += sum(row[0] for table in ("needed_state", "replay_cursor") for row in schema.rows(table, "sent"))
     return count
 
 
@@ -71,7 +72,7 @@ def wait(installation: Installation, services: list[str]) -> list[str]:
         behind = {service: detail for service, detail in behind.items() if detail}
         working = [service for service, detail in behind.items() if not depends_on_absent_owners(detail, present)]
         if behind and time.monotonic() - changed_at > 15 and (latest := fetched(installation, services)) != count:
-            say(f"  {latest} states are fetched")
+            say(f"  {latest} states are fetched or republished")
             count = latest
             changed_at = time.monotonic()
         if not behind or time.monotonic() - changed_at > (PATIENCE if working else PATIENCE_WITH_ABSENT_OWNERS):

@@ -1,3 +1,4 @@
+import Foundation
 public import Logging
 public import Postgres
 
@@ -7,7 +8,12 @@ public import Postgres
 /// asks each owner for one page at a time, so live messages wait behind one page at most. All progress is in the database: any copy of the
 /// service goes on where another stopped.
 public struct CatchUp: Sendable {
+    /// How many steps of closing a run one call takes. The next call goes on.
+    private static let stepsAtOnce: Int = 100
+
     private let needs: [NeededState]
+    /// By the queue and the state, as in the table `republished`.
+    private let subscriptions: [String: Subscription]
     private let version: String
     private let revisions: [String: Int]
     private let database: Database
@@ -20,6 +26,10 @@ public struct CatchUp: Sendable {
                 subscription.revision.map { NeededState(queue: hearing.queue, subscription: subscription, revision: $0) }
             }
         }
+        let keyed: [(String, Subscription)] = hearings.flatMap { hearing in
+            hearing.subscriptions.map { ("\(hearing.queue)/\($0.name)", $0) }
+        }
+        subscriptions = Dictionary(keyed) { first, _ in first }
         self.version = version
         revisions = Dictionary(republications.filter { $0.sendPage != nil }.map { ($0.name, $0.revision) }, uniquingKeysWith: max)
         self.database = database
@@ -74,20 +84,61 @@ public struct CatchUp: Sendable {
 
     /// Marks a need as done if its states are applied; returns whether it is.
     public func finish(_ need: NeededState) async throws -> Bool {
-        let outcome = try await database.transaction { transaction -> (sent: Int, missing: Int)? in
-            try Self.lock(in: transaction)
-            guard let outcome = try need.finish(in: transaction) else { return nil }
-            try announce(wantsAnswer: false, in: transaction)
-            return outcome
+        for _ in 0..<Self.stepsAtOnce {
+            let step = try await database.transaction { transaction -> NeededState.Finishing in
+                try Self.lock(in: transaction)
+                let step = try need.finish(in: transaction)
+                if case .done = step { try announce(wantsAnswer: false, in: transaction) }
+                return step
+            }
+            switch step {
+            case .waiting: return false
+            case .unfinished: continue
+            case .done(let sent, let missing):
+                let metadata: Logger.Metadata = ["queue": "\(need.queue)", "state": "\(need.state)", "states": "\(sent)"]
+                if missing > 0 {
+                    logger.error("caught up but for \(missing) states; see dead-letters list", metadata: metadata)
+                } else if sent > 0 {
+                    logger.info("caught up", metadata: metadata)
+                }
+                return true
+            }
         }
-        guard let outcome else { return false }
-        let metadata: Logger.Metadata = ["queue": "\(need.queue)", "state": "\(need.state)", "states": "\(outcome.sent)"]
-        if outcome.missing > 0 {
-            logger.error("caught up but for \(outcome.missing) states; see dead-letters list", metadata: metadata)
-        } else if outcome.sent > 0 {
-            logger.info("caught up", metadata: metadata)
+        return false
+    }
+
+    /// Goes on with the republications whose closing marker could not end everything in its own transaction.
+    ///
+    /// - Returns: how many steps were taken.
+    @discardableResult
+    public func closeRuns() async throws -> Int {
+        for steps in 0..<Self.stepsAtOnce {
+            // The run is postponed in a statement of its own, so that one whose step fails keeps no other waiting.
+            let due: [(UUID, String)] = try await database.rows(
+                """
+                update run_closing set try_after = now() + interval '1 minute' where (run_id, queue) = (
+                    select run_id, queue from run_closing
+                    where marker_at is not null and try_after <= now() and queue = any(\(subscriptions.keys.sorted()))
+                    order by try_after limit 1 for update skip locked)
+                returning run_id, queue
+                """, as: UUID.self, String.self)
+            guard let (run, key) = due.first else { return steps }
+            try await database.transaction { try close(run, key: key, in: $0) }
         }
-        return true
+        return Self.stepsAtOnce
+    }
+
+    private func close(_ run: UUID, key: String, in transaction: borrowing Transaction) throws {
+        guard let closing = try RunClosing.stored(run: run, key: key, in: transaction),
+            case .missing(let count) = try closing.advance(for: subscriptions[key], in: transaction)
+        else { return }
+        guard let markerAt = closing.markerAt, -markerAt.timeIntervalSinceNow > RunClosing.longestWait else {
+            return try closing.postpone(in: transaction)
+        }
+        try closing.discard(in: transaction)
+        logger.error(
+            "named states have not been handled in a day, so nothing is ended; see dead-letters list, then republish again",
+            metadata: ["queue": "\(key)", "missing": "\(count)"])
     }
 
     private func announce(wantsAnswer: Bool, in transaction: borrowing Transaction) throws {

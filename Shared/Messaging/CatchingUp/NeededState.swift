@@ -106,10 +106,20 @@ public struct NeededState: Sendable {
         if let request { try outbox.send(request, toPeer: owner, in: transaction) }
     }
 
-    /// Marks the need as done once all sent states are applied or dead-lettered, and ends local copies the owner lacks.
+    /// What came of one step towards finishing a need.
+    enum Finishing: Sendable {
+        /// Some states are under way, or the need is not waiting to be finished.
+        case waiting
+        /// Another step is due.
+        case unfinished
+        /// So many states were sent, and so many of them were not applied.
+        case done(sent: Int, missing: Int)
+    }
+
+    /// Takes a step in ending the local copies that the owner lacks, once all sent states are applied.
     ///
-    /// - Returns: how many states were sent and how many of them were not applied; nil while some are under way.
-    func finish(in transaction: borrowing Transaction) throws -> (sent: Int, missing: Int)? {
+    /// The need is done after the last step, or without ending anything when the missing states must be dead-lettered.
+    func finish(in transaction: borrowing Transaction) throws -> Finishing {
         let row = try transaction.record(
             """
             select run_id, owner_epoch, sent, all_sent_at < now() - \(Self.longestWait) as is_overdue from needed_state
@@ -118,17 +128,21 @@ public struct NeededState: Sendable {
         ) { row -> (run: UUID, epoch: Int64, sent: Int, isOverdue: Bool) in
             try (row["run_id"], row["owner_epoch"], row["sent"], row["is_overdue"])
         }
-        guard let row else { return nil }
-        let applied: SQL = "from republished where run_id = \(row.run) and queue = \(key)"
-        let missing = max(0, row.sent - (try transaction.first("select count(*) \(applied)", as: Int.self) ?? 0))
-        guard missing == 0 || row.isOverdue else { return nil }
+        guard let row else { return .waiting }
+        let closing: RunClosing =
+            try RunClosing.stored(run: row.run, key: key, in: transaction)
+            ?? RunClosing(run: row.run, key: key, epoch: row.epoch, expected: row.sent, markerAt: nil)
+        var missing: Int = 0
         // An owner that sends nothing at all may have lost its tables and be waiting for its restore.
-        if missing == 0, row.sent > 0 {
-            try subscription.endUnnamed?(row.run, transaction)
-            try subscription.dropForgotten(before: row.epoch, in: transaction)
+        switch try closing.advance(for: row.sent > 0 ? subscription : nil, in: transaction) {
+        case .done: break
+        case .unfinished: return .unfinished
+        case .missing(let count):
+            guard row.isOverdue else { return .waiting }
+            missing = count
+            try closing.discard(in: transaction)
         }
-        try RepublishedNames.discard(run: row.run, queue: key, in: transaction)
         try transaction.execute("update needed_state set done_at = now() where \(isThis)")
-        return (row.sent, missing)
+        return .done(sent: row.sent, missing: missing)
     }
 }

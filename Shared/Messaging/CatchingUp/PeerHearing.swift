@@ -32,7 +32,10 @@ extension PeerAnnounced {
 
 extension StatesRequested {
     /// Sends the requested page of states, then a `StatesSent`. The owner stores no cursor: each request carries it.
-    fileprivate func answer(from republications: [Republication], in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+    fileprivate func answer(from republications: [Republication], in transaction: borrowing Transaction, _ paced: Outbox) throws {
+        // The consumer sets the pace by asking for one page at a time, so the page does not wait behind an import.
+        var outbox: Outbox = paced
+        outbox.backlogRate = nil
         guard let sendPage = republications.first(where: { $0.name == state })?.sendPage else {
             throw Unacceptable("\(outbox.service) owns no state \(state)")
         }

@@ -110,6 +110,9 @@ extension Setting {
         Setting(
             "messaging.outboxAgeSeconds", "an unsent message older than this makes the service not ready", .number,
             default: "60"),
+        Setting(
+            "messaging.historyPerSecond", "messages of imported history and of replays sent in a second, after live ones; 0 = no limit",
+            .number, default: "1000"),
         Setting("school.timeZone", "time zone of a school that has not told its own", default: "Europe/Moscow"),
         Setting("shutdown.seconds", "how long work in hand may take after a request to stop", .number, default: "20"),
     ]

@@ -5,7 +5,7 @@ import Postgres
 
 /// Republishes all of a service's states to all their readers once ``DatabaseWatch`` has made that due.
 ///
-/// One copy does it. Another starts again from the beginning when that one's heartbeat has stopped for half a minute.
+/// One copy does it. Another goes on from the stored cursor when that one's heartbeat has stopped for half a minute.
 struct RepublishStates: ScheduledJob {
     static let name = "states republished"
 
@@ -25,7 +25,7 @@ struct RepublishStates: ScheduledJob {
             returning republish_after::text
             """, as: String.self)
         guard let due = claimed.first else { return 0 }
-        let count = try await Republication.broadcast(republications, outbox: outbox, database: database)
+        let count = try await Republication.broadcast(republications, occasion: due, outbox: outbox, database: database)
         // It stays due if a copy has adopted the epoch meanwhile.
         try await database.execute(
             """

@@ -51,7 +51,8 @@ struct Opened<S: SchoolService>: Sendable {
     func parts(readsPagesLater: Bool = false) async throws -> Parts {
         try await Migrations.verify(S.migrations, in: database)
         let prefix = configuration.reader.string(forKey: "messaging.prefix", default: "")
-        let outbox = try await Outbox.open(service: S.name, prefix: prefix, in: database)
+        let rate = configuration.reader.int(forKey: "messaging.historyPerSecond", default: 1000)
+        let outbox = try await Outbox.open(service: S.name, prefix: prefix, historyPerSecond: rate, in: database)
         return try S.parts(
             configuration: configuration, database: database, outbox: outbox, logger: logger, readsPagesLater: readsPagesLater)
     }

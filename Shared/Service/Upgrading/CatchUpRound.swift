@@ -30,6 +30,11 @@ final class CatchUpRound: RepeatedWork {
     }
 
     func round() async throws -> Int {
+        let closed = try await catchUp.closeRuns()
+        return try await closed + fetch()
+    }
+
+    private func fetch() async throws -> Int {
         roundsWithoutProgress.add(1, ordering: .relaxed)
         let hasJustStarted = !hasAnnounced.load(ordering: .relaxed)
         if hasJustStarted { try await database.transaction { try Peer.expectAll(in: $0) } }

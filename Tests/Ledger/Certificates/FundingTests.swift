@@ -235,7 +235,7 @@ import Testing
         let named = contracts[0].id
         try await town.database.transaction { [town] tx in
             try tx.execute("insert into republished (run_id, queue, aggregate_id) values (\(run), 'ledger.funding', \(named))")
-            try WhenFundingIsAsked.endUnnamed(in: run, tx, at: town.noon("2026-10-12"))
+            try WhenFundingIsAsked.endUnnamed(in: ClosedRun(id: run, key: "ledger.funding"), tx, at: town.noon("2026-10-12"))
         }
         try await town.round(on: "2026-10-12")
         let told = try await town.database.read { try Funding.page(KeysetPage(limit: 10), in: $0) }.map(\.changed)

@@ -112,7 +112,7 @@ import Web
         for (begun, left) in [(school.now - 1, Money.roubles(50)), (school.now + 600, .roubles(500))] {
             try await school.database.transaction { [school] tx in
                 try WhenTripPlaceChanges.react(to: lost, version: 1, in: tx, school.outbox, at: school.now + 900)
-                try WhenTripPlaceChanges.endUnnamed(in: .v7(at: begun), tx, at: school.now + 900)
+                try WhenTripPlaceChanges.endUnnamed(in: ClosedRun(id: .v7(at: begun), key: "q"), tx, at: school.now + 900)
             }
             try await round(afterDays: 1)
             try await expectEqual(school.account(school.masha)?.balance, left)

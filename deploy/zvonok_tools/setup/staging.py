@@ -15,7 +15,7 @@ from .choices import Choices, new_secret
 #: The settings that survive, by key or group. Any other may name a server or hold its password, as may one of a later release.
 HARMLESS = {
     "contract", "log", "newSchools", "retention", "school", "shutdown", "gosuslugi.snilsKey", "messaging.outboxAgeSeconds",
-    "postgres.acquireSeconds", "postgres.poolSize", "postgres.statementSeconds",
+    "messaging.historyPerSecond", "postgres.acquireSeconds", "postgres.poolSize", "postgres.statementSeconds",
 }
 FIREWALL = "# Written by zvonok-setup: this machine is a staging copy.\n[Service]\nIPAddressDeny=any\nIPAddressAllow=localhost\n"
 

@@ -34,13 +34,15 @@ enum WhenChildIsAway {
     }
 
     /// Orders the meals again where a restored Notifier has lost the consent, on the days still open for ordering.
-    static func endUnnamedTrips(in run: UUID, _ tx: borrowing Transaction, at now: Date) throws {
+    @discardableResult
+    static func endUnnamedTrips(in run: ClosedRun, _ tx: borrowing Transaction, at now: Date) throws -> Int {
         let lost: [(UUID, UUID)] = try tx.rows(
             """
-            update absence_note n set ended = true
-            where n.reason = \(ToldAbsence.trip) and not n.ended and n.told_at < \(run.moment ?? now)
-                and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = n.id)
-            returning n.id, n.person_id
+            update absence_note set ended = true where id = any(array(
+                select id from absence_note n
+                where n.reason = \(ToldAbsence.trip) and not n.ended and n.told_at < \(run.id.moment ?? now) and \(run.omits("n.id"))
+                limit \(ClosedRun.limit) for no key update))
+            returning id, person_id
             """, as: UUID.self, UUID.self)
         for (place, child) in lost {
             guard let school = try Directory.child(child, in: tx)?.schoolID else { continue }
@@ -57,6 +59,7 @@ enum WhenChildIsAway {
             }
             CanteenNews.ordersChanged.note([school])
         }
+        return lost.count
     }
 
     private static func follow(

@@ -99,10 +99,15 @@ extension Funding {
     ///
     /// It is for contracts that Journal no longer has, which nobody could terminate.
     /// Call it before a certificate is locked.
-    static func endWithMonth(where condition: SQL, in transaction: borrowing Transaction, at now: Date) throws {
+    ///
+    /// - Returns: how many were ended, at most `limit`.
+    @discardableResult
+    static func endWithMonth(where condition: SQL, limit: Int = .max, in transaction: borrowing Transaction, at now: Date) throws -> Int {
         let running = try transaction.rows(
-            "select contract_id, register_id from funding f where next_on is not null and ends_on is null and \(condition) order by 1",
-            as: UUID.self, UUID.self)
+            """
+            select contract_id, register_id from funding f where next_on is not null and ends_on is null and \(condition)
+            order by 1 limit \(limit)
+            """, as: UUID.self, UUID.self)
         for (contract, register) in running {
             let today = try Directory.zone(of: register, in: transaction).day(of: now)
             try transaction.execute(
@@ -111,6 +116,7 @@ extension Funding {
                 where contract_id = \(contract)
                 """)
         }
+        return running.count
     }
 
     /// Returns a page of all fundings in the order of their IDs, for republishing.

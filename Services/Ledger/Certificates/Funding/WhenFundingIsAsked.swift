@@ -116,11 +116,9 @@ struct WhenFundingIsAsked {
     }
 
     /// Ends the contracts missing from a full republication by Journal, which has therefore lost them.
-    static func endUnnamed(in run: UUID, _ transaction: borrowing Transaction, at now: Date) throws {
-        try Funding.endWithMonth(
-            where: """
-                heard_at < \(run.moment ?? now)
-                    and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = f.contract_id)
-                """, in: transaction, at: now)
+    @discardableResult
+    static func endUnnamed(in run: ClosedRun, _ transaction: borrowing Transaction, at now: Date) throws -> Int {
+        let isLost: SQL = "heard_at < \(run.id.moment ?? now) and \(run.omits("f.contract_id"))"
+        return try Funding.endWithMonth(where: isLost, limit: ClosedRun.limit, in: transaction, at: now)
     }
 }

@@ -38,12 +38,15 @@ enum WhenTripPlaceChanges {
     }
 
     /// Nothing is owed for a coming trip whose consent a restored Notifier has lost; the next round gives it back.
-    static func endUnnamed(in run: UUID, _ tx: borrowing Transaction, at now: Date) throws {
+    @discardableResult
+    static func endUnnamed(in run: ClosedRun, _ tx: borrowing Transaction, at now: Date) throws -> Int {
         try tx.execute(
             """
-            update trip_place p set owed = 0, is_settled = false
-            where p.owed > 0 and p.from_on > \(SchoolZone.moscow.day(of: now)) and p.heard_at < \(run.moment ?? now)
-                and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = p.id)
+            update trip_place set owed = 0, is_settled = false where id = any(array(
+                select id from trip_place p
+                where p.owed > 0 and p.from_on > \(SchoolZone.moscow.day(of: now)) and p.heard_at < \(run.id.moment ?? now)
+                    and \(run.omits("p.id"))
+                limit \(ClosedRun.limit) for no key update))
             """)
     }
 }

@@ -99,7 +99,7 @@ extension CanteenOfTests {
         _ = try await hear(7, at: canteen.morning)
         for (begun, ordered) in [(canteen.morning - 1, [0, 0]), (canteen.morning + 1, [1, 0])] {
             try await canteen.database.transaction {
-                try WhenChildIsAway.endUnnamedTrips(in: .v7(at: begun), $0, at: begun)
+                _ = try WhenChildIsAway.endUnnamedTrips(in: ClosedRun(id: .v7(at: begun), key: "q"), $0, at: begun)
             }
             try await expectEqual(hear(7, at: canteen.morning), ordered)
         }

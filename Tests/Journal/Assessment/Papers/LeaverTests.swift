@@ -91,7 +91,7 @@ import Web
         try await expectEqual(known().map { $0.reason == nil && $0.elsewhere == nil && $0.fileNumber == nil }, [true, true])
 
         try await school.database.execute("update pupil_order set told_at = told_at - interval '1 minute'")
-        try await school.database.transaction { try WhenOrderChanges.endUnnamed(in: .v7(), $0) }
+        try await school.database.transaction { _ = try WhenOrderChanges.endUnnamed(in: ClosedRun(id: .v7(), key: "q"), $0) }
         try await expect(known().isEmpty)
     }
 

@@ -50,13 +50,14 @@ package enum WhenOrderChanges {
     }
 
     /// Ends the stored lines that Identity left out when it republished all of them in `run`: it no longer has them.
-    static func endUnnamed(in run: UUID, _ tx: borrowing Transaction) throws {
-        guard let begun = run.moment else { return }
-        try tx.execute(
+    @discardableResult
+    static func endUnnamed(in run: ClosedRun, _ tx: borrowing Transaction) throws -> Int {
+        guard let begun = run.id.moment else { return 0 }
+        return try tx.execute(
             """
-            update pupil_order o set ended = true
-            where not ended and told_at < \(begun)
-                and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = o.id)
+            update pupil_order set ended = true where id = any(array(
+                select id from pupil_order o where not ended and told_at < \(begun) and \(run.omits("o.id"))
+                limit \(ClosedRun.limit) for no key update))
             """)
     }
 
