@@ -1,6 +1,7 @@
 """The six services: their configuration files, their broker objects, their schemas."""
 
 import json
+import os
 import subprocess
 import time
 import urllib.error
@@ -54,6 +55,7 @@ def values(layout: Layout, service: str, secrets: dict[str, str]) -> dict[str, o
         "health.host": "127.0.0.1",
         "health.port": ports.health[service],
         "log.format": "json",
+        **({"messaging.historyPerSecond": int(rate)} if (rate := os.environ.get("MESSAGING_HISTORY_PER_SECOND")) else {}),
         "bridge.port": ports.bridge,
         "bridge.address": f"http://127.0.0.1:{ports.bridge}",
         "amqp.address": f"127.0.0.1:{ports.amqp}",

@@ -173,6 +173,9 @@ def main() -> None:
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
     # Debian's `psql` is a Perl script that looks for the real one, which takes longer than most of the tests' questions.
     os.environ["PATH"] = f"{POSTGRES_PROGRAMS}:{os.environ['PATH']}"
+    if what in LONG and what != "Restore":
+        # The trials wait for the history that they import. `Restore` replays at the rate of a real installation.
+        os.environ.setdefault("MESSAGING_HISTORY_PER_SECOND", "0")
     if what in LONG and LONG[what].begins and "FAKETIME" not in os.environ:
         arguments.at = f"{datetime.datetime.now(datetime.UTC).date()}T{LONG[what].begins}"
     elif what in LONG and (program := LONG[what].program):
