@@ -29,7 +29,9 @@ enum WhatIsKept {
 
     private static let tables: [KeptTable] = [
         // What was written about a mark may name somebody.
-        KeptTable("mark", about: ["person_id"], signed: ["given_by"], hides: copiedFromLesson, .blanked("comment = null")),
+        KeptTable(
+            "mark", about: ["person_id"], signed: ["given_by"], hides: copiedFromLesson + ["entered_at"],
+            where: { MarkSlips.isShownMark(of: $0) }, .blanked("comment = null")),
         KeptTable("owed_mark", about: ["person_id"], signed: ["noted_by"], hides: copiedFromLesson + ["lesson_school_id"], .kept(classJournal)),
         KeptTable("earlier_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
         KeptTable("homework_task", about: [], signed: ["set_by"], .kept(classJournal)),
@@ -106,7 +108,9 @@ enum WhatIsKept {
         KeptTable("debt_attempt", about: ["person_id"], merely: ["set_by"], .kept(classJournal)),
         // Illness is another topic than marks; the last day stands on the family's page.
         KeptTable("debt_term", about: ["person_id"], hides: ["ill_days"], .deleted),
-        KeptTable("mark_change", about: ["person_id"], signed: ["changed_by"], .blanked("reason = null")),
+        KeptTable(
+            "mark_change", about: ["person_id"], signed: ["changed_by"], shown: { reading, _ in MarkSlips.shownChanges(of: reading.person) },
+            .blanked("reason = null")),
         KeptTable("closed_period", about: [], signed: ["closed_by"], .kept(classJournal)),
         // It names pupils and teachers by their identifiers alone, and says of a pupil what `result_change` and `attendance` say.
         KeptTable("report_copy", about: [], merely: ["closed_by"], .kept(classJournal)),

@@ -183,6 +183,8 @@ public struct LessonRecorded: VersionedEvent {
 /// A mark was given, changed or taken back (JR-02).
 public struct MarkChanged: VersionedEvent {
     public static let name = "journal.mark.changed.v1"
+    /// For this many seconds after a mark was first entered, what its author replaces or erases is a slip and no correction.
+    public static let slipWindow: TimeInterval = 600
 
     public let markID: UUID
     /// Grows with every change of this one; only a higher one applies.
@@ -201,7 +203,7 @@ public struct MarkChanged: VersionedEvent {
     /// What it is for: контрольная работа, ответ у доски …
     public let work: String?
     public let comment: String?
-    /// The mark before this change.
+    /// The mark before this change. Nil if that was a slip, which its author replaced within ten minutes.
     public let previous: String?
     /// The mark before this change with its plus or minus. Nil if it had no sign.
     public let previousShown: String?

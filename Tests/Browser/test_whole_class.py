@@ -47,7 +47,7 @@ def place_of(cells: Locator, child: str) -> int:
     return names.index(f"cell-{child}")
 
 
-def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any) -> None:
+def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any, demo: Any) -> None:
     """Topic, homework, ten marks, two absences; then one mark is corrected, and the mother reads what it was."""
     page: Page = visitor("class-teacher").go("/journal/gradebook")
     cells = open_book(page, "Окружающий мир")
@@ -70,6 +70,8 @@ def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any
     for place, text in typed.items():
         expect(cells.nth(place)).to_have_value(text)
 
+    # Within ten minutes the 3 would be a slip, which the mother does not read.
+    demo.ask(f"update journal.mark set entered_at = entered_at - interval '10 minutes' where person_id = '{family[0]['id']}'")
     tab_to(page, CELL)
     for _ in range(own):
         page.keyboard.press("ArrowDown")

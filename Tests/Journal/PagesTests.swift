@@ -147,6 +147,7 @@ struct School: Sendable {
             let teacher = try await school.reader(school.biologist, client)
             Self.isWhole(try await teacher.get(school.gradebook + School.biology))
             for value in ["3", "4 за доску"] {
+                try await school.letMarksStand()
                 let saved = try await teacher.post(
                     school.lesson,
                     ["topic": "Листья", "homework": "§ 13", "work": "Контрольная", "weight": "2", "cell-\(school.masha.text)": value])

@@ -129,6 +129,7 @@ import Web
             #expect(works.body.contains("Контрольная работа: Листья"))
             Self.isWhole(try await teacher.get(results))
             // What stood in the lesson stays: another mark of it is corrected by the same form.
+            try await school.letMarksStand()
             try await expectEqual(teacher.post("\(results)/marks", [mark: "4", "to": "gradebook"]).status, .seeOther)
             try await expectEqual(school.database.rows("select value || previous from mark", as: String.self), ["45"])
             try await expectEqual(school.reader(school.stranger, client).get(results).status, .notFound)

@@ -12,8 +12,8 @@ comment on table mark is
     'One row is the current state of one pupil''s mark for one attempt at one part of one work in a lesson; a removed mark keeps its '
     'row, with `ended` set.';
 comment on column mark.previous is
-    'The value that the mark had before the latest change of `value`. It is null if the value never changed, and becomes null when a '
-    'removed mark is given anew. `mark_change` has the history.';
+    'The value that the mark had before the latest change of `value`. It is null if no more than slips were replaced, and becomes null '
+    'when a removed mark is given anew. `mark_change` has the history.';
 comment on column mark.place is
     'Which work (graded assignment) of the lesson the mark is for: 1 is the work in the row of `lesson`, and 2 to 6 are '
     '`further_work.place`.';
@@ -21,7 +21,8 @@ comment on column mark.part is
     'Which part of the work the mark is for, from 1. A work that is marked «4/3» has two parts, and so two rows.';
 comment on table mark_change is
     'One row is one state of a mark in its history, with who wrote it and when. A write to `mark` adds its new state here if the mark '
-    'then has a `previous` value, if it is removed, or if a reason is given. A write that changes `mark.given_at` also adds the state '
+    'then has a `previous` value, if it is removed, if it replaces a slip, or if a reason is given. A write that changes '
+    '`mark.given_at` also adds the state '
     'that it replaces, unless that is here already. Writes with the same `given_at` share a row. A mark that was given once, without a '
     'reason, and never changed has no row.';
 comment on table earlier_mark is

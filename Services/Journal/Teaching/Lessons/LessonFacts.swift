@@ -40,21 +40,35 @@ package struct GivenMark: Sendable {
     /// Runs `change`, a statement without its `returning` clause, and returns the marks that it wrote.
     /// Corrections and the values that they replace go into the history with their authors (BY-14).
     ///
-    /// - Parameter reason: why they were corrected.
-    static func rows(_ change: SQL, reason: String? = nil, in transaction: borrowing Transaction) throws -> [GivenMark] {
+    /// - Parameters:
+    ///   - reason: why they were corrected.
+    ///   - findsSlips: whether `change` keeps `entered_at` only where it replaces a slip (`MarkSlips`).
+    static func rows(
+        _ change: SQL, reason: String? = nil, findsSlips: Bool = false, in transaction: borrowing Transaction
+    ) throws -> [GivenMark] {
         try transaction.records(
             """
             with written as (
                 \(change) returning id, version, person_id, place, attempt, value, shown, comment, previous, previous_shown, given_by,
-                    given_by_name, given_at, ended
+                    given_by_name, given_at, ended, entered_at
             ), noted as (
-                insert into mark_change
-                    (mark_id, person_id, value, shown, previous, previous_shown, reason, ended, changed_by, changed_by_name, changed_at)
-                select id, person_id, value, shown, previous, previous_shown, \(reason), ended, given_by, given_by_name, given_at from written
-                where previous is not null or ended or \(reason != nil)
-                -- A list gives what it corrects the moment that it had.
-                on conflict (mark_id, changed_at) do update set value = excluded.value, previous = excluded.previous,
-                    shown = excluded.shown, previous_shown = excluded.previous_shown, reason = excluded.reason, ended = excluded.ended
+                insert into mark_change (mark_id, person_id, value, shown, previous, previous_shown, reason, ended, changed_by,
+                    changed_by_name, changed_at, replaces_slip)
+                select w.id, w.person_id, w.value, w.shown, case when slip.value <> w.value then slip.value else w.previous end,
+                    case when slip.value <> w.value then slip.shown else w.previous_shown end, \(reason), w.ended, w.given_by,
+                    w.given_by_name, w.given_at, slip.value is not null
+                from written w left join lateral (
+                    select old.value, old.shown from mark old
+                    where \(findsSlips) and old.id = w.id and not old.ended and old.entered_at = w.entered_at
+                        and (old.given_at, old.value, old.ended) <> (w.given_at, w.value, w.ended) offset 0) slip on true
+                where w.previous is not null or w.ended or \(reason != nil) or slip.value is not null
+                    or w.version > 1 and exists (select from mark_change where mark_id = w.id and changed_at = w.given_at offset 0)
+                -- A list gives what it corrects the moment that it had, and so does a mark that gains its sign.
+                on conflict (mark_id, changed_at) do update set value = excluded.value, shown = excluded.shown,
+                    previous = coalesce(excluded.previous, mark_change.previous),
+                    previous_shown = case when excluded.previous is null then mark_change.previous_shown else excluded.previous_shown end,
+                    reason = excluded.reason, ended = excluded.ended,
+                    replaces_slip = excluded.replaces_slip or mark_change.replaces_slip and excluded.previous is null and not excluded.ended
                 where (mark_change.value, mark_change.shown, mark_change.ended)
                     is distinct from (excluded.value, excluded.shown, excluded.ended)
             ), replaced as (

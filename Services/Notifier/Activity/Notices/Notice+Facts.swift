@@ -123,6 +123,9 @@ extension Notice {
         var lessonID: UUID?
         /// What an undo of the last correction brings back.
         var replaced: MarkCorrections.Replaced?
+
+        /// Whether it is a lesson's mark that corrects nothing, so that its author may replace it as a slip.
+        var mayBeSlip: Bool { lessonNumber != nil && previousValue == nil }
     }
 
     /// The register's entry for one lesson.

@@ -10,7 +10,7 @@ import Postgres
 enum PlanAlerts {
     /// An alert waits this long, so that events close in time share one letter or ping.
     static let gathering: TimeInterval = 60
-    /// A mark's alert waits this long after the mark's last change, for the teacher may still undo or correct it.
+    /// The alert of a correction or a result waits this long after its last change, for the teacher may still undo it.
     static let markHold: TimeInterval = 180
 
     private struct Alert {
@@ -24,7 +24,11 @@ enum PlanAlerts {
 
         var isHeld: Bool { kind == .marks || notice.kind == .termRisk }
 
-        var wait: TimeInterval { isAtOnce ? 0 : isHeld ? markHold : gathering }
+        var wait: TimeInterval {
+            if isAtOnce { return 0 }
+            guard isHeld else { return gathering }
+            return notice.mark?.mayBeSlip == true ? MarkChanged.slipWindow : markHold
+        }
     }
 
     private struct ChildsDay: Hashable {

@@ -119,6 +119,7 @@ import Web
             ]
             for step in steps {
                 try await school.database.execute("update mark set given_at = given_at - version * interval '10 minutes'")
+                try await school.letMarksStand()
                 try await expectEqual(
                     type(step.text, by: teacher, step.completes ? ["seen": seen, "completes": "1"] : ["seen": seen]), 303)
                 try await expectEqual(cells(), [step.text])

@@ -87,6 +87,94 @@ import Web
         }
     }
 
+    /// Returns the diary, the report card and the history, as the mother and the pupil read them, and the teacher's history.
+    private func read(after hours: Double, _ check: @escaping @Sendable (_ family: String, _ staff: String) -> Void) async throws {
+        try await school.serve(at: School.noon + hours * 3600) { [school, marks, written] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let pupil: Browser = try await school.reader(school.masha, client, isPupil: true)
+            var family: String = ""
+            for page in [school.diary + "?week=2026-11-20", "/journal/children/\(school.masha.text)/results?open=all", marks] {
+                for reader in [mother, pupil] {
+                    let seen: Browser.Seen = try await reader.get(page)
+                    Self.isWhole(seen)
+                    family += seen.body
+                }
+            }
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            check(family, try await teacher.get(written + School.biology).body)
+        }
+    }
+
+    /// Returns the values that the personal-data file has in the mark and its history.
+    private func valuesInFile() async throws -> [String] {
+        try await school.database.rows(
+            """
+            select value from mark t where \(MarkSlips.isShownMark(of: school.masha))
+            union select unnest(array_remove(array[value, previous], null)) from (\(MarkSlips.shownChanges(of: school.masha))) c
+            order by 1
+            """, as: String.self)
+    }
+
+    @Test("BY-14: what its author replaces within ten minutes is a slip, which only staff read", arguments: [false, true])
+    func slip(isErasedFirst: Bool) async throws {
+        try await school.open()
+        try await write("2", after: 0)
+        if isErasedFirst { try await write("", after: 0.1) }
+        try await write("5", after: 0.15)
+        try await read(after: 1) { family, staff in
+            for hidden in ["<del>2", "исправлено", "оценка 2", "снова", "описка"] { #expect(!family.contains(hidden), "\(hidden)") }
+            #expect(family.contains("поставлена оценка 5"))
+            for kept in ["поставлена оценка 2", "описка"] { #expect(staff.contains(kept), "\(kept)") }
+        }
+        try await expectEqual(valuesInFile(), ["5"])
+        let told: [String] = try await school.database.rows(
+            "select convert_from(body, 'UTF8') from outbox where type = 'journal.mark.changed.v1'", as: String.self)
+        expectEqual(told.map { $0.contains("previous") }, Array(repeating: false, count: isErasedFirst ? 3 : 2))
+        let archived: [String] = try await school.database.rows(
+            "select coalesce(previous, value) from mark_change where previous is not null or ended", as: String.self)
+        expectEqual(archived, ["2"])
+
+        try await write("4", after: 2)
+        try await read(after: 3) { family, _ in
+            for shown in ["<del>5</del>", "поставлена оценка 5", "исправлено с 5 на 4"] { #expect(family.contains(shown), "\(shown)") }
+            #expect(!family.contains("с 2 на 5"))
+        }
+    }
+
+    @Test("BY-14: an erased slip leaves the family nothing") func erasedSlip() async throws {
+        try await school.open()
+        try await write("2", after: 0)
+        try await write("", after: 0.1)
+        try await read(after: 1) { family, staff in
+            for hidden in ["<del>2", "оценка 2"] { #expect(!family.contains(hidden), "\(hidden)") }
+            #expect(staff.contains("оценка 2 убрана"))
+        }
+        try await expectEqual(valuesInFile(), [])
+    }
+
+    @Test("BY-14: the ten minutes run from the first entry, and only for the author", arguments: [false, true])
+    func noSlip(isByColleague: Bool) async throws {
+        try await school.open()
+        try await write("2", after: 0)
+        try await write("3", after: 0.1)
+        try await write("4", after: isByColleague ? 0.12 : 0.2, by: isByColleague ? school.director : nil)
+        try await write("5", after: isByColleague ? 0.14 : 0.22, by: isByColleague ? school.director : nil)
+        try await read(after: 1) { family, _ in
+            for shown in ["исправлено с 3 на 4", "исправлено с 4 на 5"] { #expect(family.contains(shown), "\(shown)") }
+            #expect(!family.contains("с 2 на 3"))
+        }
+    }
+
+    @Test("BY-14: a change with a reason, as in a closed period, is a correction at once") func withReason() async throws {
+        try await school.open()
+        try await write("2", after: 0)
+        try await school.serve(at: School.noon + 60) { [school, cell] client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            try await expectEqual(teacher.post(school.lesson, [cell: "5", "reason": "апелляция"]).status, .seeOther)
+        }
+        try await read(after: 1) { family, _ in #expect(family.contains("исправлено с 2 на 5")) }
+    }
+
     @Test("strangers find nothing, a colleague what he teaches, and no remark is among the marks") func readers() async throws {
         try await school.open()
         try await write("3", after: 0)

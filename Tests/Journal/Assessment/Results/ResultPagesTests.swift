@@ -41,6 +41,7 @@ import Web
         try await school.story { [school, card] client in
             let teacher = try await school.reader(school.biologist, client)
             try await give([("3", "5", "", "1"), ("4 за доску", "5", "Контрольная «Клетка»", "3"), ("н", "5", "", "1")], teacher)
+            try await school.letMarksStand()
             try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status, .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             try await expectEqual(mother.get("/journal/results").location, card)

@@ -50,6 +50,7 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
             for (lesson, mark) in [(school.lesson, "3+"), (school.lesson, "5-"), (wednesday, "4"), (wednesday, "4+")] {
+                try await school.letMarksStand()
                 try await expectEqual(teacher.post(lesson, [masha: mark]).status, .seeOther)
             }
             try await expectEqual(stored(), ["4 4+", "5 5-"])

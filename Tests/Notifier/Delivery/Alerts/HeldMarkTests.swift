@@ -96,6 +96,19 @@ import Web
         expect(told.count == 2 && told.allSatisfy { $0.contains("5") })
     }
 
+    @Test("BY-14: the alert of a lesson's new mark waits as long as the mark can be a slip") func slip() async throws {
+        try await open()
+        func given(_ value: String, version: Int64) -> Notice {
+            notice(id, .mark(Notice.Mark(subject: "Алгебра", lessonNumber: 1, value: value)), .diary, version: version)
+        }
+        try await tell(given("2", version: 1), at: 0)
+        try await expectEqual(sent(at: 599), [])
+        try await tell(given("5", version: 2), at: 599)
+        try await expectEqual(sent(at: 700), [])
+        let told: [String] = try await sent(at: 1200)
+        expectEqual(told.map { $0.contains("5") && !$0.contains("исправ") }, [true, true])
+    }
+
     @Test("BY-13: a corrected mark alerts once, with its last value alone", arguments: [false, true])
     func corrected(inOneBatch: Bool) async throws {
         try await open()

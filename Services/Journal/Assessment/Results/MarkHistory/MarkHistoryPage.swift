@@ -64,7 +64,7 @@ extension MarkHistoryPage {
 
     static let query = Query()
 
-    /// - Parameter isTeacher: whether it is opened from the gradebook; then it shows only marks the user may write.
+    /// - Parameter isTeacher: whether it is opened from the gradebook; then it shows only marks the user may write, with slips.
     init(for visit: Visit, _ database: Database, isTeacher: Bool = false) async throws {
         let child = try visit.uuid("child")
         let read = try await database.read(keepingPlans: true) { try Reading(child, visit, isTeacher: isTeacher, in: $0) }
@@ -105,8 +105,10 @@ extension MarkHistoryPage {
 
     private static func steps(_ steps: [MarkStep], _ visit: Visit) -> [Step] {
         steps.enumerated().map { index, step in
-            Step(
-                text: steps.words(index, visit), detail: "\(visit.format.moment(step.at, now: visit.now)), \(step.by)", reason: step.reason)
+            let slip: String = steps.isSlip(index) ? " · " + visit.tr("a slip, hidden from the family's history") : ""
+            return Step(
+                text: steps.words(index, visit), detail: "\(visit.format.moment(step.at, now: visit.now)), \(step.by)\(slip)",
+                reason: step.reason)
         }
     }
 
@@ -142,7 +144,8 @@ extension MarkHistoryPage {
             let period = lesson == nil ? periods.period(visit.query(query.period)) ?? periods.period(on: day) : periods.period(on: day)
             let powers = try isTeacher ? Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx) : nil
             let all = try MarkStory.of(
-                id, subject: subject, from: lesson == nil ? period.starts : day, to: lesson == nil ? period.ends : day, in: tx)
+                id, subject: subject, from: lesson == nil ? period.starts : day, to: lesson == nil ? period.ends : day,
+                withSlips: isTeacher, in: tx)
             let own = all.filter { story in
                 guard lesson == nil || story.lessonID == lesson else { return false }
                 guard let powers else { return true }

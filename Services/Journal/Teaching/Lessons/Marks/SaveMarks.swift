@@ -38,25 +38,29 @@ struct SaveMarks {
         // In one order, so that two who save never wait for each other in a ring.
         let changes = cells.sorted { $0.key.uuidString < $1.key.uuidString }.flatMap { difference($1, of: $0, known[$0]?.marks[place]) }
         guard !changes.isEmpty else { return [] }
+        let enteredAt: Date? = reason == nil ? now : nil
+        let isAfresh: SQL = "known.ended or \(MarkSlips.isReplaced)"
         // A mark that is taken away keeps its value, and a new one in its place is newer still.
         return try GivenMark.rows(
             """
             insert into mark as known
-                (id, lesson_id, person_id, place, part, attempt, value, shown, comment, ended, given_by, given_by_name, given_at)
-            select id, \(lesson), person, \(place), part, attempt, value, shown, comment, ended, \(by), \(byName), \(now)
+                (id, lesson_id, person_id, place, part, attempt, value, shown, comment, ended, given_by, given_by_name, given_at, entered_at)
+            select id, \(lesson), person, \(place), part, attempt, value, shown, comment, ended, \(by), \(byName), \(now),
+                \(enteredAt)::timestamptz
             from unnest(\(changes.map { Self.id(lesson, $0.person, place: place, part: $0.part, attempt: $0.attempt) }),
                 \(changes.map(\.person)), \(changes.map(\.part)), \(changes.map(\.attempt)), \(changes.map { MarkValue.plain($0.value) }),
                 \(changes.map { CellMarks.signed($0.value) }), \(changes.map(\.comment)), \(changes.map(\.ended)))
                 as typed (id, person, part, attempt, value, shown, comment, ended)
             on conflict (id) do update set value = excluded.value, shown = excluded.shown, comment = excluded.comment, ended = excluded.ended,
-                previous = case when known.ended then null when known.value = excluded.value then known.previous else known.value end,
-                previous_shown = case when known.ended then null when known.value = excluded.value then known.previous_shown
+                previous = case when \(isAfresh) then null when known.value = excluded.value then known.previous else known.value end,
+                previous_shown = case when \(isAfresh) then null when known.value = excluded.value then known.previous_shown
                     else known.shown end,
+                entered_at = case when known.ended then excluded.entered_at when \(MarkSlips.isReplaced) then known.entered_at end,
                 given_by = excluded.given_by, given_by_name = excluded.given_by_name,
                 given_at = case when \(isCompletion) and not known.ended and not excluded.ended and known.value = excluded.value
                     and known.given_by = excluded.given_by then known.given_at else excluded.given_at end,
                 version = known.version + 1
-            """, reason: reason, in: transaction)
+            """, reason: reason, findsSlips: true, in: transaction)
     }
 
     private func difference(_ entry: CellEntry, of person: UUID, _ known: LessonCells.Mark?) -> [Change] {
