@@ -40,6 +40,9 @@ package enum TimetableRoutes {
         // A preview is the same page, which reads its notices from the query.
         let handover: any Inputs = HandoverForms.inputs.and(Input.saved.inQuery, HandoverPage.undone.inQuery)
         book.form(handovers, .manageTimetable, about: school, inputs: handover, again: again) { try await forms.handOver($0) }
+        book.form(handovers + "/{handover}/last-day", .manageTimetable, about: school, inputs: HandoverForms.lastDayInputs, again: again) {
+            try await forms.changeLastDay($0)
+        }
         book.form(handovers + "/{handover}/undo", .manageTimetable, about: school, inputs: Input.anyway, again: again) {
             try await forms.undo($0)
         }

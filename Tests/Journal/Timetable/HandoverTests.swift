@@ -305,6 +305,79 @@ import Web
         }
     }
 
+    /// Returns the two teachers' lines of a subject on one weekday, each with its last day: `successor 2026-12-06`.
+    private func lines(_ subject: String, weekday: Int) async throws -> [String] {
+        try await school.database.rows(
+            """
+            select concat_ws(' ', case when teacher_ids = array[\(school.stranger)::uuid] then 'successor' else 'teacher' end, until_on)
+            from timetable_line where school_id = \(school.school) and subject = \(subject) and weekday = \(weekday)
+                and (\(school.stranger) = any(teacher_ids) or \(school.biologist) = any(teacher_ids))
+                and coalesce(until_on, 'infinity') >= '2026-11-01' order by from_on nulls first
+            """, as: String.self)
+    }
+
+    private var biologyBook: String { HandedGradebook(group: school.schoolClass, subject: "Биология").id.text }
+
+    @Test("LS-7: the last day moves both ways, the successor keeps his own subject, and an undo takes back every step")
+    func lastDay() async throws {
+        try await open()
+        let before: [String] = try await stored()
+        try await school.serve { [self] client in
+            let deputy: Browser = try await school.reader(school.director, client)
+            try await expectEqual(deputy.post(form, fields(from: "2026-11-23")).status, .seeOther)
+            let undo: String = try #require(try await undoAddresses(deputy).first)
+            let address: String = undo.replacing("/undo", with: "/last-day")
+            try await expect(deputy.get(form).body.contains(address))
+            for last in ["2026-12-06", "2026-12-06", "2026-12-20", "2026-11-29"] {
+                try await expectEqual(deputy.post(address, ["last": last]).status, .seeOther, "\(last)")
+                try await expectEqual(lines("Биология", weekday: 3), ["teacher 2026-11-22", "successor \(last)", "teacher"])
+                try await expectEqual(lines("Информатика", weekday: 2), ["successor"])
+            }
+            for wrong in [["last": "2026-11-22"], ["last": "2027-10-01"], ["last": "2026-12-06", "only": UUID.v7().text]] {
+                try await expectEqual(deputy.post(address, wrong).status, .unprocessableContent, "\(wrong)")
+            }
+            try await expectEqual(school.reader(school.stranger, client).post(address, ["last": "2026-12-06"]).status, .notFound)
+            try await expectEqual(deputy.post(address, ["last": ""]).status, .seeOther)
+            try await expectEqual(lines("Биология", weekday: 3), ["teacher 2026-11-22", "successor"])
+            try await expectEqual(deputy.post(undo, [:]).status, .seeOther)
+            try await expectEqual(stored(), before)
+        }
+    }
+
+    @Test("LS-7: one gradebook of a handover gets a last day of its own") func lastDayOfGradebook() async throws {
+        try await open()
+        let before: [String] = try await stored()
+        try await school.serve { [self] client in
+            let deputy: Browser = try await school.reader(school.director, client)
+            try await expectEqual(deputy.post(form, fields(from: "2026-11-16")).status, .seeOther)
+            let address: String = try #require(try await undoAddresses(deputy).first).replacing("/undo", with: "/last-day")
+            for _ in 1...2 { try await expectEqual(deputy.post(address, ["last": "2026-11-18", "only": biologyBook]).status, .seeOther) }
+            try await expectEqual(teachers(on: "2026-11-18"), [school.stranger, school.stranger])
+            try await expectEqual(teachers(on: "2026-11-20"), [school.biologist, school.stranger])
+            try await expectEqual(lines(DividedClass.english, weekday: 2), ["teacher 2026-11-15", "successor"])
+            let undos: [String] = try await undoAddresses(deputy)
+            expectEqual(undos.count, 2)
+            for undo in undos { try await expectEqual(deputy.post(undo, [:]).status, .seeOther) }
+            try await expectEqual(lines("Биология", weekday: 3), ["teacher"])
+            try await expectEqual(stored().count, before.count)
+        }
+    }
+
+    @Test("LS-7: a gradebook is handed on without the teacher's other subject in that class") func oneGradebook() async throws {
+        try await open()
+        try await school.serve { [self] client in
+            let deputy: Browser = try await school.reader(school.director, client)
+            try await expectEqual(deputy.post(form, fields(from: "2026-11-23")).status, .seeOther)
+            let first: String = try #require(try await undoAddresses(deputy).first).replacing("/undo", with: "/last-day")
+            try await expect(deputy.get(form + "?teacher=\(school.stranger.text)").body.contains("id=\"only-\(biologyBook)\""))
+            let back: [String: String] = ["teacher": school.stranger.text, "successor": school.biologist.text, "only": biologyBook]
+            try await expectEqual(deputy.post(form, fields(from: "2026-12-07", back)).status, .seeOther)
+            try await expectEqual(lines("Биология", weekday: 3), ["teacher 2026-11-22", "successor 2026-12-06", "teacher"])
+            try await expectEqual(lines("Информатика", weekday: 2), ["successor"])
+            try await expectEqual(deputy.post(first, ["last": "2026-11-29"]).status, .unprocessableContent, "it was passed on")
+        }
+    }
+
     @Test("a course's offer and a subgroup's own appointment follow a handover, and its undo") func course() async throws {
         try await open()
         let offer: UUID = .v7()

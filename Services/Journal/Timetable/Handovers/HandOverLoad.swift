@@ -13,10 +13,15 @@ struct HandOverLoad {
     func run(by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try handover.insert(by: person, at: now, in: tx)
         for rows in HandoverRows.allCases { try rows.noteBefore(handover, in: tx) }
+        try move(in: tx)
+        for rows in HandoverRows.allCases { try rows.noteAfter(handover, in: tx) }
+    }
+
+    /// Moves the load, and records nothing about it.
+    func move(in tx: borrowing Transaction) throws {
         try Self.split(plan.load.lines, by: handover, in: tx)
         try splitAppointments(in: tx)
         for change in plan.changes { try change.rename(handover.teacher, to: handover.successor, in: tx) }
-        for rows in HandoverRows.allCases { try rows.noteAfter(handover, in: tx) }
     }
 
     /// Lets handovers that wait for a return hold again after an import that has named the returning teachers.
@@ -25,7 +30,7 @@ struct HandOverLoad {
         for handover in try LoadHandover.standing(at: school, since: year.days.lowerBound, in: tx) {
             guard let until = handover.until, day <= until else { continue }
             let lines: [TimetableLine] = try TimetableLine.of(school: school, in: tx).filter {
-                handover.groups.contains($0.group) && $0.teachers.contains(handover.teacher)
+                handover.gradebooks.contains($0.handedGradebook) && $0.teachers.contains(handover.teacher)
                     && $0.holds(within: max(day, handover.from)..<(until + 1))
             }
             try split(lines, by: handover, in: tx)

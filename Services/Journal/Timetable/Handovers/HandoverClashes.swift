@@ -56,11 +56,14 @@ struct HandoverClashes {
             .map(\.group)
         let ownGroups: Set<UUID> = Set(busy)
         let handedGroups: Set<UUID> = Set(handover.groups)
+        let books: Set<HandedGradebook> = plan.load.gradebooks
+            .union(plan.changes.map { HandedGradebook(group: $0.group, subject: $0.now.subject) })
         var known: Set<String> = []
         var found: [String] = []
         for day in plan.days {
             let handed: [Hour] =
                 lessons(of: handover.teacher, in: handedGroups, on: day)
+                .filter { books.contains(HandedGradebook(group: $0.group, subject: $0.subject)) }
                 + meetings(of: handover.teacher, plan.load.appointments, clubs, on: day)
             guard !handed.isEmpty else { continue }
             let own: [Hour] =

@@ -6,13 +6,15 @@ import Messaging
 import Postgres
 import Web
 
-/// Handles the forms that hand a teacher's load over and undo that. Both are idempotent.
+/// Handles the forms that hand a teacher's load over, change the last day and undo a handover. All are idempotent.
 struct HandoverForms {
     static let inputs: HandoverInputs = HandoverInputs()
-    /// The keys of errors that belong to no field: nothing is to be saved, an undo is refused, an undo needs consent.
+    static let lastDayInputs: HandoverLastDayInputs = HandoverLastDayInputs()
+    /// The keys of errors that belong to no field: nothing is to be saved, an undo is refused, an undo or a last day needs consent.
     static let refusal: String = "load"
     static let undoRefusal: String = "undo"
     static let undoQuestion: String = "undo-anyway"
+    static let lastDayQuestion: String = "last-day-anyway"
 
     let database: Database
     let outbox: Outbox
@@ -44,6 +46,28 @@ struct HandoverForms {
         return .seeOther(Routes.address("/journal/schools/{school}/handovers", school, query: ["saved": 1]))
     }
 
+    func changeLastDay(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try visit.uuid("handover")
+        let reader: FormReader = try await visit.formReader()
+        let isInsisting: Bool = reader.has(Self.lastDayInputs.anyway)
+        try await database.transaction { [outbox] tx in
+            try Self.lock(school, in: tx)
+            guard let handover = try LoadHandover.find(id, school: school, in: tx) else { throw Problem.notFound }
+            let (last, ticked): (Day?, [UUID]) = try reader.read(Self.lastDayInputs.last, Self.lastDayInputs.only)
+            let only: Set<UUID> = Set(ticked)
+            let books: Set<HandedGradebook> = handover.gradebooks.filter { only.isEmpty || only.contains($0.id) }
+            guard !handover.isUndone, only.isEmpty || books.count == only.count else {
+                let detached: LoadHandover? = try LoadHandover.find(handover.id(ofPart: only), school: school, in: tx)
+                if let detached, !detached.isUndone, detached.until == last { return }
+                throw FieldErrors([Self.refusal: visit.tr("This handover has been changed since. Look at the list again.")])
+            }
+            try RedateHandover(handover: handover, gradebooks: books, last: last, isInsisting: isInsisting, visit: visit)
+                .run(in: tx, outbox: outbox)
+        }
+        return .seeOther(Routes.address("/journal/schools/{school}/handovers", school, query: ["saved": 1]))
+    }
+
     func undo(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let id: UUID = try visit.uuid("handover")
@@ -57,14 +81,14 @@ struct HandoverForms {
             let subjects: Set<String> = try HandoverRows.subjects(of: handover, in: tx)
             guard isOfThisYear, try UndoHandover(handover: handover).run(at: visit.now, in: tx) else {
                 let words: String = visit.tr(
-                    "These lessons or groups have been changed since. Undo the later handover first, or hand the load back.")
+                    "These lessons or groups have been changed since. Undo the later handover first, or change the last day.")
                 throw FieldErrors([Self.undoRefusal: words])
             }
             if !isInsisting,
                 let held = try handover.lessons(recordedBy: handover.successor, in: subjects, timetable, today: visit.today, in: tx)
             {
                 let words: String = visit.tr(
-                    "The new teacher has written down lessons: %@. After an undo they count for the former one. For a return, hand the load back.",
+                    "The new teacher has written down lessons: %@. An undo counts them for the former one. For a return, change the last day.",
                     held.count)
                 throw FieldErrors([Self.undoQuestion: words])
             }

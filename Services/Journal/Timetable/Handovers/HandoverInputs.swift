@@ -12,9 +12,19 @@ struct HandoverInputs: Inputs {
         "from", .tr("First day of the new teacher"), hint: .tr("The days before this one stay as they are."))
     /// The teacher's first day back.
     let back: Input<Day?> = Input.nearDay("return", .tr("Day of return"), hint: .tr("Leave it empty if it is not known.")).optional
-    /// The classes, groups and courses to hand over; none means all.
+    /// The classes, gradebooks, groups and courses to hand over; none means all.
     let only: Input<[UUID]> = Input.identifier("only").many
     /// Shows what would move, and saves nothing.
     let preview: Input<Bool> = Input.tick("preview")
+    let anyway: Input<Bool> = Input.anyway
+}
+
+/// The fields of the form that changes a handover's last day.
+struct HandoverLastDayInputs: Inputs {
+    let last: Input<Day?> = Input.nearDay(
+        "last", .tr("Last day of the new teacher"), hint: .tr("Leave it empty if it is not known.")
+    ).optional
+    /// The gradebooks whose last day changes; none means all.
+    let only: Input<[UUID]> = Input.identifier("only").many
     let anyway: Input<Bool> = Input.anyway
 }

@@ -6,7 +6,7 @@ import Web
 
 /// «Передать нагрузку»: the form that gives a teacher's load to another, what it would move, and this year's handovers.
 struct HandoverPage: Page {
-    /// A class, a group or a course that can be handed over alone.
+    /// A class, a gradebook, a group or a course that can be handed over alone.
     struct Part: Encodable, Sendable, Equatable {
         let id: UUID
         let title: String
@@ -21,11 +21,24 @@ struct HandoverPage: Page {
         let notes: [String]
     }
 
+    /// The form that changes a handover's last day.
+    struct LastDay: Encodable, Sendable {
+        let handover: UUID
+        let address: String
+        let day: Field
+        /// The gradebooks to choose from; empty if there is only one.
+        let gradebooks: [Part]
+        /// Whether this form was sent and refused.
+        let isOpen: Bool
+        let asksConsent: Bool
+    }
+
     /// A handover that stands.
-    struct Made: Encodable, Sendable, Equatable {
+    struct Made: Encodable, Sendable {
         let title: String
         let detail: String
         let undo: String
+        let lastDay: LastDay
     }
 
     static let template: String = "handovers/show"
@@ -127,17 +140,35 @@ extension HandoverPage {
         parts = (read.load?.parts ?? []).map { Part(id: $0.id, title: $0.title, isChosen: ticked.contains($0.id)) }
         formID = .v7(at: visit.now)
         preview = read.preview
-        let general: [String] = [HandoverForms.refusal, HandoverForms.undoRefusal, HandoverForms.undoQuestion, inputs.only.name]
+        let general: [String] = [
+            HandoverForms.refusal, HandoverForms.undoRefusal, HandoverForms.undoQuestion, HandoverForms.lastDayQuestion, inputs.only.name,
+        ]
         refusal = general.compactMap { errors?[$0] }.first
         insisting = errors?[HandoverForms.undoQuestion] == nil ? nil : visit.path
         made = read.handovers.reversed().map { handover in
-            Made(
+            let books: [(id: UUID, title: String)] = read.groups.listed(handover.gradebooks)
+            let others: [UUID] = read.groups.sorted(handover.groups).filter { group in !handover.gradebooks.contains { $0.group == group } }
+            let titles: [String] = books.map { $0.title } + others.map(read.groups.title(of:))
+            return Made(
                 title: Self.words(
                     handover, read.people[handover.teacher], to: read.people[handover.successor]?.name.initials ?? "…", visit),
-                detail: read.groups.sorted(handover.groups).map(read.groups.title(of:)).joined(separator: "; "),
-                undo: Routes.address("/journal/schools/{school}/handovers/{handover}/undo", school, handover.id))
+                detail: titles.joined(separator: "; "),
+                undo: Routes.address("/journal/schools/{school}/handovers/{handover}/undo", school, handover.id),
+                lastDay: Self.lastDay(of: handover, books, form))
         }
         saved = visit.isAsked(Self.undone) ? visit.tr("The handover is undone.") : visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    private static func lastDay(of handover: LoadHandover, _ books: [(id: UUID, title: String)], _ sent: FormRenderer) -> LastDay {
+        let inputs: HandoverLastDayInputs = HandoverForms.lastDayInputs
+        let address: String = Routes.address("/journal/schools/{school}/handovers/{handover}/last-day", handover.school, handover.id)
+        let isOpen: Bool = sent.visit.path == address
+        let form: FormRenderer = isOpen ? sent : FormRenderer(for: sent.visit, typed: nil)
+        let ticked: [UUID] = form.reader?[inputs.only] ?? []
+        let parts: [Part] = books.map { Part(id: $0.id, title: $0.title, isChosen: ticked.contains($0.id)) }
+        return LastDay(
+            handover: handover.id, address: address, day: form.field(inputs.last, handover.until, id: "last-\(handover.id.text)"),
+            gradebooks: parts.count > 1 ? parts : [], isOpen: isOpen, asksConsent: form.errors[HandoverForms.lastDayQuestion] != nil)
     }
 
     /// Returns `А. П. Ветрова → И. П. Чужих, с 23 ноября`.

@@ -14,6 +14,15 @@ struct HandoverPlan: Sendable {
         let back: Day?
         let only: Set<UUID>
 
+        init(id: UUID, teacher: UUID, successor: UUID, from: Day, back: Day?, only: Set<UUID>) {
+            self.id = id
+            self.teacher = teacher
+            self.successor = successor
+            self.from = from
+            self.back = back
+            self.only = only
+        }
+
         init(_ reader: FormReader, school: UUID) throws {
             let inputs: HandoverInputs = HandoverForms.inputs
             let parts: [UUID]

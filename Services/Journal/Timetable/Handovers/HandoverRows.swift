@@ -32,12 +32,18 @@ enum HandoverRows: String, CaseIterable {
         Set(try tx.rows("select content ->> 'subject' from load_handover_row where handover_id = \(handover.id)", as: String.self))
     }
 
-    /// Remembers all rows of the groups before a handover changes them.
+    /// Remembers all rows of the groups before a handover changes them. Those that it has added itself are forgotten instead, so that an
+    /// undo takes back all its steps.
     func noteBefore(_ handover: LoadHandover, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
+            with own as (
+                delete from load_handover_row r using \(table) t
+                where \(isRemembered(by: handover)) and r.is_added and \(isConcerned(by: handover)) and \(Self.isUnchanged)
+                returning to_jsonb(t) as content)
             insert into load_handover_row (handover_id, source, is_added, content)
-            select \(handover.id), \(rawValue), false, to_jsonb(t) from \(table) t where \(isConcerned(by: handover))
+            select \(handover.id), \(rawValue), false, to_jsonb(t) from \(table) t
+            where \(isConcerned(by: handover)) and to_jsonb(t) not in (select content from own)
             """)
     }
 
@@ -48,7 +54,8 @@ enum HandoverRows: String, CaseIterable {
             with present as (select to_jsonb(t) as content from \(table) t where \(isConcerned(by: handover))),
             same as (
                 delete from load_handover_row r
-                where \(isRemembered(by: handover)) and r.content in (select content from present) returning r.content)
+                where \(isRemembered(by: handover)) and not r.is_added and r.content in (select content from present)
+                returning r.content)
             insert into load_handover_row (handover_id, source, is_added, content)
             select \(handover.id), \(rawValue), true, content from present where content not in (select content from same)
             """)

@@ -14,6 +14,8 @@ struct LoadHandover: Sendable, Equatable {
     let groups: [UUID]
     let offers: [UUID]
     var isUndone: Bool = false
+    /// The gradebooks whose lines or appointments it has replaced; empty until it is stored, and once it is undone.
+    var gradebooks: Set<HandedGradebook> = []
 
     func includes(_ day: Day) -> Bool { from <= day && day <= (until ?? day) }
 
@@ -21,14 +23,17 @@ struct LoadHandover: Sendable, Equatable {
         try tx.records(
             """
             select id, school_id, from_person_id, to_person_id, from_on, until_on, group_ids, offer_ids,
-                undone_at is not null as is_undone
+                undone_at is not null as is_undone, (
+                    select coalesce(jsonb_agg(distinct
+                        jsonb_build_object('group', r.content -> 'group_id', 'subject', r.content -> 'subject')), '[]')
+                    from load_handover_row r where r.handover_id = load_handover.id and r.source <> 'changes') as gradebooks
             from load_handover where \(condition) order by made_at, id
             """
         ) { row in
             try LoadHandover(
                 id: row["id"], school: row["school_id"], teacher: row["from_person_id"], successor: row["to_person_id"],
                 from: row["from_on"], until: row["until_on"], groups: row["group_ids"], offers: row["offer_ids"],
-                isUndone: row["is_undone"])
+                isUndone: row["is_undone"], gradebooks: Set(row["gradebooks", as: JSON<[HandedGradebook]>.self].value))
         }
     }
 
@@ -53,6 +58,45 @@ struct LoadHandover: Sendable, Equatable {
                 made_by, made_at)
             values (\(id), \(school), \(teacher), \(successor), \(from), \(until), \(groups), \(offers), \(person), \(now))
             """)
+    }
+
+    /// Returns the identifier that these gradebooks' own record gets.
+    func id(ofPart part: Set<UUID>) -> UUID { .derived(from: id, part.sorted().map(\.text).joined(separator: " ")) }
+
+    /// Gives some gradebooks a record of their own, with the rows that undo it, and returns that record.
+    func detach(_ part: Set<HandedGradebook>, in tx: borrowing Transaction) throws -> LoadHandover {
+        let new: UUID = id(ofPart: Set(part.map(\.id)))
+        let books: [HandedGradebook] = Array(part)
+        let own: [UUID] = Set(books.map(\.group)).sorted()
+        let leaving: [UUID] = own.filter { group in !gradebooks.subtracting(part).contains { $0.group == group } }
+        let courses: [UUID] = try tx.rows(
+            "select distinct offer_id from course_period where offer_id = any(\(offers)) and group_id = any(\(leaving))", as: UUID.self)
+        try tx.execute(
+            """
+            insert into load_handover (id, school_id, from_person_id, to_person_id, from_on, until_on, group_ids, offer_ids,
+                are_offers_moved, made_by, made_at)
+            select \(new), school_id, from_person_id, to_person_id, from_on, until_on, \(own)::uuid[], \(courses)::uuid[],
+                are_offers_moved, made_by, made_at
+            from load_handover where id = \(id)
+            """)
+        let otherGroups: [UUID] = groups.filter { !leaving.contains($0) }
+        let otherOffers: [UUID] = offers.filter { !courses.contains($0) }
+        try tx.execute("update load_handover set group_ids = \(otherGroups), offer_ids = \(otherOffers) where id = \(id)")
+        try tx.execute(
+            """
+            update load_handover_row set handover_id = \(new)
+            where handover_id = \(id) and ((content ->> 'group_id')::uuid = any(\(leaving))
+                or ((content ->> 'group_id')::uuid, coalesce(content ->> 'was_subject', content ->> 'subject')) in (
+                    select * from unnest(\(books.map(\.group))::uuid[], \(books.map(\.subject))::text[])))
+            """)
+        try tx.execute(
+            """
+            update curriculum_item set handover_ids = array_append(handover_ids, \(new)::uuid)
+            where school_id = \(school) and \(id) = any(handover_ids)
+            """)
+        return LoadHandover(
+            id: new, school: school, teacher: teacher, successor: successor, from: from, until: until, groups: own, offers: courses,
+            gradebooks: part)
     }
 
     /// Names the successor in the offers of courses whose handover has begun, and the teacher again where it is over.

@@ -63,6 +63,11 @@ struct SchoolCurriculum: Sendable {
         for handover in own where !known.contains(handover.id) && holds(handover) {
             // A group of several classes is handed over by itself, not with one of them.
             guard stored.classes.count == 1 || handover.groups.contains(where: stored.groups.contains) else { continue }
+            let isKept: Bool = lines.contains {
+                stored.groups.contains($0.group) && $0.teachers.contains(handover.teacher) && $0.holds(on: day)
+                    && $0.subject == stored.subject && !handover.gradebooks.contains($0.handedGradebook)
+            }
+            if isKept { continue }
             item.teachers = item.teachers.map { $0 == handover.teacher ? handover.successor : $0 }
         }
         item.teachers = item.teachers.withoutRepeats
