@@ -5,6 +5,8 @@ public enum CatalogueCheck {
     /// The texts that a folder's templates mark by `[[…]]` and its Swift files name in `tr("…")` and `trn(n, "…", "…")`, and that
     /// neither its own `Views/ru.po` nor the shared catalogue translates.
     ///
+    /// The title of a `Problem` is such a text too, and one with a literal `detail` is always reported.
+    ///
     /// - Parameter folder: a service's source folder.
     public static func missing(in folder: String) throws -> [String] {
         var catalogue = Catalogue()
@@ -23,6 +25,12 @@ public enum CatalogueCheck {
             for match in text.matches(of: /\.tr\(\s*"((?:[^"\\]|\\.)*)"/) {
                 let key = unescaped(match.output.1)
                 if !catalogue.hasText(key) { missing.insert(key) }
+            }
+            for match in text.matches(of: /\bProblem\(\s*[\w.]+,\s*"((?:[^"\\]|\\.)*)"(,\s*detail:\s*"[^"]*")?/) {
+                let key = unescaped(match.output.1)
+                if !catalogue.hasText(key) { missing.insert(key) }
+                // A detail is shown as it is.
+                if let detail = match.output.2 { missing.insert(key + String(detail)) }
             }
             for match in text.matches(of: /\.trn\([^"]*"((?:[^"\\]|\\.)*)"\s*,\s*"/) {
                 let key = unescaped(match.output.1)

@@ -42,7 +42,7 @@ extension Visit {
         guard !wantsJSON else {
             throw Problem(
                 .forbidden, "Confirm that it is you",
-                detail: "POST the password or a code as «proof» to /identity/session/proof, then repeat this request")
+                detail: tr("POST the password or a code as «proof» to /identity/session/proof, then repeat this request"))
         }
         // «&» alone is a form without fields.
         let waiting = method == .post ? try await form().encoded + "&" : ""

@@ -109,16 +109,16 @@ public struct Visit: Sendable {
         if let type = head[.contentType], type.lowercased().hasPrefix("multipart/") {
             if oversize != nil { return Form(beginning: body, contentType: type) }
             do { return try Form(multipart: body, contentType: type) } catch {
-                throw Problem(.badRequest, "The request cannot be understood", detail: "the form with files is not whole")
+                throw Problem(.badRequest, "The request cannot be understood", detail: tr("The form with files did not arrive whole."))
             }
         }
         // The megabytes that a route allows for files would hold millions of values, each of which takes memory.
         guard body.count <= 1 << 20 || body.count(where: { $0 == UInt8(ascii: "&") || $0 == UInt8(ascii: ",") }) <= 100_000 else {
-            throw Problem(.badRequest, "The request cannot be understood", detail: "the form has too many values")
+            throw Problem(.badRequest, "The request cannot be understood", detail: tr("The form has too many values."))
         }
         if head[.contentType]?.hasPrefix("application/json") == true {
             guard let object = try? JSONDecoder().decode([String: Scalar].self, from: body) else {
-                throw Problem(.badRequest, "The request cannot be understood", detail: "a JSON object of plain values is expected")
+                throw Problem(.badRequest, "The request cannot be understood", detail: tr("A JSON object of plain values is expected."))
             }
             let values = object.mapValues(\.texts)
             guard values.values.allSatisfy({ $0.allSatisfy { !$0.hasZero } }) else { throw Problem.badRequest }

@@ -158,6 +158,7 @@ extension WebHost {
         struct Details: Encodable {
             let type = "about:blank"
             let title: String
+            let message: String
             let status: Int
             let detail: String?
             let errors: [String: String]?
@@ -167,7 +168,8 @@ extension WebHost {
         {
             return page
         }
-        let details = Details(title: problem.title, status: problem.status.code, detail: problem.detail, errors: errors)
+        let details = Details(
+            title: problem.title, message: visit.tr(problem.title), status: problem.status.code, detail: problem.detail, errors: errors)
         var headers: HTTPFields = [.contentType: "application/problem+json"]
         Self.guardHeaders(&headers)
         let body = (try? Self.encoder.encode(details)) ?? Data()

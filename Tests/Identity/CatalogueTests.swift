@@ -27,6 +27,7 @@ import Web
         }
         for file in try Self.files(".swift") {
             texts += file.text.matches(of: /\btr\(\s*"((?:[^"\\]|\\.)*)"/).map { String($0.output.1) }
+            texts += file.text.matches(of: /\bProblem\(\s*[\w.]+,\s*"([^"]+)"/).map { String($0.output.1) }
             texts += file.text.matches(of: /FieldMessage\("((?:[^"\\]|\\.)*)"/).map { String($0.output.1) }
             texts += file.text.matches(of: /(?:wrong\["[a-z]+"\] = |fields: \[\s*"[a-z]+": |"children": |"code": |\.refused\()"([A-Z][^"]*)"/)
                 .map { String($0.output.1) }

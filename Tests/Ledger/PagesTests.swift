@@ -327,7 +327,7 @@ struct Cabinet: Sendable {
                 }
             } else if file.hasSuffix(".swift") {
                 let text = try String(contentsOf: path, encoding: .utf8)
-                for match in text.matches(of: /\btr\(\s*"([^"]+)"/) {
+                for match in text.matches(of: /\b(?:tr\(|Problem\(\s*[\w.]+,)\s*"([^"]+)"/) {
                     #expect(pages.catalogue.hasText(String(match.1)), "\(file): \(match.1)")
                     count += 1
                 }

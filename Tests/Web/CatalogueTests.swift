@@ -89,7 +89,9 @@ import Testing
         try "<p>[[Known]] [[Home]] [[New here]] [[asset:zvonok.css]]</p>".write(toFile: folder + "/Views/a.mustache", atomically: true, encoding: .utf8)
         try """
             let a = visit.tr("Known"), b = visit.tr("Until %@", day), c = visit.trn(count(of: x), "%d cat", "%d cats")
+            let d = Problem(.conflict, "Refused"), e = Problem(.conflict, "Known", detail: "why")
+            let f = Problem(.conflict, "Known", detail: visit.tr("Known"))
             """.write(toFile: folder + "/A.swift", atomically: true, encoding: .utf8)
-        try expectEqual(CatalogueCheck.missing(in: folder), ["%d cat", "New here", "Until %@"])
+        try expectEqual(CatalogueCheck.missing(in: folder), ["%d cat", "Known, detail: \"why\"", "New here", "Refused", "Until %@"])
     }
 }

@@ -270,6 +270,7 @@ private final class Kept<Value: Sendable>: Sendable {
             let json = try await post(path, "application/json", token)
             #expect(json.status == .contentTooLarge && json.headers[.contentType] == "application/problem+json")
             #expect(String(buffer: json.body).contains("\"status\":413"))
+            #expect(String(buffer: json.body).contains(/"message":"[А-Я]/), "a script shows the title in the reader's language")
             try await expectEqual(post("/test/children/\(stranger.text)/limit", "text/html", token).status, .notFound)
             try await expectEqual(post(path, "text/html", nil).status, .seeOther)
             // To the last byte that is read, it is a form as any other.

@@ -232,6 +232,7 @@ private struct Writer {
         "type": "object",
         "properties": [
             "type": ["type": "string"], "title": ["type": "string"], "status": ["type": "integer"], "detail": ["type": "string"],
+            "message": ["type": "string", "description": "the title in the reader's language"],
             "errors": ["type": "object", "description": "what is wrong with which field", "additionalProperties": ["type": "string"]],
         ],
         "required": ["title", "status"],

@@ -27,7 +27,7 @@ function lesson(statuses, { onLine = true, isFull = false } = {}) {
     fetch(_, { body }) {
       posted.push(...body.keys());
       const status = statuses.shift();
-      return Response.json(status === 200 ? { pupils: [] } : { title: "No" }, { status });
+      return Response.json(status === 200 ? { pupils: [] } : { title: "No", message: "Нет" }, { status });
     },
   };
   for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
@@ -118,7 +118,7 @@ Deno.test("a refused press holds up the others until the teacher decides", async
   const { queue, posted } = lesson([422, 200]);
   await queue.send();
   await queue.send();
-  assert.deepEqual([posted, queue.stopped?.problem], [["a"], "No"]);
+  assert.deepEqual([posted, queue.stopped?.problem], [["a"], "Нет"]);
   queue.drop(queue.read()[0]);
   await queue.resume();
   assert.deepEqual([posted, queue.read()], [["a", "b"], []]);

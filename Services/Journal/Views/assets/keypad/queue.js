@@ -29,7 +29,7 @@
  * @property {RecordedCell[]} [cells] All cells, if they were asked for.
  * @property {Question} [question]
  */
-/** @typedef {{ title?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
+/** @typedef {{ message?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
 /** @typedef {{ token: string, status: number, question?: Question, cell?: RecordedCell }} Outcome What became of one press of a batch. */
 /** @typedef {{ status: number, page?: (Lesson | Problem) & { results?: Outcome[] } }} Answer The status is 0 if no answer came. */
 /**
@@ -106,7 +106,7 @@ function wasRecordedWhileLoading() {
 function stopFor(press, { status, page }) {
   if (status === 200 && page?.pupils) return null;
   if (status >= 400 && status < 500 && ![401, 408, 429].includes(status)) {
-    return { press, question: page?.question, problem: page?.title, status, recorded: page?.cell };
+    return { press, question: page?.question, problem: page?.message, status, recorded: page?.cell };
   }
   return { isSignedOut: status === 401 && isSignedOut };
 }
