@@ -109,8 +109,8 @@ enum WhatIsKept {
         // Illness is another topic than marks; the last day stands on the family's page.
         KeptTable("debt_term", about: ["person_id"], hides: ["ill_days"], .deleted),
         KeptTable(
-            "mark_change", about: ["person_id"], signed: ["changed_by"], shown: { reading, _ in MarkSlips.shownChanges(of: reading.person) },
-            .blanked("reason = null")),
+            "mark_change", about: ["person_id"], signed: ["changed_by"],
+            shown: { reading, _ in MarkSlips.shownChanges(of: reading.person) }, .blanked("reason = null")),
         KeptTable("closed_period", about: [], signed: ["closed_by"], .kept(classJournal)),
         // It names pupils and teachers by their identifiers alone, and says of a pupil what `result_change` and `attendance` say.
         KeptTable("report_copy", about: [], merely: ["closed_by"], .kept(classJournal)),

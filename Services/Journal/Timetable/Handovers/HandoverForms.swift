@@ -88,7 +88,7 @@ struct HandoverForms {
                 let held = try handover.lessons(recordedBy: handover.successor, in: subjects, timetable, today: visit.today, in: tx)
             {
                 let words: String = visit.tr(
-                    "The new teacher has written down lessons: %@. An undo counts them for the former one. For a return, change the last day.",
+                    "The new teacher has written down lessons: %@. An undo counts them for the former one. For a return, set a last day.",
                     held.count)
                 throw FieldErrors([Self.undoQuestion: words])
             }

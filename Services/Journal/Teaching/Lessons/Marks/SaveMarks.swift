@@ -44,7 +44,8 @@ struct SaveMarks {
         return try GivenMark.rows(
             """
             insert into mark as known
-                (id, lesson_id, person_id, place, part, attempt, value, shown, comment, ended, given_by, given_by_name, given_at, entered_at)
+                (id, lesson_id, person_id, place, part, attempt, value, shown, comment, ended, given_by, given_by_name, given_at,
+                    entered_at)
             select id, \(lesson), person, \(place), part, attempt, value, shown, comment, ended, \(by), \(byName), \(now),
                 \(enteredAt)::timestamptz
             from unnest(\(changes.map { Self.id(lesson, $0.person, place: place, part: $0.part, attempt: $0.attempt) }),
