@@ -28,7 +28,9 @@ struct ListOptions: ParsableArguments {
             let (report, told) = try await parts.database.transaction { tx in
                 // A year's lessons are put together for longer than a page may leave the server waiting.
                 try tx.execute("set local idle_in_transaction_session_timeout = '10min'")
+                let following: FollowLessons? = announce ? try FollowLessons(school: id, in: tx) : nil
                 let report = try body(parts, id, tx)
+                try following?.run(at: Date(), in: tx, outbox: parts.outbox)
                 try GroupStates.tell(in: tx, outbox: parts.outbox)
                 let told = announce ? try AnnounceClassDays(school: id).run(at: Date(), in: tx, outbox: parts.outbox) : 0
                 return (report, told)

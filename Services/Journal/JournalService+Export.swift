@@ -56,7 +56,7 @@ extension JournalService {
             curriculum_item class_weekdays blocked_hour room_capacity
             """,
             .working: """
-            load_handover_row removed_lesson trip_place evening busy_times
+            load_handover_row removed_lesson displaced_record trip_place evening busy_times
             timetable_slot class_day past_place gate_passage discrepancy term_standing meal_cut_off school_hours
             school_days calendar_event marks_stamp roll_stamp timetable_stamp pupil_average stale_average certificate_account
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil

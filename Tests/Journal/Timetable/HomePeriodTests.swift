@@ -151,7 +151,7 @@ import Web
         }
     }
 
-    @Test("HM-10: a late period keeps the lessons that were held, and takes those that were only prepared", arguments: [true, false])
+    @Test("HM-10: a late period keeps the lessons that were held, and moves those that were only prepared", arguments: [true, false])
     func late(isHolidays: Bool) async throws {
         try await school.story { [self] client in
             let deputy: Browser = try await school.reader(school.director, client)
@@ -172,14 +172,15 @@ import Web
             try await expectEqual(held(on: "2026-11-20"), isHolidays ? [] : [false, false])
             try await expect(mother.get(school.diary).body.contains("за доску"))
             let next: String = try await mother.get(school.diary + "?week=2026-11-23").body
-            #expect(next.contains("Гербарий") && !next.contains("Корни"), "the last real homework is due after the period")
-            try await expectEqual(toldTasks(), ["2 true"])
+            expect(next.contains("Гербарий") && !next.contains("Корни зарисовать"), "the last real homework is due after the period")
+            try await expect(mother.get(school.diary + "?week=2026-11-30").body.contains("Корни зарисовать"))
+            try await expectEqual(toldTasks(), ["3 false"])
             try await expectEqual(deputy.post(lessons + "/2026-11-18/2", marked).status, .seeOther)
             try await expectEqual(deputy.post(school.lesson, marked).status, isHolidays ? .notFound : .conflict)
             try await save(deputy, at: period + "/withdrawal")
             try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("Корни измерить"))
             try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("Корни зарисовать"))
-            try await expectEqual(toldTasks(), ["3 false"])
+            try await expectEqual(toldTasks(), ["5 false"])
         }
     }
 

@@ -50,6 +50,8 @@ package struct LessonsPage: Page {
     let waitingCount: Int
     /// What his gradebooks lack in the present period, school by school.
     let due: [OwnDue]
+    /// The announced tests of his gradebooks that have lost their lessons, each with the page that offers another day.
+    let lostTests: [Link]
     let classes: [Link]
     let hasClasses: Bool
     /// A sentence for each later day on which gradebooks become his.
@@ -82,9 +84,11 @@ extension LessonsPage {
 
     package init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(Self.query.day) ?? visit.today
-        let (own, reports, due) = try await database.read { tx in
-            try (OwnLessons(visit, from: day - Self.reminded, to: day, in: tx), OwnReports(visit, in: tx), OwnDue.all(visit, in: tx))
+        let (own, reports, due, lost) = try await database.read { tx in
+            let own: OwnLessons = try OwnLessons(visit, from: day - Self.reminded, to: day, in: tx)
+            return try (own, OwnReports(visit, in: tx), OwnDue.all(visit, in: tx), Self.lostTests(of: own.gradebooks, visit, in: tx))
         }
+        lostTests = lost
         self.reports = reports
         self.due = due
         saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
@@ -124,6 +128,16 @@ extension LessonsPage {
         (shelves, listed) = Self.shelved(own.gradebooks, visit)
         seesSchool = visit.sections.contains("school")
         teacher = visit.viewer.personID
+    }
+
+    private static func lostTests(of gradebooks: [OwnLessons.Gradebook], _ visit: Visit, in tx: borrowing Transaction) throws -> [Link] {
+        let classes: [UUID] = Set(gradebooks.compactMap(\.book?.classID)).sorted()
+        return try LostControlWork.of(classes, today: visit.today, in: tx).compactMap { test -> Link? in
+            guard let own = gradebooks.first(where: { $0.book == test.book }) else { return nil }
+            return Link(
+                title: "\(own.title): \(test.title)", detail: visit.format.date(test.day),
+                address: TeacherAddress.controlWorks(test.book.classID, group: test.book.groupID, query: ["subject": test.book.subject]))
+        }
     }
 
     private static func shelved(_ all: [OwnLessons.Gradebook], _ visit: Visit) -> (shelves: [LinkRow.Link], listed: [Link]) {

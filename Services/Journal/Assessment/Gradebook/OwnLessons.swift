@@ -50,6 +50,8 @@ struct OwnLessons: Sendable {
         let address: String
         /// Nil for a club or course.
         var className: ClassName?
+        /// Nil for a club or course.
+        var book: PlannedRecords.Book?
     }
 
     /// The lessons and the meetings of clubs and courses, sorted by start time.
@@ -119,7 +121,8 @@ extension OwnLessons {
                     for subject in timetable.subjects(of: schoolClass.id, part: part?.id, inYearWith: today)
                     where may.allows(subject: subject) {
                         let address = TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id)
-                        gradebooks.append(Gradebook(title: "\(name) \(subject)", address: address, className: schoolClass.name))
+                        let book = PlannedRecords.Book(classID: part?.classIDs.first ?? schoolClass.id, groupID: part?.id, subject: subject)
+                        gradebooks.append(Gradebook(title: "\(name) \(subject)", address: address, className: schoolClass.name, book: book))
                     }
                     let lines: [TimetableLine] = ahead.filter { $0.group == part?.id ?? schoolClass.id && !may.allows(subject: $0.subject) }
                     for (subject, first) in Self.firstDays(of: lines) { coming[first, default: []].append("\(name) \(subject)") }

@@ -55,13 +55,17 @@ extension ListDoor {
             from: [Home("timetable", "School year", "/journal/schools/{school}/school-year")], words, kind: kind, example: example
         ) { table, context, tx, outbox in
             let school = context.school
+            let following: FollowLessons? = context.isPreview ? nil : try FollowLessons(school: school, in: tx)
             let today = try Directory.zone(of: school, in: tx).day(of: context.now)
             let before = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
             let report = try run(NamedRows(table), before.calendar.firstDay(ofYearWith: today), school, tx)
             let after = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
             let isWhole = report.bad.isEmpty
-            if isWhole, !context.isPreview { try AnnounceClassDays(school: school).run(at: context.now, in: tx, outbox: outbox) }
+            if isWhole, let following {
+                try following.run(at: context.now, in: tx, outbox: outbox)
+                try AnnounceClassDays(school: school).run(at: context.now, in: tx, outbox: outbox)
+            }
             let changes: [Sentence] = isWhole ? try TermChanges(since: timetable, today: today, in: tx).sentences : []
             context.done.add(table.rows.count)
             var account: CellAccount = report.account

@@ -91,25 +91,7 @@ package struct ExtraHomework: Sendable, Equatable {
     ///
     /// - Parameter ended: whether the tasks are withdrawn, which makes these their last events.
     package static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
-        try transaction.records(
-            """
-            select id, class_id, group_id, subject, body, told_for, told_version,
-                is_for_all and not exists (select from homework_task_pupil where task_id = id) as is_for_all,
-                array(select person_id from homework_task_pupil where task_id = id order by person_id) as pupils,
-                (select coalesce(jsonb_agg(jsonb_build_object('id', file.id, 'name', file.name) order by file.id), '[]')
-                    from attached_file file where file.thing_id = homework_task.id) as files
-            from homework_task where told_for is not null and \(condition)
-            """
-        ) { row in
-            let stored: Int64 = try row["told_version"]
-            // An even version takes the task away. A withdrawal gets the next even one.
-            let version: Int64 = ended ? (stored / 2 + 1) * 2 : stored
-            return try HomeworkChanged(
-                homeworkID: row["id"], version: version, classID: row["class_id"], groupID: row["group_id"], subject: row["subject"],
-                text: row["body"], due: row["told_for", as: Day.self], isForAll: row["is_for_all"],
-                personIDs: row["pupils", as: [UUID].self], files: row["files", as: JSON<[HomeworkFile]>.self].value,
-                ended: version.isMultiple(of: 2))
-        }
+        try HomeworkChanged.all(where: condition, ended: ended, in: transaction)
     }
 
     /// Returns the events of the coming tasks whose lessons periods at home have set aside or given back, and stores their versions.

@@ -10,12 +10,7 @@ import Web
 /// The files of a lesson's own homework. They are attached to the lesson's identifier.
 package enum LessonFiles {
     /// Returns the SQL column `files` for the events of a lesson, whose identifier must be named with its table.
-    package static func column(of lesson: SQL) -> SQL {
-        """
-        (select jsonb_agg(jsonb_build_object('id', file.id, 'name', file.name) order by file.added_at, file.id)
-            from attached_file file where file.thing_id = \(lesson)) as files
-        """
-    }
+    package static func column(of lesson: SQL) -> SQL { LessonRecorded.filesColumn(of: lesson) }
 
     /// Attaches the files that the lesson does not have yet, so that a repeated form adds nothing. Returns whether there were any.
     static func add(_ files: [FormFile], from field: String, to lesson: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
@@ -60,30 +55,5 @@ package enum LessonFiles {
     static func announce(_ lesson: UUID, in tx: borrowing Transaction, outbox: Outbox) throws {
         try tx.execute("update lesson set version = version + 1 where id = \(lesson)")
         try outbox.publish(try LessonRecorded.all(where: "id = \(lesson)", in: tx), in: tx)
-    }
-}
-
-extension LessonRecorded {
-    /// Returns the present states of the lessons that match a condition. A removed lesson is blank.
-    package static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [LessonRecorded] {
-        try tx.records(
-            """
-            select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at is not null as was_held,
-                has_major_work, \(LessonFiles.column(of: "lesson.id"))
-            from (
-                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at,
-                    \(WrittenLesson.hasMajorWork) as has_major_work
-                from lesson
-                union all
-                select id, version, class_id, day, number, subject, null::text, null::text, null::date, group_id, null::timestamptz, false
-                from removed_lesson
-            ) lesson where \(condition)
-            """
-        ) { row in
-            try LessonRecorded(
-                lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
-                subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"], groupID: row["group_id"],
-                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"], hasMajorWork: row["has_major_work"])
-        }
     }
 }

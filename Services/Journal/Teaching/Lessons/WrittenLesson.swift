@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -25,7 +26,7 @@ package struct WrittenLesson: Sendable, Equatable {
     package var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
 
     /// The SQL expression for whether a row of `lesson` has a work after which no homework is expected.
-    package static let hasMajorWork: SQL = "coalesce(coalesce(tenths, weight * 10) >= \(HomeworkExpectation.majorWorkTenths), false)"
+    package static let hasMajorWork: SQL = LessonRecorded.majorWorkCondition
 
     private static let columns: SQL = """
         select id, class_id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id,

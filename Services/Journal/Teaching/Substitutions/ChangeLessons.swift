@@ -16,6 +16,7 @@ struct ChangeLessons {
     }
 
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        let following: FollowLessons = try FollowLessons(school: school, in: transaction)
         // In one order, so that two changes at once wait for each other instead of for ever.
         for change in changes.sorted(by: { $0.lesson < $1.lesson }) {
             try LessonKey.lock(change.lesson, in: transaction)
@@ -28,6 +29,7 @@ struct ChangeLessons {
             try settle(change, in: transaction, outbox: outbox)
             try change.save(school: school, by: person, at: now, in: transaction)
         }
+        try following.run(for: changes.map(\.group), at: now, in: transaction, outbox: outbox)
         try AnnounceClassDays(school: school).run(at: now, in: transaction, outbox: outbox)
         try outbox.publish(try ExtraHomework.followNextLessons(at: school, now: now, in: transaction), in: transaction)
         if changes.contains(where: { $0.held.number >= ClubLessons.number }) {

@@ -27,6 +27,8 @@ struct LessonChangePage: Page {
     let mayPass: Bool
     let maySwap: Bool
     let isSwap: Bool
+    /// What a cancellation would move, or for a cancelled lesson its return.
+    let displaced: DisplacementView?
     let cancelling: Confirmation?
     let restoring: Confirmation?
 }
@@ -37,10 +39,12 @@ extension LessonChangePage {
         let lesson = try visit.uuid("lesson")
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (planner, present) = try await database.read { tx in
+        let (planner, present, displaced) = try await database.read { tx in
             let planner = try Planner.namingPupils(school, in: tx)
-            return (planner, try planner.day(day, in: tx))
+            let present: SchoolDay = try planner.day(day, in: tx)
+            return (planner, present, try Self.displaced(by: present.meeting(lesson), on: day, at: school, visit, in: tx))
         }
+        self.displaced = displaced
         guard let meeting = present.meeting(lesson) else { throw Problem.notFound }
         let slot = meeting.slot
         title = planner.heading(meeting)
@@ -94,6 +98,21 @@ extension LessonChangePage {
                     ? visit.tr("The additional lesson is taken away.") : visit.tr("Everything that was changed about it is taken back."),
                 action: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}/return", school, day, lesson),
                 decision: visit.tr("Take the change back"))
+    }
+
+    private static func displaced(
+        by meeting: SchoolTimetable.Meeting?, on day: Day, at school: UUID, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> DisplacementView? {
+        guard let meeting, !meeting.isOfClub else { return nil }
+        let isCancelled: Bool = meeting.slot.change?.isCancelled == true
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
+        let before: SchoolTimetable = snapshot.timetable()
+        let made: [LessonChange] = meeting.changes(on: day) { if isCancelled { $0.restore() } else { $0.cancel() } }
+        let others: [LessonChange] = before.recentChanges(on: visit.today).filter { other in !made.contains { $0.lesson == other.lesson } }
+        return try DisplacementView.of(
+            isCancelled ? visit.tr("What moves if the lesson returns") : visit.tr("What moves if the lesson is cancelled"), from: before,
+            to: before.with(lines: snapshot.lines, changes: others + made.filter { !$0.isNothing }),
+            classes: before.journals(of: made.map(\.group)), visit, in: tx)
     }
 }
 

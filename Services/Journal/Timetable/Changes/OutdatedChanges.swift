@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// The changes of single lessons, of today and later, whose lesson a new timetable takes from its hour.
 ///
@@ -42,6 +43,31 @@ struct OutdatedChanges: Sendable {
             guard let subject = change.was?.subject else { return false }
             return subjects(at: change, in: gone).contains(subject) && !subjects(at: change, in: added).contains(subject)
         }
+    }
+
+    /// Returns what a replacement of lines would displace; nil if nothing.
+    ///
+    /// - Parameter homes: the classes of the groups that the timetable does not know yet.
+    func displaced(
+        by difference: ReplaceLines.Difference, homes: [UUID: [UUID]] = [:], heading: String, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> DisplacementView? {
+        let ends: [UUID: Day] = Dictionary((difference.ended + difference.outgoing).map { ($0.line.id, $0.from - 1) }) { $1 }
+        let added: [TimetableLine] = difference.addedLines
+        let kept: [TimetableLine] = lines.map { line in
+            var cut: TimetableLine = line
+            if let last = ends[line.id] { cut.until = min(last, line.until ?? last) }
+            return cut
+        }
+        let all: [TimetableLine] = kept + added
+        let staying: [LessonChange] = timetable.recentChanges(on: today).filter { change in
+            guard let was = change.was?.subject, let home = change.home, today <= home.day else { return true }
+            // An automatic change stands for the subject that the timetable has at its hour.
+            return subjects(at: change, in: all).contains(subjects(at: change, in: lines).contains(was) ? was : change.now.subject)
+        }
+        let after: SchoolTimetable = timetable.with(lines: all, changes: staying, homes: homes)
+        let groups: [UUID] = (difference.ended + difference.outgoing).map(\.line.group) + added.map(\.group)
+        let classes: [UUID] = Set(timetable.journals(of: groups) + after.journals(of: groups)).sorted()
+        return try DisplacementView.of(heading, from: timetable, to: after, classes: classes, visit, in: tx)
     }
 
     /// Returns the changes that outlast a replacement of lines, each with a new line that needs its substitute at the same time.

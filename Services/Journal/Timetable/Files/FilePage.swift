@@ -35,6 +35,7 @@ struct FilePage: Page {
     let outdatedCount: Int
     /// The substitutions that stay although their teacher gets another lesson at that time.
     let busySubstitutes: [String]
+    let displaced: DisplacementView?
     /// What the check finds in the weeks of the file's classes.
     let topics: [CheckReport.Topic]
     let newGroups: [String]
@@ -70,16 +71,17 @@ extension FilePage {
         let id = file.upload.id
         let form = try await FormRenderer(for: visit, errors: errors)
         let from = file.settings.from
-        let (names, matched, difference, checked, changes) = try await database.read { tx in
+        let (names, matched, difference, checked, changes, displaced) = try await database.read { tx in
             try tx.allowTime(for: visit)
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             let difference = try TakeTimetable(school: school, matched: matched, from: from).replacement(in: tx)
                 .difference(at: visit.today, in: tx)
             let changes: OutdatedChanges = try OutdatedChanges(school: school, today: visit.today, in: tx)
-            return (
-                names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx), changes
-            )
+            let heading: String = visit.tr("Tests, homework and topics that move")
+            let displaced: DisplacementView? = try changes.displaced(by: difference, homes: matched.homes, heading: heading, visit, in: tx)
+            let checked: CheckedTimetable = try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx)
+            return (names, matched, difference, checked, changes, displaced)
         }
         try NameFields.checkCount(matched, visit)
         title = visit.tr("New timetable")
@@ -104,6 +106,7 @@ extension FilePage {
         hasClashes = !clashes.isEmpty
         outdated = changes.caused(by: difference).map(words.lesson)
         outdatedCount = outdated.count
+        self.displaced = displaced
         busySubstitutes = changes.busySubstitutes(after: difference, homes: matched.homes).map(words.clash)
         topics = checked.topics(of: matched, difference, visit)
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in

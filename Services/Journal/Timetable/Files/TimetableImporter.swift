@@ -172,8 +172,10 @@ struct TimetableImporter: Importer {
             if matched.unknown.keys.contains(where: { $0.kind == .group }) {
                 throw FieldErrors(["names": visit.tr("Say which groups are meant: nothing is saved before.")])
             }
+            let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try TakeTimetable(school: school, matched: matched, from: from).run(at: visit.now, in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
+            try following.run(at: visit.now, in: tx, outbox: outbox)
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
             try upload.delete(in: tx)
             return matched.homeless

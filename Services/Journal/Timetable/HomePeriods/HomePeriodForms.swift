@@ -46,12 +46,13 @@ struct HomePeriodForms {
         let reader: FormReader = try await visit.formReader()
         guard try reader.read(Self.inputs.sure) else { return .page(try await NewHomePeriodPage(for: visit, database, isPreview: true)) }
         let id: UUID = try await database.transaction { tx in
+            let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try StudyGroups.lock(school, in: tx)
             try AnnounceClassDays.lock(school, in: tx)
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
             let period: EnteredPeriod = try Self.inputs.period(reader, snapshot, in: tx)
             if let known = snapshot.days.entered.first(where: period.repeats) { return known.id }
-            try save(period.sortingRecordedLessons(snapshot, visit, in: tx), at: school, visit, in: tx)
+            try save(period.sortingRecordedLessons(snapshot, visit, in: tx), at: school, following, visit, in: tx)
             return period.id
         }
         return .seeOther(Routes.address("/journal/schools/{school}/home-periods/{period}", school, id, query: ["saved": 1]))
@@ -88,21 +89,23 @@ struct HomePeriodForms {
             return .page(try await HomePeriodPage(for: visit, database, previewing: change))
         }
         try await database.transaction { tx in
+            let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try StudyGroups.lock(school, in: tx)
             try AnnounceClassDays.lock(school, in: tx)
             guard let period = try EnteredPeriod.find(id, school: school, in: tx) else { throw Problem.notFound }
             guard var changed = try edit(period, school, tx) else { return }
             changed.changed = EnteredPeriod.Signature(person: visit.viewer.personID, moment: visit.now)
-            try save(changed, at: school, visit, in: tx)
+            try save(changed, at: school, following, visit, in: tx)
         }
         return .seeOther(Routes.address("/journal/schools/{school}/home-periods/{period}", school, id, query: ["saved": 1]))
     }
 
-    private func save(_ period: EnteredPeriod, at school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+    private func save(_ period: EnteredPeriod, at school: UUID, _ following: FollowLessons, _ visit: Visit, in tx: borrowing Transaction) throws {
         try period.save(at: school, in: tx)
         if let pupil = period.whom.pupil, try FollowCurricula.run(for: [pupil], at: school, in: tx) {
             try GroupStates.tell(of: school, in: tx, outbox: outbox)
         }
+        try following.run(at: visit.now, in: tx, outbox: outbox)
         try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
     }
 }

@@ -89,6 +89,9 @@ extension HomePeriodPage {
             action: Routes.address("/journal/schools/{school}/home-periods/{period}/withdrawal", school, period.id), sent: [],
             button: visit.tr("Withdraw the period"))
         try preview.addLost(HomePeriodEffect(period, on: period.days, snapshot, today: visit.today, in: tx), snapshot, visit, in: tx)
+        var withdrawn: EnteredPeriod = period
+        withdrawn.isWithdrawn = true
+        try preview.addDisplaced(by: withdrawn, snapshot, visit, in: tx)
         return preview
     }
 
@@ -108,14 +111,15 @@ extension HomePeriodPage {
             action: Routes.address("/journal/schools/{school}/home-periods/{period}/last-day", school, period.id),
             sent: [HomePeriodPreview.Sent(name: input.name, value: last.iso)],
             button: isLonger ? visit.tr("Prolong the period") : visit.tr("End the period early"))
+        var changed: EnteredPeriod = period
+        changed.last = last
+        changed = try changed.sortingRecordedLessons(snapshot, visit, in: tx)
+        try preview.addDisplaced(by: changed, snapshot, visit, in: tx)
         guard isLonger else {
             try preview.addLost(HomePeriodEffect(period, on: days, snapshot, today: visit.today, in: tx), snapshot, visit, in: tx)
             return preview
         }
-        var longer: EnteredPeriod = period
-        longer.last = last
-        longer = try longer.sortingRecordedLessons(snapshot, visit, in: tx)
-        try preview.addGained(HomePeriodEffect(longer, on: days, snapshot, today: visit.today, in: tx), snapshot, visit, in: tx)
+        try preview.addGained(HomePeriodEffect(changed, on: days, snapshot, today: visit.today, in: tx), snapshot, visit, in: tx)
         return preview
     }
 }

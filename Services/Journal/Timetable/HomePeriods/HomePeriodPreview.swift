@@ -24,6 +24,7 @@ struct HomePeriodPreview: Encodable, Sendable, Equatable {
     private(set) var warnings: [String] = []
     /// The address of Canteen's fragment about the portions; nil where days return to the school.
     private(set) var portions: String?
+    private(set) var displaced: DisplacementView?
     let action: String
     let sent: [Sent]
     let button: String
@@ -68,6 +69,16 @@ extension HomePeriodPreview {
         notes.append(visit.tr("Meal orders for these days count again, unless ordering has closed."))
         if effect.days.lowerBound < visit.today { warnings.append(visit.tr("The period no longer explains the days already past.")) }
         try addOverlaps(effect.overlaps, snapshot.days.entered, visit, in: tx)
+    }
+
+    /// Adds what saving the period, as it is given, does to prepared lessons, due days and tests.
+    mutating func addDisplaced(by period: EnteredPeriod, _ snapshot: TimetableSnapshot, _ visit: Visit, in tx: borrowing Transaction) throws {
+        guard ClosedDays.Closure(period.kind) != nil else { return }
+        var draft: SchoolDaysDraft = snapshot.days
+        draft.entered.removeAll { $0.id == period.id }
+        if !period.isWithdrawn { draft.entered.append(period) }
+        let before: SchoolTimetable = snapshot.timetable()
+        displaced = try DisplacementView.of(visit.tr("Tests, homework and topics that move"), from: before, to: before.following(draft), visit, in: tx)
     }
 
     private mutating func addPupilsAndDays(_ effect: HomePeriodEffect, _ visit: Visit) {

@@ -119,6 +119,7 @@ extension NewHomePeriodPage {
             heading: try HomePeriodNames(for: [period.whom], in: tx).line(of: period, visit),
             action: HomePeriodsPage.address(snapshot.days.school), sent: sent(for: period), button: visit.tr("Save the period"))
         try preview.addGained(HomePeriodEffect(period, on: period.days, snapshot, today: visit.today, in: tx), snapshot, visit, in: tx)
+        try preview.addDisplaced(by: period, snapshot, visit, in: tx)
         return preview
     }
 

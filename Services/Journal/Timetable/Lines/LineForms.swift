@@ -22,11 +22,13 @@ struct LineForms {
     ) async throws -> Answer {
         let school = try visit.uuid("school")
         let shown = try await database.transaction { [outbox] tx -> UUID? in
+            let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try TimetableLine.lock(school: school, in: tx)
             let shown = try body(try Planner(school, in: tx), tx)
             try OutdatedChanges(school: school, today: visit.today, in: tx).withdraw(in: tx)
             try FollowTimetable(school: school).run(at: visit.now, in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
+            try following.run(at: visit.now, in: tx, outbox: outbox)
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
             return shown
         }

@@ -18,6 +18,8 @@ struct LinePage: Page {
     /// The other hours at which the lesson would clash with nothing.
     let free: [FreeHours]
     let hasFree: Bool
+    /// What would move if the lesson left its weekday from today on.
+    let displaced: DisplacementView?
     let last: Field
     let back: String
 }
@@ -28,11 +30,15 @@ extension LinePage {
         let id = try visit.uuid("line")
         let form = try await FormRenderer(for: visit, errors: errors)
         let today = visit.today
-        let (planner, line, clashes) = try await database.read { tx in
+        let (planner, line, clashes, displaced) = try await database.read { tx in
             guard let line = try TimetableLine.find(id, school: school, in: tx) else { throw Problem.notFound }
             let planner = try Planner(school, in: tx)
-            return (planner, line, try LineClashes(planner.timetable, from: today, in: tx))
+            let displaced: DisplacementView? = try OutdatedChanges(school: school, today: today, in: tx).displaced(
+                by: ReplaceLines.Difference(ended: [(line, today)]), heading: visit.tr("What moves if the lesson leaves its day from today on"),
+                visit, in: tx)
+            return (planner, line, try LineClashes(planner.timetable, from: today, in: tx), displaced)
         }
+        self.displaced = displaced
         let classes = planner.timetable.classes(of: line.group)
         let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
         title = "\(planner.who(line.group)) \(line.subject)"

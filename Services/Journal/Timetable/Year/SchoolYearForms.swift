@@ -25,7 +25,9 @@ struct SchoolYearForms {
     ) async throws -> Answer {
         let school = try visit.uuid("school")
         try await database.transaction { [outbox] tx in
+            let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try body(school, tx)
+            try following.run(at: visit.now, in: tx, outbox: outbox)
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
         }
         return .seeOther(

@@ -47,6 +47,8 @@ struct ClassControlWorksPage: Page {
     let subject: String
     let works: [Work]
     let isEmpty: Bool
+    /// The tests that have lost their lessons. The form offers a new day for the first.
+    let lost: [Work]
     let requests: [Request]
     /// Whether the form offers to ask the deputy head: some lesson would break a norm that the user may not override.
     let mayAsk: Bool
@@ -109,6 +111,7 @@ extension ClassControlWorksPage {
                         decision: visit.tr("Cancel the work")) : nil)
         }
         isEmpty = works.isEmpty
+        lost = read.lost.map { Self.shown($0, withdrawal: withdrawal($0.id), visit) }
         address = TeacherAddress.controlWorks(schoolClass, group: group)
         requests = read.requests.map { Self.request($0, read, form) }
         let norms = read.norms
@@ -117,6 +120,15 @@ extension ClassControlWorksPage {
         alarm = form.notice(besides: fields)
         mayPlan = !fields.isEmpty
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    private static func shown(_ lost: LostControlWork, withdrawal: String, _ visit: Visit) -> Work {
+        Work(
+            date: "\(visit.format.weekday(lost.day)), \(visit.format.date(lost.day))", subject: lost.book.subject, title: lost.title, note: nil,
+            withdrawal: Confirmation(
+                id: "w-\(lost.id.text)", button: visit.tr("Cancel"), heading: "\(lost.book.subject), \(visit.format.date(lost.day))",
+                sentence: visit.tr("The test will not return to the schedule, even if its lesson does."), action: withdrawal,
+                decision: visit.tr("Cancel the work")))
     }
 
     private static func request(_ request: ControlWorkRequest, _ read: ControlWorkPlan, _ form: FormRenderer) -> Request {
@@ -149,7 +161,8 @@ extension ClassControlWorksPage {
             let day = "\(visit.format.date(key.day)), \(visit.format.weekday(key.day))"
             return (key.dayAndNumber, objections.isEmpty ? day : "\(day) — \(objections)")
         }
-        return [form.field(inputs.lesson, among: lessons), form.field(inputs.title)] + (hasReason ? [form.field(inputs.reason)] : [])
+        let chosen: Field = form.field(inputs.lesson, read.offered?.dayAndNumber, among: lessons)
+        return [chosen, form.field(inputs.title, read.lost.first?.title)] + (hasReason ? [form.field(inputs.reason)] : [])
     }
 }
 

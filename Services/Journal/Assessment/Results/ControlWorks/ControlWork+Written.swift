@@ -66,7 +66,8 @@ extension ControlWork {
                     select work as title, coalesce(lesson.tenths, weight * 10) as tenths
                     union all select title, tenths from further_work where lesson_id = lesson.id offset 0) marked
                 where class_id = any(\(journals)) and title is not null and marked.tenths >= \(Self.weight * 10)
-                    and day between \(from) and \(to)
+                    and day between \(from) and \(to) and (called_at is not null
+                        or not exists (select from displaced_record d where d.kind = 'test' and d.lesson_id = lesson.id offset 0))
                 order by class_id, group_id, day, number, marked.tenths desc)
             """
         ) { row in

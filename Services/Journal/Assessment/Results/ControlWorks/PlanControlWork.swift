@@ -24,6 +24,8 @@ struct ControlWorkPlan: Sendable {
     let mayPass: Bool
     /// The open requests that the user sees: all of the class for the deputy head, or else his own.
     let requests: [ControlWorkRequest]
+    /// The tests of the subject that have lost their lessons.
+    let lost: [LostControlWork]
     private let plan: ClassPlan
     private let today: Day
 
@@ -31,7 +33,7 @@ struct ControlWorkPlan: Sendable {
     ///
     /// - Parameters:
     ///   - key: the key of the period to show.
-    ///   - day: the chosen lesson's day, which selects the period if `key` names none; nil for today.
+    ///   - day: the chosen lesson's day, which selects the period if `key` names none; nil for that of a lost test, or today.
     init(
         subject: String?, period key: String? = nil, on day: Day? = nil, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
@@ -42,9 +44,7 @@ struct ControlWorkPlan: Sendable {
         let plan = try ClassPlan(learners.schoolClass(), learners.timetable, today: visit.today)
         self.plan = plan
         let periods = plan.periods
-        let period = periods.period(key) ?? periods.period(on: day ?? visit.today)
         self.periods = periods
-        self.period = period
         let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
         let own = (part.map(plan.subjects(of:)) ?? plan.subjects).filter(may.allows(subject:))
         self.own = own
@@ -52,6 +52,11 @@ struct ControlWorkPlan: Sendable {
         let chosen = subject.flatMap { own.contains($0) ? $0 : nil } ?? first
         self.subject = chosen
         today = visit.today
+        let book: PlannedRecords.Book = PlannedRecords.Book(classID: schoolClass, groupID: part, subject: chosen)
+        let lost: [LostControlWork] = try LostControlWork.of([schoolClass], today: visit.today, in: tx).filter { $0.book == book }
+        self.lost = lost
+        let period = periods.period(key) ?? periods.period(on: day ?? max(visit.today, lost.first?.day ?? visit.today))
+        self.period = period
         let year = periods.year(of: period)
         works = try ControlWork.of(
             schoolClass, plan.timetable, from: year.starts, to: year.ends, today: visit.today, in: tx
@@ -75,6 +80,14 @@ struct ControlWorkPlan: Sendable {
 
     /// The title of the lesson's group; nil for the whole class.
     func group(of key: LessonKey) -> String? { key.groupID.flatMap { plan.timetable.part($0)?.title } }
+
+    /// The lesson that is offered for the first lost test: the next one after its day that breaks no norm, or else simply the next one.
+    var offered: LessonKey? {
+        guard let day = lost.first?.day else { return nil }
+        let rules: ControlWorkNorms = norms
+        let later: [LessonKey] = open.filter { day <= $0.day && today < $0.day }
+        return later.first { rules.objections(to: subject, $0).isEmpty } ?? later.first
+    }
 
     var norms: ControlWorkNorms { norms(of: subject, to: learners.part) }
 
@@ -166,6 +179,7 @@ struct ControlWorkForms {
                 throw Problem.notFound
             }
             try tx.execute("update control_work set ended = true where id = \(work)")
+            try LostControlWork.settle(work, in: tx)
             try AnnounceClassDays(school: learners.school).run(at: visit.now, in: tx, outbox: outbox)
             return subject
         }
@@ -192,5 +206,6 @@ extension ControlWork {
                 planned_by = excluded.planned_by, planned_by_name = excluded.planned_by_name, planned_at = excluded.planned_at,
                 ended = false
             """)
+        try LostControlWork.settle(repeatedBy: self, in: tx)
     }
 }
