@@ -19,4 +19,4 @@ comment on table displaced_record is
 comment on column displaced_record.id is 'Where the record is stored: a lesson, an extra task or a row of control_work.';
 comment on column displaced_record.lesson_id is 'The lesson that it was meant for; null for a due day without a lesson of the subject.';
 comment on column displaced_record.moved_to is 'The due day that homework was given. Any other stored day is the choice of its teacher.';
-comment on column displaced_record.is_settled is 'Whether the teacher has planned the test again or given it up, so that it does not return.';
+comment on column displaced_record.is_settled is 'Whether the teacher has planned the test again or given it up.';

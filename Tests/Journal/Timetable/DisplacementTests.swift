@@ -160,8 +160,8 @@ import Testing
             try await announce(head, "12-04/4", "Рим", in: "История")
             try await write(head, "11-25/2", ["topic": "Корни"])
             try await write(head, "11-27/4", ["topic": "Греция"])
-            let line: [UUID] = try await school.database.rows("select id from timetable_line where weekday = 3", as: UUID.self)
-            let editor: String = try await head.get("\(root)/timetable-lines/\(#require(line.first).text)").body
+            let line: [String] = try await texts("select id::text from timetable_line where weekday = 3")
+            let editor: String = try await head.get("\(root)/timetable-lines/\(line.joined())").body
             expect(editor.contains("«Клетка»") && editor.contains("«Корни»") && !editor.contains("«Рим»"))
 
             try await bring(["wed,2,Музыка,S3", "fri,3,История,S2", "fri,4,Биология,S1"])
@@ -176,6 +176,27 @@ import Testing
             try await bring(["wed,2,Биология,S1", "fri,3,Биология,S1", "fri,4,История,S2"])
             try await expectEqual(tests() + topics(), ["12-02/2 Клетка", "12-04/4 Рим", "11-25/2 Корни", "11-27/4 Греция"])
             try await expect(!teacher.get("/journal/gradebook").body.contains("Клетка"))
+        }
+    }
+
+    @Test("LS-15: the editor takes a lesson's topic and test to its new hour, and moves the topic on when the lesson ends")
+    func editor() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            func line() async throws -> String {
+                let ids: [String] = try await texts("select id::text from timetable_line where weekday = 3 and until_on is null")
+                return "\(root)/timetable-lines/\(ids.joined())"
+            }
+            try await write(head, "11-25/2", ["topic": "Корни"])
+            try await announce(head, "12-02/2", "Клетка")
+            try await write(head, "12-02/2", ["topic": "Проверка"])
+            let edit: [String: String] = [
+                "from": "2026-11-23", "weekday": "3", "number": "4", "subject": "Биология", "teacher": school.biologist.text, "room": "12",
+            ]
+            try await send(head, line(), edit)
+            try await expectEqual(tests() + topics(), ["12-02/4 Клетка", "11-25/4 Корни", "12-02/4 Проверка"])
+            try await send(head, line() + "/end", ["last": "2026-11-24"])
+            try await expectEqual(tests() + opened("Биология"), ["Корни"])
         }
     }
 
@@ -219,6 +240,24 @@ import Testing
             try await school.hearOwnDays()
             try await expectEqual(school.database.read { try ExtraHomework.told("true", in: $0) }.map(\.ended), [false])
             try await expectEqual(topics(), ["11-20/3 Листья", "12-23/2 Корни", "12-25/3 Стебли"])
+        }
+    }
+
+    @Test("LS-15: a topic that waits for a lesson does not slip into an earlier one that returns")
+    func stillWaiting() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            for (hour, topic) in [("11-25/2", "Корни"), ("12-23/2", "Стебли"), ("12-25/3", "Цветы")] {
+                try await write(head, hour, ["topic": topic])
+            }
+            try await bring(["fri,3,Биология,S1", "fri,4,История,S2"])
+            let added: [String: String] = [
+                "group": school.schoolClass.text, "subject": "Биология", "teacher": school.biologist.text, "day": "2026-11-25",
+                "number": "2",
+            ]
+            try await send(head, root + "/substitutions", added)
+            try await expectEqual(opened("Биология"), ["Корни", "Стебли"])
+            try await expectEqual(topics(), ["11-25/2 Корни", "12-23/2 Цветы", "12-25/3 Стебли"])
         }
     }
 
@@ -281,7 +320,8 @@ import Testing
         let kept: [String] = try await texts("select topic from lesson where homework = 'К теме' || substr(topic, 5) order by topic")
         expectEqual(kept.sorted(), written, "seed \(seed)")
         try await expectEqual(opened("История"), ["Греция"], "seed \(seed)")
-        let timetable: SchoolTimetable = try await school.database.read { [school] in try SchoolTimetable.of(school: school.school, in: $0) }
+        let timetable: SchoolTimetable = try await school.database.read { [school] in try SchoolTimetable.of(school: school.school, in: $0)
+        }
         let needed: [(Day, Int?, String)] = try await school.database.rows(
             "select day, number, subject from control_work where not ended union all select due_on, null, subject from homework_task",
             as: Day.self, Int?.self, String.self)

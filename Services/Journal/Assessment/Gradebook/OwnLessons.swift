@@ -120,9 +120,7 @@ extension OwnLessons {
                     let may = MayWrite(powers, part?.id ?? schoolClass.id)
                     for subject in timetable.subjects(of: schoolClass.id, part: part?.id, inYearWith: today)
                     where may.allows(subject: subject) {
-                        let address = TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id)
-                        let book = PlannedRecords.Book(classID: part?.classIDs.first ?? schoolClass.id, groupID: part?.id, subject: subject)
-                        gradebooks.append(Gradebook(title: "\(name) \(subject)", address: address, className: schoolClass.name, book: book))
+                        gradebooks.append(Self.gradebook(of: subject, in: schoolClass, part))
                     }
                     let lines: [TimetableLine] = ahead.filter { $0.group == part?.id ?? schoolClass.id && !may.allows(subject: $0.subject) }
                     for (subject, first) in Self.firstDays(of: lines) { coming[first, default: []].append("\(name) \(subject)") }
@@ -200,6 +198,13 @@ extension OwnLessons {
 
     private static func order(_ lesson: Lesson) -> (Day, Int, Int) {
         (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number)
+    }
+
+    private static func gradebook(of subject: String, in schoolClass: ClassRecord, _ part: SchoolTimetable.Part?) -> Gradebook {
+        Gradebook(
+            title: "\(name(of: schoolClass, part)) \(subject)",
+            address: TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id), className: schoolClass.name,
+            book: PlannedRecords.Book(classID: part?.classIDs.first ?? schoolClass.id, groupID: part?.id, subject: subject))
     }
 
     private static func gradebook(of club: ClubTimetable.Group, _ headings: GroupHeadings) -> Gradebook {

@@ -19,7 +19,9 @@ struct BookLessons {
         func identified(_ keys: [LessonKey]) -> [LessonKey] {
             keys.map { LessonKey(classID: $0.classID, day: $0.day, number: $0.number, groupID: $0.groupID, ownID: $0.lessonID) }
         }
-        func sorted(_ keys: [LessonKey]) -> [LessonKey] { keys.sorted { ($0.day, $0.number, $0.lessonID) < ($1.day, $1.number, $1.lessonID) } }
+        func sorted(_ keys: [LessonKey]) -> [LessonKey] {
+            keys.sorted { ($0.day, $0.number, $0.lessonID) < ($1.day, $1.number, $1.lessonID) }
+        }
         let former: [LessonKey] = identified(old)
         let listed: [LessonKey] = identified(new)
         let ids: Set<UUID> = Set(listed.map(\.lessonID))
@@ -81,7 +83,9 @@ struct TimetableComparison {
     private func subjects(of schoolClass: UUID, _ timetable: SchoolTimetable) -> [String: [LessonKey]] {
         var found: [String: [LessonKey]] = [:]
         for day in days {
-            for slot in timetable.slots(of: schoolClass, on: day) { found[slot.subject, default: []].append(slot.key(in: schoolClass, on: day)) }
+            for slot in timetable.slots(of: schoolClass, on: day) {
+                found[slot.subject, default: []].append(slot.key(in: schoolClass, on: day))
+            }
         }
         return found
     }

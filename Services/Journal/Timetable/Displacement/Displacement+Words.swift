@@ -38,7 +38,9 @@ extension Displacement {
             let title: String = test.record.title
             let from: String = hour(test.record.place)
             guard let target = test.target else {
-                found.append((test.record.book, visit.tr("The test «%@» (%@) leaves the schedule. Its teacher is offered another day.", title, from)))
+                found.append(
+                    (test.record.book, visit.tr("The test «%@» (%@) leaves the schedule. Its teacher is offered another day.", title, from))
+                )
                 continue
             }
             let text: String =
@@ -49,7 +51,8 @@ extension Displacement {
         }
         for due in dues {
             let from: String = visit.format.date(due.record.due)
-            found.append((due.record.book, visit.tr("The due day of «%@» moves: %@ → %@.", due.record.text, from, visit.format.date(due.day))))
+            found.append(
+                (due.record.book, visit.tr("The due day of «%@» moves: %@ → %@.", due.record.text, from, visit.format.date(due.day))))
         }
         for move in preparations {
             guard let title = move.record.title, move.isWaiting || move.target.dayAndNumber != move.record.place else { continue }
@@ -75,7 +78,8 @@ extension SchoolTimetable {
         for group in Set(lines.map(\.group) + changes.map(\.group)) where grades[group] == nil {
             known[group] = part(group) ?? homes[group].map { Part(id: group, title: "", classIDs: $0, isWhole: false) }
         }
-        return SchoolTimetable(school: school, calendar, ringing, lines: lines, changes: changes, parts: known, grades: grades).following(self)
+        return SchoolTimetable(school: school, calendar, ringing, lines: lines, changes: changes, parts: known, grades: grades).following(
+            self)
     }
 
     /// Returns the classes in whose journals the lessons of some groups can stand.

@@ -68,7 +68,8 @@ struct Displacement: Sendable {
         tests = placed.filter { $0.record.lostLesson == nil ? $0.target != $0.record.place : $0.target != nil }
         let byBook: [Book: [PlannedRecords.Lesson]] = Dictionary(grouping: records.lessons, by: \.book)
         let owners: [UUID: Book] = Dictionary(
-            records.lessons.filter { !isPreview || $0.isHeld || $0.place.day <= today }.map { ($0.id, $0.book) }) { $1 }
+            records.lessons.filter { !isPreview || $0.isHeld || $0.place.day <= today }.map { ($0.id, $0.book) }
+        ) { $1 }
         for (book, lessons) in changed {
             let own: [Test] = placed.filter {
                 let other: Book = $0.record.book
@@ -79,7 +80,9 @@ struct Displacement: Sendable {
             }
             preparations += PreparationOrder(records: byBook[book] ?? [], lessons: lessons, usable: usable, tests: own).moves
         }
-        preparations.sort { ($0.record.place.day, $0.record.place.number, $0.record.id) < ($1.record.place.day, $1.record.place.number, $1.record.id) }
+        preparations.sort {
+            ($0.record.place.day, $0.record.place.number, $0.record.id) < ($1.record.place.day, $1.record.place.number, $1.record.id)
+        }
         let moved: [UUID: Preparation] = Dictionary(preparations.map { ($0.record.id, $0) }) { $1 }
         dues = records.homework.compactMap { task in changed[task.book].flatMap { Self.due(of: task, moved[task.lessonID], $0) } }
     }
@@ -119,7 +122,8 @@ struct Displacement: Sendable {
         let isLost: Bool = own != nil && !lessons.new.contains { $0.day == task.due }
         let isOvertaken: Bool = task.due <= setOn && setOn != lessons.oldByID[task.lessonID]?.day ?? task.setOn
         guard task.origin != nil || isLost || isOvertaken else { return nil }
-        let origin: Origin = task.origin ?? Origin(lesson: own?.lessonID, place: LessonChange.Place(day: task.due, number: own?.number ?? 0))
+        let origin: Origin =
+            task.origin ?? Origin(lesson: own?.lessonID, place: LessonChange.Place(day: task.due, number: own?.number ?? 0))
         let named: Day = origin.place.day
         let later: [Day] = lessons.new.map(\.day).filter { setOn < $0 }
         let isPossible: Bool = origin.lesson == nil ? setOn < named : later.contains(named)

@@ -59,7 +59,8 @@ package struct FollowLessons {
         for move in displacement.preparations { try note(move.origin, "preparation", move.record.id, move.record.book, in: tx) }
         let tasks: [UUID] = try relocate(moves, in: tx) + displacement.dues.filter { $0.record.id != $0.record.lessonID }.map(\.record.id)
         let lessons: [UUID] =
-            moves.flatMap { [$0.record.id, $0.target.lessonID] } + displacement.dues.filter { $0.record.id == $0.record.lessonID }.map(\.record.id)
+            moves.flatMap { [$0.record.id, $0.target.lessonID] }
+            + displacement.dues.filter { $0.record.id == $0.record.lessonID }.map(\.record.id)
         if !lessons.isEmpty { try outbox.publish(try LessonRecorded.all(where: "id = any(\(lessons))", in: tx), in: tx) }
         if !tasks.isEmpty { try outbox.publish(try HomeworkChanged.all(where: "id = any(\(tasks))", in: tx), in: tx) }
         return moves
@@ -93,7 +94,8 @@ package struct FollowLessons {
             }
             let own: UUID = ControlWork.id(test.record.book.key(at: place))
             try tx.execute("delete from control_work where id = \(own) and ended")
-            try tx.execute("update control_work set id = \(own), day = \(place.day), number = \(place.number), ended = false where id = \(id)")
+            try tx.execute(
+                "update control_work set id = \(own), day = \(place.day), number = \(place.number), ended = false where id = \(id)")
         }
     }
 

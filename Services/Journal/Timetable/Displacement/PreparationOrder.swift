@@ -87,13 +87,15 @@ struct PreparationOrder {
         return (placed, left)
     }
 
-    /// Puts the preparations without a lesson into records that the others have left, preferring those of lessons that are not held.
+    /// Puts the preparations without a lesson into records that the others have left in lessons that are not held.
+    ///
+    /// It takes the latest ones, so that such a record is still there when an earlier lesson returns.
     private func parking(_ left: [PlannedRecords.Lesson], among moving: [PlannedRecords.Lesson], after moves: [Move]) -> [Move] {
         let filled: Set<UUID> = Set(moves.map(\.target.lessonID))
-        let vacant: [PlannedRecords.Lesson] = moving.filter { !filled.contains($0.id) }
+        let vacant: [PlannedRecords.Lesson] = moving.filter { !filled.contains($0.id) }.sorted { $0.place.precedes($1.place) }
         let ordered: [PlannedRecords.Lesson] =
-            vacant.filter { lessons.newByID[$0.id] == nil } + vacant.filter { lessons.newByID[$0.id] != nil }
-        return zip(left, ordered).map { record, holder in
+            vacant.filter { lessons.newByID[$0.id] != nil } + vacant.filter { lessons.newByID[$0.id] == nil }
+        return zip(left, ordered.suffix(left.count)).map { record, holder in
             Move(record: record, target: holder.book.key(at: holder.place, id: holder.id), origin: origin(of: record), isWaiting: true)
         }
     }

@@ -68,7 +68,6 @@ struct FilePage: Page {
 extension FilePage {
     init(_ file: ImportedTimetable, for visit: Visit, _ database: Database, errors: FieldErrors) async throws {
         let school = try visit.uuid("school")
-        let id = file.upload.id
         let form = try await FormRenderer(for: visit, errors: errors)
         let from = file.settings.from
         let (names, matched, difference, checked, changes, displaced) = try await database.read { tx in
@@ -116,7 +115,7 @@ extension FilePage {
         }.sorted()
         hasNewGroups = !newGroups.isEmpty
         parts = words.parts(difference)
-        let question = Routes.address("/journal/schools/{school}/timetable-files/{file}/columns", school, id)
+        let question = Routes.address("/journal/schools/{school}/timetable-files/{file}/columns", school, file.upload.id)
         // Only a list of lessons has columns.
         let hasDoubts = file.settings.isParsed ? nil : file.timetable.hasDoubts
         columns = hasDoubts == true ? question : nil
@@ -126,7 +125,7 @@ extension FilePage {
         isSame = parts.isEmpty && !matched.newLines.isEmpty
         self.from = form.field(TimetableImporter.from, from)
         alarm = errors["names"]
-        address = Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id)
+        address = Routes.address("/journal/schools/{school}/timetable-files/{file}", school, file.upload.id)
         bring = Routes.address("/journal/schools/{school}/timetable-files", school)
         draft = file.timetable.composed.map { DraftPage.address(school, PlanningYear(of: $0.day)) }
         account = AccountView(file.timetable.account, visit)

@@ -100,7 +100,9 @@ struct HomePeriodForms {
         return .seeOther(Routes.address("/journal/schools/{school}/home-periods/{period}", school, id, query: ["saved": 1]))
     }
 
-    private func save(_ period: EnteredPeriod, at school: UUID, _ following: FollowLessons, _ visit: Visit, in tx: borrowing Transaction) throws {
+    private func save(_ period: EnteredPeriod, at school: UUID, _ following: FollowLessons, _ visit: Visit, in tx: borrowing Transaction)
+        throws
+    {
         try period.save(at: school, in: tx)
         if let pupil = period.whom.pupil, try FollowCurricula.run(for: [pupil], at: school, in: tx) {
             try GroupStates.tell(of: school, in: tx, outbox: outbox)

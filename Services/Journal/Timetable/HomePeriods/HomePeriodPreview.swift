@@ -72,13 +72,15 @@ extension HomePeriodPreview {
     }
 
     /// Adds what saving the period, as it is given, does to prepared lessons, due days and tests.
-    mutating func addDisplaced(by period: EnteredPeriod, _ snapshot: TimetableSnapshot, _ visit: Visit, in tx: borrowing Transaction) throws {
+    mutating func addDisplaced(by period: EnteredPeriod, _ snapshot: TimetableSnapshot, _ visit: Visit, in tx: borrowing Transaction) throws
+    {
         guard ClosedDays.Closure(period.kind) != nil else { return }
         var draft: SchoolDaysDraft = snapshot.days
         draft.entered.removeAll { $0.id == period.id }
         if !period.isWithdrawn { draft.entered.append(period) }
         let before: SchoolTimetable = snapshot.timetable()
-        displaced = try DisplacementView.of(visit.tr("Tests, homework and topics that move"), from: before, to: before.following(draft), visit, in: tx)
+        displaced = try DisplacementView.of(
+            visit.tr("Tests, homework and topics that move"), from: before, to: before.following(draft), visit, in: tx)
     }
 
     private mutating func addPupilsAndDays(_ effect: HomePeriodEffect, _ visit: Visit) {

@@ -34,7 +34,8 @@ extension LinePage {
             guard let line = try TimetableLine.find(id, school: school, in: tx) else { throw Problem.notFound }
             let planner = try Planner(school, in: tx)
             let displaced: DisplacementView? = try OutdatedChanges(school: school, today: today, in: tx).displaced(
-                by: ReplaceLines.Difference(ended: [(line, today)]), heading: visit.tr("What moves if the lesson leaves its day from today on"),
+                by: ReplaceLines.Difference(ended: [(line, today)]),
+                heading: visit.tr("What moves if the lesson leaves its day from today on"),
                 visit, in: tx)
             return (planner, line, try LineClashes(planner.timetable, from: today, in: tx), displaced)
         }

@@ -79,6 +79,7 @@ import Testing
             let preview: String = try await own.send(own.address + "/preview")
             let named: String = try await own.deputy.get(preview).body.components(separatedBy: "id=\"outdated\"").dropFirst().joined()
             expect(!isSubstituted || named.contains("декабря") && !named.contains("ноября, 2."))
+            try await expectEqual(own.deputy.get(preview).body.contains("«Мхи» переносится"), isWritten)
             try await own.send(preview, ["from": later.iso, "take": "yes"])
             try await expectEqual(teachers(), [school.stranger, school.classTeacher])
             try await expectEqual(topic(), nil)

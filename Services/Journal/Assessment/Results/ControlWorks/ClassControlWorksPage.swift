@@ -124,7 +124,8 @@ extension ClassControlWorksPage {
 
     private static func shown(_ lost: LostControlWork, withdrawal: String, _ visit: Visit) -> Work {
         Work(
-            date: "\(visit.format.weekday(lost.day)), \(visit.format.date(lost.day))", subject: lost.book.subject, title: lost.title, note: nil,
+            date: "\(visit.format.weekday(lost.day)), \(visit.format.date(lost.day))", subject: lost.book.subject, title: lost.title,
+            note: nil,
             withdrawal: Confirmation(
                 id: "w-\(lost.id.text)", button: visit.tr("Cancel"), heading: "\(lost.book.subject), \(visit.format.date(lost.day))",
                 sentence: visit.tr("The test will not return to the schedule, even if its lesson does."), action: withdrawal,
