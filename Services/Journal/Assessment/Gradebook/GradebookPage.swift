@@ -139,6 +139,7 @@ package struct GradebookPage: Page {
     let time: HomeworkTime
     /// What a period at home means for the lesson; nil for an ordinary one.
     let atHome: LessonAtHome.Shown?
+    let opening: LessonOpening.Shown
     /// Nil for a lesson of a class.
     let meeting: OpenMeeting?
     let showsAverage: Bool
@@ -198,14 +199,17 @@ extension GradebookPage {
             let away: [SQL] = [Releases.query(of: counted, from: first, to: last)] + NotesOfLesson.queries(key, learners.pupils, timetable)
             let standing: LessonStanding = try LessonStanding(
                 key, slot.subject, learners, term, due: open?.due, cells: cells, visit, prefetching: away, in: tx)
+            let notes: NotesOfLesson = try NotesOfLesson(key, learners.pupils, timetable, in: tx)
+            let home: LessonAtHome = try LessonAtHome(key, slot, learners.pupils, timetable, in: tx)
+            let releases: Releases = try Releases(of: counted, from: first, to: last, in: tx)
             return Reading(
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
-                learners: learners, slot: slot, key: key, term: term,
-                open: open, notes: try NotesOfLesson(key, learners.pupils, timetable, in: tx),
-                home: try LessonAtHome(key, slot, learners.pupils, timetable, in: tx), cells: cells,
+                learners: learners, slot: slot, key: key, term: term, open: open, notes: notes, home: home, cells: cells,
+                opening: try LessonOpening(
+                    key, slot, learners, cells: cells[key.lessonID] ?? [:], notes, home, releases, standing.planning, visit, in: tx),
                 isRollDue: RollCall.hasBegun(key, timetable, visit) && !standing.planning.classes.source.isCalled,
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
-                standing: standing, releases: try Releases(of: counted, from: first, to: last, in: tx),
+                standing: standing, releases: releases,
                 marking: try LessonMarking(learners, slot.subject, on: key.day, in: tx),
                 exempt: members.filter { learners.isExempt($0.id, from: slot.subject, on: key.day) })
         }
@@ -224,6 +228,7 @@ extension GradebookPage {
         }
         standing = read.standing.shown(typed, errors, visit)
         let isShut: Bool = standing.isShut
+        opening = read.opening.shown(isShut: isShut, visit)
         columns = read.term.before.flatMap { Self.columns($0, at: address($0.day, $0.number), read, isShut: isShut, visit) }
         laterColumns = read.term.after.flatMap { Self.columns($0, at: address($0.day, $0.number), read, isShut: isShut, visit) }
         openDayNumber = "\(read.key.day.day)"
@@ -398,6 +403,7 @@ extension GradebookPage {
         let notes: NotesOfLesson
         let home: LessonAtHome
         let cells: [UUID: [UUID: LessonCells]]
+        let opening: LessonOpening
         let isRollDue: Bool
         /// Read only where he has to decide between himself and another.
         let writers: LastWriters?

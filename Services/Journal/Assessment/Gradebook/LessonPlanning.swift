@@ -9,6 +9,8 @@ struct LessonPlanning: Sendable {
     let load: HomeworkLoad
     /// What the pupils were set for this lesson before the change of year.
     let carried: [String]
+    /// The homework that is due in this lesson.
+    let due: [String]
     let classes: OtherClasses
 
     /// - Parameters:
@@ -20,16 +22,18 @@ struct LessonPlanning: Sendable {
     ) throws {
         var load: HomeworkLoad = HomeworkLoad(unread: key, subject, due: due, learners)
         let targets: [OtherClasses.Target] = OtherClasses.targets(key, subject, learners, visit)
+        let homework: HomeworkForLesson = HomeworkForLesson(key, subject, learners.timetable)
         let own: [SQL?] = [
             load.query, PlanYear.query(of: [key.classID], learners.timetable, with: key.day, subject: subject),
-            CarriedHomework.query(for: key, subject, learners),
+            CarriedHomework.query(for: key, subject, learners), homework.query,
             LessonTask.query(around: key.lessonID, and: targets.flatMap(\.lessons).map(\.lessonID), at: learners.school),
         ]
-        try tx.prefetch(own.compactMap(\.self) + others)
+        try tx.prefetch(own.compactMap(\.self) + AwayHints.queries(key, learners, visit) + others)
         try load.read(key, learners, in: tx)
         self.load = load
         offer = try PlanOffer(key, subject, learners, today: visit.today, in: tx)
         carried = try CarriedHomework.notices(for: key, subject, learners, visit, in: tx)
+        self.due = try homework.texts(in: tx)
         classes = try OtherClasses(key, subject, learners, targets: targets, visit, in: tx)
     }
 }

@@ -194,7 +194,7 @@ struct DueHomework: Sendable {
     }
 
     /// Whether the class's lessons of a subject have been divided by the time of this one.
-    private static func isDivided(_ lesson: LessonKey, of schoolClass: UUID, _ subject: String, _ timetable: SchoolTimetable) -> Bool {
+    static func isDivided(_ lesson: LessonKey, of schoolClass: UUID, _ subject: String, _ timetable: SchoolTimetable) -> Bool {
         guard lesson.groupID != nil else { return false }
         return !timetable.lines(inYearWith: lesson.day).contains {
             $0.group == schoolClass && $0.subject == subject && $0.holds(on: lesson.day)

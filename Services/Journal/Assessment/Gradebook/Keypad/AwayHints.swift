@@ -1,68 +1,109 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
 import Web
 
-/// The pupils who seem to be absent from a lesson, judging by the turnstile and the parents' notes.
+/// The pupils who seem to be absent from a lesson, judging by the turnstile, the parents' notes and the day's earlier lessons.
 /// These are hints: no absence is recorded until the teacher confirms it.
 struct AwayHints: Sendable {
-    /// The pupils who seem absent, in the register's order, except those with an entry in the lesson or a release.
-    let pupils: [ChildRecord]
-    /// Whether the gates can speak of any of the lesson's pupils: only then does it mean something that a pupil has not passed.
-    let isGateInUse: Bool
-    /// Whether the gates have seen every pupil who has no entry in the lesson and no release.
+    /// Why a pupil seems absent, in the order in which pages list the causes.
+    enum Cause: Sendable, Hashable, Comparable {
+        case noEntry
+        case missedLesson(Int)
+        case note
+        case trip
+    }
+
+    struct Hint: Sendable {
+        let pupil: ChildRecord
+        let cause: Cause
+        /// What the button writes into his cell.
+        let sign: String
+    }
+
+    /// In the register's order. A pupil with an entry in the lesson or a release has none, and after «Все были» nobody has.
+    let all: [Hint]
+    /// Whether the gates are in use, and have seen every pupil who has no entry in the lesson and no release.
     let haveAllEntered: Bool
     /// Since when the gates' data are missing; nil if they are not, or reach to the lesson's end.
     let dataMissingSince: Date?
 
-    init(_ lesson: KeypadLesson, _ releases: Releases, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let day = lesson.key.day
-        let all = lesson.learners.pupils
-        let school: UUID = lesson.learners.school
+    /// - Parameter open: the lesson's pupils about whom nothing is recorded.
+    init(
+        _ key: LessonKey, _ learners: Learners, open: [ChildRecord], _ notes: NotesOfLesson, _ home: LessonAtHome, _ visit: Visit,
+        in tx: borrowing Transaction
+    ) throws {
+        let day: Day = key.day
+        let pupils: [ChildRecord] = learners.pupils
+        let school: UUID = learners.school
+        let timetable: SchoolTimetable = learners.timetable
         var passed: [UUID] = []
         var gates: WatchingGates = WatchingGates()
-        let ends: Date = Self.end(of: lesson, visit)
-        if day == visit.today, lesson.begins <= visit.now {
-            passed = try tx.rows(Self.passedQuery(all, at: school, on: day, by: ends), as: UUID.self)
-            gates = try WatchingGates(of: [school], over: all.map(\.id), on: day, in: tx)
+        let ends: Date = Self.end(of: key, learners, visit)
+        if Self.hasBegunToday(key, learners, visit) {
+            passed = try tx.rows(Self.passedQuery(pupils, at: school, on: day, by: ends), as: UUID.self)
+            gates = try WatchingGates(of: [school], over: pupils.map(\.id), on: day, in: tx)
         }
+        let missed: [UUID: EarlierAbsence] = try Self.earlierAbsences(key, learners, visit, in: tx)
         func coverage(_ pupil: UUID) -> GateCoverage? {
-            guard lesson.home.days[pupil]?.isExpectedAtSchool == true else { return nil }
-            return gates.coverage(of: lesson.home.classes[pupil] ?? lesson.key.classID, at: school)
+            guard home.days[pupil]?.isExpectedAtSchool == true else { return nil }
+            return gates.coverage(of: home.classes[pupil] ?? key.classID, at: school)
         }
-        dataMissingSince = all.compactMap { coverage($0.id)?.missingSince(at: visit.now, upTo: ends) }.min()
+        dataMissingSince = pupils.compactMap { coverage($0.id)?.missingSince(at: visit.now, upTo: ends) }.min()
         // The data always lag a little, so they need to reach only the day's first lesson, not the one that has just begun.
-        let first: TimeOfDay? = lesson.timetable.slots(of: lesson.key.classID, on: day)
-            .compactMap { lesson.timetable.bell($0.number, of: lesson.key.classID, on: day)?.starts }.min()
-        let due: Date = first.map { visit.zone.date(day, $0) } ?? lesson.begins
+        let first: TimeOfDay? = timetable.slots(of: key.classID, on: day)
+            .compactMap { timetable.bell($0.number, of: key.classID, on: day)?.starts }.min()
+        let due: Date = visit.zone.date(day, first ?? timetable.bell(key.number, of: key.classID, on: day)?.starts ?? .midnight)
         func isWatched(_ pupil: UUID) -> Bool {
             if let data = coverage(pupil), data.completeUntil < due || data.missingSince(at: visit.now, upTo: ends) != nil { return false }
-            return lesson.home.days[pupil]?.isExpectedAtSchool == true
-                && gates.watch(pupil, of: lesson.home.classes[pupil] ?? lesson.key.classID, at: school)
+            return home.days[pupil]?.isExpectedAtSchool == true && gates.watch(pupil, of: home.classes[pupil] ?? key.classID, at: school)
         }
-        let open: [ChildRecord] = all.filter { pupil in
-            lesson.filledPlaces(of: pupil.id).isEmpty && releases.release(of: pupil.id, from: lesson.slot.subject, on: day) == nil
+        func cause(_ pupil: UUID) -> Cause? {
+            let note: AbsenceNote? = notes.byPupil[pupil]
+            // The gate outranks a note, but not a trip: its pupils come to school and leave from there.
+            if note?.trip != nil { return .trip }
+            if note != nil { return passed.contains(pupil) && missed[pupil] == nil ? nil : .note }
+            if !passed.contains(pupil), isWatched(pupil) { return .noEntry }
+            return missed[pupil].map { .missedLesson($0.number) }
         }
-        isGateInUse = all.contains { isWatched($0.id) }
-        haveAllEntered = isGateInUse && open.allSatisfy { passed.contains($0.id) }
-        pupils = open.filter { pupil in
-            let hasPassed: Bool? = passed.contains(pupil.id) ? true : isWatched(pupil.id) ? false : nil
-            return Self.seemsAway(by: lesson.notes.byPupil[pupil.id], hasPassed: hasPassed)
+        haveAllEntered = !open.isEmpty && pupils.contains { isWatched($0.id) } && open.allSatisfy { passed.contains($0.id) }
+        all = open.compactMap { pupil -> Hint? in
+            guard let cause = cause(pupil.id) else { return nil }
+            return Hint(pupil: pupil, cause: cause, sign: Self.entry(notes.byPupil[pupil.id], missed[pupil.id]).text)
         }
     }
 
-    static func queries(_ lesson: KeypadLesson, _ visit: Visit) -> [SQL] {
-        guard lesson.key.day == visit.today, lesson.begins <= visit.now else { return [] }
-        let learners: Learners = lesson.learners
+    /// Returns the absence to record: with the reason from the parents' note (AB-2), «б» after an earlier «б», and otherwise «н».
+    static func entry(_ note: AbsenceNote?, _ earlier: EarlierAbsence?) -> CellEntry {
+        let reason: AbsenceReason? = note?.registerReason ?? (earlier?.isIll == true ? .illness : nil)
+        return CellEntry.empty.attending(reason.map(RegisterSign.state) ?? .absent, reason)
+    }
+
+    static func earlierAbsences(
+        _ key: LessonKey, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> [UUID: EarlierAbsence] {
+        hasBegunToday(key, learners, visit) ? try EarlierAbsence.of(learners, before: key, by: end(of: key, learners, visit), in: tx) : [:]
+    }
+
+    static func queries(_ key: LessonKey, _ learners: Learners, _ visit: Visit) -> [SQL] {
+        guard hasBegunToday(key, learners, visit) else { return [] }
+        let ends: Date = end(of: key, learners, visit)
         return [
-            passedQuery(learners.pupils, at: learners.school, on: visit.today, by: end(of: lesson, visit)),
-            WatchingGates.query(of: [learners.school], over: learners.pupils.map(\.id), on: visit.today),
+            passedQuery(learners.pupils, at: learners.school, on: key.day, by: ends),
+            WatchingGates.query(of: [learners.school], over: learners.pupils.map(\.id), on: key.day),
+            EarlierAbsence.query(learners, before: key, by: ends),
         ]
     }
 
-    private static func end(of lesson: KeypadLesson, _ visit: Visit) -> Date {
-        lesson.bell.map { visit.zone.date(lesson.key.day, $0.ends) } ?? visit.now
+    /// Only today's lessons that have begun get hints from the gates and from earlier lessons.
+    private static func hasBegunToday(_ key: LessonKey, _ learners: Learners, _ visit: Visit) -> Bool {
+        key.day == visit.today && RollCall.hasBegun(key, learners.timetable, visit)
+    }
+
+    private static func end(of key: LessonKey, _ learners: Learners, _ visit: Visit) -> Date {
+        learners.timetable.bell(key.number, of: key.classID, on: key.day).map { visit.zone.date(key.day, $0.ends) } ?? visit.now
     }
 
     private static func passedQuery(_ all: [ChildRecord], at school: UUID, on day: Day, by ends: Date) -> SQL {
@@ -72,11 +113,5 @@ struct AwayHints: Sendable {
         union all
         select person_id from sighting where school_id = \(school) and day = \(day) and cancelled_at is null
         """
-    }
-
-    /// The gate outranks a note, but not a trip: its pupils come to school and leave from there.
-    private static func seemsAway(by note: AbsenceNote?, hasPassed: Bool?) -> Bool {
-        guard note?.trip == nil, let hasPassed else { return note != nil }
-        return !hasPassed
     }
 }

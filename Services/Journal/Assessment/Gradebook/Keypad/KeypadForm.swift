@@ -43,6 +43,7 @@ package struct KeypadForm {
                 if let effect = try PressKey(lesson: lesson, reader: reader).effect(of: key, in: tx) {
                     try lesson.record([effect], visit, at: visit.now, in: tx, outbox: outbox)
                 }
+                if reader[inputs.isFromTable] == true { return (lesson.tableAddress, false) }
                 let work = reader[inputs.work].map { inputs.work.text(of: $0, for: visit) }
                 return (lesson.address(query: ["pupil": pupil, "work": work, "ahead": reader[inputs.ahead] == true ? 1 : nil]), false)
             }

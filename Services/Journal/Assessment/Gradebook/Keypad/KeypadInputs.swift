@@ -39,6 +39,8 @@ struct KeypadInputs: Inputs {
     let work = Input.choice("work", among: works).or(.place(LessonWork.first))
     let comment = Input.line("comment", .tr("Comment on the mark"), maximumLength: CellEntry.longestComment).optional
     let away = Input.identifier("away").many
+    /// Whether the press comes from the gradebook's table, to which a browser then returns.
+    let isFromTable: Input<Bool> = Input.yesWhenSent("table", value: "1")
     /// The idempotency token of the press, by which it counts once and can be undone.
     let token = Input.identifier("press").optional
     /// The token of the press to undo.

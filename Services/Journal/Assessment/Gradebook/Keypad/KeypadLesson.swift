@@ -90,6 +90,12 @@ struct KeypadLesson: Sendable {
 
     func address(query: TeacherAddress.Query = [:]) -> String { learners.keypadAddress(key.day, slot.number, query: query) }
 
+    /// The address of the gradebook's table with this lesson open.
+    var tableAddress: String {
+        guard learners.only == nil else { return learners.address(key.day, slot.number) }
+        return TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.addressedGroup)
+    }
+
     func remarks(of pupil: UUID) -> String {
         Routes.address("/journal/children/{child}/remarks", pupil, query: ["lesson": RemarkForm.name(of: key)])
     }

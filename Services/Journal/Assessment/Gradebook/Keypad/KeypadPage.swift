@@ -82,6 +82,8 @@ struct KeypadPage: Page {
     let address: String
     let teacher: UUID
     let token: UUID
+    /// The homework that is due in this lesson.
+    let homework: String?
     let strip: Strip
     let pupils: [Pupil]
     let works: [Work]
@@ -141,6 +143,7 @@ extension KeypadPage {
         when = lesson.home.commonPeriod?.kind == .remote ? visit.tr("%@, remotely", time) : time
         address = lesson.address()
         (teacher, token) = (visit.viewer.personID, UUID.v7(at: visit.now))
+        homework = read.opening.homework
         strip = read.strip(visit)
         pupils = lesson.learners.pupils.map { read.pupil($0, isChosen: $0.id == asked[inputs.pupil], visit) }
         works = Self.works(of: lesson, chosen: asked[inputs.work], visit)
@@ -205,7 +208,7 @@ extension KeypadPage {
     private struct Reading: Sendable {
         let lesson: KeypadLesson
         let releases: Releases
-        let hints: AwayHints
+        let opening: LessonOpening
         let planning: LessonPlanning
         let isRollDue: Bool
         let summaries: [UUID: KeypadMarks.Summary]
@@ -219,21 +222,25 @@ extension KeypadPage {
             self.lesson = lesson
             let counted: [UUID] = learners.counted(from: day, to: day)
             let given: KeypadMarks = KeypadMarks(learners, lesson.slot.subject, on: day, today: visit.today)
-            let queries: [SQL] = [Releases.query(of: counted, from: day, to: day)] + AwayHints.queries(lesson, visit) + given.queries
+            let queries: [SQL] = [Releases.query(of: counted, from: day, to: day)] + given.queries
             planning = try LessonPlanning(
                 lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, visit, prefetching: queries, in: tx)
             releases = try Releases(of: counted, from: day, to: day, in: tx)
-            hints = try AwayHints(lesson, releases, visit, in: tx)
+            opening = try LessonOpening(
+                lesson.key, lesson.slot, learners, cells: lesson.cells, lesson.notes, lesson.home, releases, planning, visit, in: tx
+            )
             isRollDue = lesson.begins <= visit.now && !planning.classes.source.isCalled
             let asksAll: Bool = visit.isAsked(KeypadPage.query.cells)
             let redrawn: [UUID] = learners.pupils.map(\.id).filter { asksAll || $0 == chosen }
             (summaries, marks) = try given.read(inFull: redrawn, in: tx)
         }
 
+        private var hints: AwayHints { opening.hints }
+
         /// Whether «Все были» is offered beside the strip: the gates leave a doubt, and the teacher has not said who is absent.
         func offersRoll(at now: Date) -> Bool {
             guard lesson.begins <= now, !planning.classes.source.areAllPresent, absentCount == 0 else { return false }
-            return !hints.pupils.isEmpty || hints.dataMissingSince != nil && !isRollDue
+            return !hints.all.isEmpty || hints.dataMissingSince != nil && !isRollDue
         }
 
         private var absentCount: Int {
@@ -241,25 +248,11 @@ extension KeypadPage {
         }
 
         func strip(_ visit: Visit) -> Strip {
-            let away = hints.pupils
             let all = lesson.learners.pupils
-            if !away.isEmpty, lesson.lock.mayWrite {
-                let names = away.prefix(shownNames).map { pupil -> String in
-                    guard let surname = pupil.name?.surname else { return pupil.pupilCode }
-                    return all.count { $0.name?.surname == surname } > 1 ? pupil.listedName : surname
-                }.joined(separator: ", ")
-                let listed: String = away.count > shownNames ? visit.tr("%@ and %@ more", names, away.count - shownNames) : names
-                let going: Int = away.count { lesson.notes.byPupil[$0.id]?.trip != nil }
-                if going > 0 {
-                    return Strip(
-                        text: going == away.count ? visit.tr("On a trip:") : visit.tr("On a trip or not at school:"),
-                        names: listed, key: "absent", button: visit.tr("Mark their absence"))
-                }
-                return Strip(
-                    text: hints.isGateInUse ? visit.tr("Have not entered the school:") : visit.tr("Away by their parents' note:"),
-                    names: listed, key: "absent",
-                    button: away.contains { lesson.notes.byPupil[$0.id] == nil } ? visit.tr("Mark them «н»") : visit.tr("Mark by the notes")
-                )
+            let missing: [LessonOpening.Missing] = opening.missing(naming: shownNames, visit)
+            if let first = missing.first, lesson.lock.mayWrite {
+                let names: [String] = [first.names] + missing.dropFirst().map { "\($0.cause) \($0.names)" }
+                return Strip(text: first.cause, names: names.joined(separator: ". "), key: "absent", button: opening.button(visit))
             }
             if lesson.begins > visit.now { return Strip(text: visit.tr("This lesson has not begun yet")) }
             let gap: String = hints.dataMissingSince.map { GateCoverage.words(missingSince: $0, visit) + ". " } ?? ""
@@ -275,12 +268,12 @@ extension KeypadPage {
         func pupil(_ child: ChildRecord, isChosen: Bool, _ visit: Visit) -> Pupil {
             let cells = PressKey.inputs.cells
             let filled = lesson.filledPlaces(of: child.id).map { (place: $0, entry: lesson.cell(of: child.id, place: $0)) }
-            let isAway = hints.pupils.contains { $0.id == child.id }
+            let hint: AwayHints.Hint? = hints.all.first { $0.pupil.id == child.id }
             return Pupil(
                 id: child.id, surname: child.name?.surname ?? child.pupilCode,
                 given: [child.name?.given, child.distinction].compactMap(\.self).joined(separator: " "),
-                signs: filled.isEmpty ? unwritten(child.id, isAway: isAway, visit) : filled.flatMap { Self.signs($0.entry) },
-                isAway: isAway,
+                signs: filled.isEmpty ? unwritten(child.id, hint, visit) : filled.flatMap { Self.signs($0.entry) },
+                isAway: hint != nil,
                 standing: standing(of: child, visit), comment: filled.first { $0.entry.mark != nil }?.entry.comment,
                 seen: filled.map { Hidden(name: cells.was(cells.cell(child.id, place: $0.place).name).name, value: $0.entry.text) },
                 remarks: lesson.hasRemarks(for: child.id, visit) ? lesson.remarks(of: child.id) : nil, isChosen: isChosen)
@@ -295,16 +288,16 @@ extension KeypadPage {
         }
 
         /// Returns the hint beside a pupil who has no entry in the lesson: a release, a period at home, or a probable absence.
-        private func unwritten(_ pupil: UUID, isAway: Bool, _ visit: Visit) -> [Sign] {
+        private func unwritten(_ pupil: UUID, _ hint: AwayHints.Hint?, _ visit: Visit) -> [Sign] {
             if releases.release(of: pupil, from: lesson.slot.subject, on: lesson.key.day) != nil {
                 return [Sign(text: Release.sign, isWord: true, meaning: visit.tr("released"))]
             }
-            guard isAway else {
+            guard let hint else {
                 return lesson.home.words(about: pupil, visit).map { [Sign(text: visit.tr("at home"), isWord: true, meaning: $0)] } ?? []
             }
-            let note = lesson.notes.byPupil[pupil]
-            let meaning = note.map { AbsenceWords.reason(of: $0, visit) } ?? visit.tr("no entry at the turnstile")
-            return [Sign(text: (note?.registerSign ?? "н") + "?", isWord: true, meaning: meaning)]
+            let unexplained: String = hint.cause == .noEntry ? visit.tr("no entry at the turnstile") : visit.tr("missed an earlier lesson")
+            let meaning: String = lesson.notes.byPupil[pupil].map { AbsenceWords.reason(of: $0, visit) } ?? unexplained
+            return [Sign(text: hint.sign + "?", isWord: true, meaning: meaning)]
         }
 
         private func standing(of child: ChildRecord, _ visit: Visit) -> String {

@@ -41,8 +41,6 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
             isSubstitute: learners.only != nil, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         tasks = learners.homeworkAddress(key.day, slot.number)
-        gradebook =
-            learners.only == nil
-            ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.addressedGroup) : address
+        gradebook = lesson.tableAddress
     }
 }

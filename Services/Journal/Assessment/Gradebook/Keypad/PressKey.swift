@@ -64,7 +64,7 @@ struct PressKey {
             try checkSchool(of: pupil, entry, in: tx)
             effect = PressEffect(place: place, cells: [pupil: entry], work: work, name: name)
         case .absent:
-            effect = PressEffect(place: LessonWork.first, cells: absences(), name: name)
+            effect = PressEffect(place: LessonWork.first, cells: try absences(in: tx), name: name)
         case .present:
             guard lesson.begins <= visit.now else { throw Refusal(text: visit.tr("This lesson has not begun yet")) }
             effect = PressEffect(place: LessonWork.first, cells: [:], confirmsPresence: true)
@@ -147,15 +147,11 @@ struct PressKey {
     }
 
     /// Returns the absences to record for the pupils in `away` who still have no entry.
-    /// Each is «н», or has the reason from the parents' note (AB-2).
-    private func absences() -> [UUID: CellEntry] {
+    private func absences(in tx: borrowing Transaction) throws -> [UUID: CellEntry] {
         let away = Set(reader[inputs.away] ?? [])
         let pupils = lesson.learners.pupils.map(\.id).filter { away.contains($0) && lesson.filledPlaces(of: $0).isEmpty }
-        return Dictionary(
-            uniqueKeysWithValues: pupils.map { pupil in
-                let reason = lesson.notes.byPupil[pupil]?.registerReason
-                return (pupil, CellEntry.empty.attending(reason.map(RegisterSign.state) ?? .absent, reason))
-            })
+        let earlier: [UUID: EarlierAbsence] = try AwayHints.earlierAbsences(lesson.key, lesson.learners, visit, in: tx)
+        return Dictionary(uniqueKeysWithValues: pupils.map { ($0, AwayHints.entry(lesson.notes.byPupil[$0], earlier[$0])) })
     }
 
     /// Returns the effect that restores the cells of a press, except those that were changed again since.

@@ -1,0 +1,66 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// The homework for everybody that is due in one lesson, by the rules by which ``DueHomework`` places it in a pupil's diary.
+struct HomeworkForLesson: Sendable {
+    let query: SQL
+    private let key: LessonKey
+    private let subject: String
+    private let timetable: SchoolTimetable
+
+    init(_ key: LessonKey, _ subject: String, _ timetable: SchoolTimetable) {
+        self.key = key
+        self.subject = subject
+        self.timetable = timetable
+        let earliest: Day = key.day - ExtraHomework.farthest
+        let previous: Day = timetable.step(from: key, by: -1) { $0.subject == subject && $0.part?.id == key.groupID }?.day ?? earliest
+        // What one class was given as a whole is not the homework of a lesson that it shares with others.
+        let isJoint: Bool = key.groupID.map { timetable.classes(of: $0).count > 1 } ?? false
+        let isOwn: SQL = """
+            class_id = \(key.classID) and subject = \(subject) and (group_id = \(key.groupID) or group_id is null and \(!isJoint))
+            """
+        let columns: SQL = "select id, id as lesson_id, day, number, group_id, due_on, homework, null::timestamptz as set_at from lesson"
+        query = """
+            \(columns) where \(isOwn) and day between \(previous) and \(key.day) and due_on is null and homework is not null
+            union all
+            select * from (\(columns) where \(isOwn) and due_on = \(key.day) offset 0) named where homework is not null
+            union all
+            select id, lesson_id, day, number, group_id, due_on, body, set_at from homework_task
+            where \(isOwn) and is_for_all and day between \(earliest) and \(key.day)
+                and (due_on = \(key.day) or due_on is null and day >= \(previous))
+            order by day, number, set_at nulls first, id
+            """
+    }
+
+    /// Returns the tasks in the order in which they were set. «Не задано» is among them only if there is no other.
+    func texts(in tx: borrowing Transaction) throws -> [String] {
+        let found: [String?] = try tx.records(query) { row -> String? in
+            let given: LessonKey = try LessonKey(classID: key.classID, day: row["day"], number: row["number"], groupID: row["group_id"])
+            let isDropped: Bool = try timetable.isDropped(row["lesson_id"], of: given.groupID ?? key.classID, on: given.day)
+            guard !isDropped, !timetable.calendar.hasTurned(after: given.day, by: key.day) else { return nil }
+            return try isDue(from: given, isDated: row["due_on", as: Day?.self] != nil) ? row["homework", as: String.self] : nil
+        }
+        let all: [String] = found.compactMap(\.self)
+        let tasks: [String] = all.filter { HomeworkText.isTask($0) }
+        return tasks.isEmpty ? Array(all.prefix(1)) : tasks
+    }
+
+    private func isDue(from given: LessonKey, isDated: Bool) -> Bool {
+        if isDated { return isFirstOfDay(for: given) }
+        if given.groupID == nil, let first = timetable.step(from: given, by: 1, where: { $0.subject == subject }),
+            DueHomework.isDivided(first, of: key.classID, subject, timetable)
+        {
+            return first.day == key.day && isFirstOfDay(for: given)
+        }
+        return timetable.step(from: given, by: 1) { $0.subject == subject && $0.part?.id == given.groupID }?.lessonID == key.lessonID
+    }
+
+    /// Whether this is the day's first lesson of the subject for those who were given a task.
+    private func isFirstOfDay(for given: LessonKey) -> Bool {
+        let slots: [SchoolTimetable.Slot] = timetable.slots(of: key.classID, on: key.day).filter { $0.subject == subject }
+        let first: SchoolTimetable.Slot? = slots.first { $0.part?.id == given.groupID } ?? slots.first { $0.part?.id == key.groupID }
+        return first?.number == key.number && first?.part?.id == key.groupID
+    }
+}
