@@ -216,6 +216,15 @@ def browser(run: Run, choice: list[str]) -> None:
         pytest(run, "browser tests", [*choice, *options], {"ZVONOK_DEMO": str(folder / "demo.json")} | clock, folder / "supervisor.pid")
 
 
+def engines(run: Run, choice: list[str]) -> None:
+    """Always on the fixed school day, on which the journeys find their lessons and meals."""
+    if not run.phase("installing browsers", ["deploy/install", "engines"]):
+        return
+    clock = fixed_day.clock()
+    if run.phase("demo for the browsers", ["deploy/up", "--detach"], installation(run, "engines", run.ports + 100) | clock):
+        pytest(run, "Firefox and WebKitGTK", choice, {"ZVONOK_DEMO": str(run.folder / "engines" / "demo.json")} | clock)
+
+
 def stop_installation(folder: Path) -> None:
     subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=os.environ | {"ZVONOK_RUN": str(folder)}, capture_output=True)
 

@@ -40,6 +40,8 @@ TRIALS = [
     Trial("Browser reach", "that links lead each role to every page that it may open"),
     Trial("Browser uploads", "Journal's memory while a whole class hands in unshrunk photos"),
     Trial("Browser", "all browser tests, each journey at both widths"),
+    Trial("Engines", "the main journeys of the gradebook, the till and the home page in Debian's Firefox and WebKitGTK",
+          "[FILE [TEST]]", installed=parts.engines),
     Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),
     # A quarter past nine at the demo school.
