@@ -6,46 +6,6 @@ import Postgres
 
 /// The lessons of a school's classes on any day: the lines that held then, the bells and the calendar put together.
 package struct SchoolTimetable: Sendable, Equatable {
-    /// A part of a class that learns by itself, or several classes that learn together.
-    package struct Part: Sendable, Hashable {
-        package let id: UUID
-        package let title: String
-        /// The first is the class in whose journal its lessons stand.
-        package let classIDs: [UUID]
-        /// Whether all pupils of its classes are in it.
-        let isWhole: Bool
-    }
-
-    package struct Slot: Sendable, Equatable {
-        package let number: Int
-        package let subject: String
-        let rooms: [String]
-        let teachers: [UUID]
-        /// Who learns; nil for the whole class.
-        package var part: Part?
-        /// What is otherwise on this day than in the timetable.
-        package var change: LessonChange?
-        /// Whether it is held here and now: neither cancelled nor moved to another hour.
-        var isHeld = true
-        /// Whether it would be held here, if a period at home did not cancel it.
-        var isSuspended: Bool = false
-
-        /// `214`, `214, 215`.
-        var room: String? { rooms.isEmpty ? nil : rooms.joined(separator: ", ") }
-
-        /// Where it stands in the books.
-        package func key(in schoolClass: UUID, on day: Day) -> LessonKey {
-            var key = LessonKey(classID: part?.classIDs.first ?? schoolClass, day: day, number: number, groupID: part?.id)
-            if let own = change?.heldID, own != key.lessonID { key.ownID = own }
-            return key
-        }
-    }
-
-    package struct Bell: Sendable, Hashable {
-        package let starts: TimeOfDay
-        package let ends: TimeOfDay
-    }
-
     let school: UUID
     package private(set) var calendar: SchoolCalendar
     /// What each day is for a class or a pupil: whether it is a school day, and where the lessons are.
@@ -154,6 +114,16 @@ package struct SchoolTimetable: Sendable, Equatable {
         followed.enteredPeriods = draft.entered
         let present: [UUID] = draft.classes.filter { !$0.hasEnded }.map(\.id)
         followed.closedDays = ClosedDays(followed.schoolDays, entered: draft.entered, classes: present)
+        return followed
+    }
+
+    /// Returns the timetable with the school days and periods at home of another one of its school.
+    func following(_ other: SchoolTimetable) -> SchoolTimetable {
+        var followed: SchoolTimetable = self
+        followed.calendar.breaks = other.calendar.breaks
+        followed.schoolDays = other.schoolDays
+        followed.enteredPeriods = other.enteredPeriods
+        followed.closedDays = other.closedDays
         return followed
     }
 
