@@ -433,8 +433,14 @@ create table outbox (
     try_after timestamptz not null default '-infinity',
     failure text,
     -- Whose fact a row tells of: what is put off holds back what was said about the same aggregate after it.
-    partition_key uuid
+    partition_key uuid,
+    -- Whether the row is history or part of a replay, which live rows of other aggregates overtake.
+    is_backlog boolean not null default false,
+    -- For waiting history, a digest of the person whose erasure deletes the row.
+    erased_with uuid
 );
+create index outbox_backlog_of_aggregate on outbox (partition_key, seq) where is_backlog and partition_key is not null;
+create index outbox_live on outbox (seq) where not is_backlog;
 -- The few rows that were put off; their number is what it costs to look for them.
 create index outbox_put_off on outbox (exchange, partition_key) where try_after > '-infinity';
 
@@ -546,6 +552,60 @@ create table needed_state (
     all_sent_at timestamptz,
     done_at timestamptz,
     primary key (queue, state)
+);
+
+-- ---- Migrations/1700-backlog.sql --------------------------------------------------------------------------------------------------------
+
+-- One row is a digest of a recently erased person, whose late history and replayed records are dropped.
+create table recent_erasure (
+    digest uuid primary key,
+    seen_at timestamptz not null default now()
+);
+
+-- ---- Migrations/1701-replays.sql --------------------------------------------------------------------------------------------------------
+
+-- One row is how far this service has come in republishing one kind of state after a restore.
+create table replay_cursor (
+    -- The epoch and the moment from which the replay was due. The rows of another occasion do not count.
+    occasion text not null,
+    state text not null,
+    -- Null until the opening marker is published.
+    run_id uuid,
+    last_id uuid,
+    sent bigint not null default 0,
+    is_closed boolean not null default false,
+    primary key (occasion, state)
+);
+
+-- One row is how far a queue has come in ending the copies that a large republication did not name.
+create table run_closing (
+    run_id uuid not null,
+    -- The queue and the state, as in `republished`.
+    queue text not null,
+    owner_epoch bigint not null,
+    expected bigint not null,
+    -- When the closing marker was published; null for a run that this service has fetched.
+    marker_at timestamptz,
+    stage text not null,
+    counted bigint not null,
+    last_id uuid,
+    -- The block of the copies' table from which rows of earlier epochs are still to be deleted.
+    next_block bigint not null,
+    try_after timestamptz not null default now(),
+    primary key (run_id, queue),
+    constraint run_closing_stage check (stage in ('counting', 'ending', 'dropping'))
+);
+
+-- ---- Migrations/1720-school-turns.sql ---------------------------------------------------------------------------------------------------
+
+-- One row is the replica that last served a school in a scheduled job, and when it began; see SchoolTurns.
+create table school_turn (
+    job text not null,
+    school_id uuid not null,
+    -- A random identifier that the job draws when its process starts.
+    replica uuid not null,
+    taken_at timestamptz not null,
+    primary key (job, school_id)
 );
 
 -- =========================================================================================================================================

@@ -564,6 +564,7 @@ create table leave_permission (
     year_change_id uuid,
     primary key (person_id, id)
 );
+create index leave_permission_by_age on leave_permission (day);
 create index leave_permission_of_school on leave_permission (school_id, day);
 create unique index leave_permission_once_a_day on leave_permission (person_id, day, is_by_teacher) where withdrawn_at is null;
 
@@ -600,6 +601,7 @@ create table noted_absence (
     -- The class whose lessons a note names. Null in older notes, which go by their hours only on the day of a move.
     class_id uuid
 );
+create index noted_absence_by_age on noted_absence (until_on);
 create index noted_absence_of_person on noted_absence (person_id, until_on);
 create index noted_absence_of_school on noted_absence (school_id, until_on);
 
@@ -815,6 +817,7 @@ create table noted_attendance (
     -- Two groups of one pupil have the same lesson number.
     lesson_id uuid
 );
+create index noted_attendance_by_age on noted_attendance (day);
 create index noted_attendance_of_person on noted_attendance (person_id, day);
 
 -- ---- Migrations/1130-afternoon-groups.sql -----------------------------------------------------------------------------------------------
@@ -883,6 +886,7 @@ create table presence_report (
     reported_at timestamptz not null,
     primary key (school_id, day, list_id)
 );
+create index presence_report_by_age on presence_report (day);
 
 -- From Journal: what teachers, door lists and tills have recorded about a person's being at school in the last days.
 create table noted_presence (
@@ -901,6 +905,8 @@ create table noted_presence (
     primary key (school_id, day, list_id, person_id),
     foreign key (school_id, day, list_id) references presence_report (school_id, day, list_id) on delete cascade
 );
+-- Each batch of the hourly clean-up finds its rows by an index. These tables get rows of every school on every day.
+create index noted_presence_by_age on noted_presence (day);
 create index noted_presence_of_person on noted_presence (person_id, day);
 
 -- Whom a roll call expected because a teacher, a door list or a till had seen him. It outlives the rows of noted_presence.

@@ -371,6 +371,7 @@ create table letter_token (
     expires_at timestamptz not null,
     constraint letter_token_purpose_known check (purpose in ('confirm', 'recover'))
 );
+create index letter_token_by_age on letter_token (expires_at);
 create index letter_token_by_person on letter_token (person_id, purpose);
 
 -- ---- Migrations/004-families.sql --------------------------------------------------------------------------------------------------------
@@ -678,6 +679,8 @@ create table terminal_visit (
     touched_at timestamptz not null,
     ended_at timestamptz
 );
+-- Each batch of the housekeeping finds its rows by an index. These tables grow with the number of pupils and guardians.
+create index terminal_visit_by_age on terminal_visit (touched_at);
 create index terminal_visit_by_child on terminal_visit (child_id);
 create index terminal_visit_by_terminal on terminal_visit (terminal_id, touched_at);
 

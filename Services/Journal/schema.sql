@@ -163,8 +163,8 @@ create table mark (
     person_id uuid not null,
     value text not null,
     comment text,
-    -- The value that the mark had before the latest change of `value`. It is null if the value never changed, and becomes null when a
-    -- removed mark is given anew. `mark_change` has the history.
+    -- The value that the mark had before the latest change of `value`. It is null if no more than slips were replaced, and becomes null
+    -- when a removed mark is given anew. `mark_change` has the history.
     previous text,
     given_by uuid,
     given_by_name text not null,
@@ -182,6 +182,9 @@ create table mark (
     previous_shown text,
     lesson_day date not null,
     lesson_subject text not null,
+    -- When its author first entered the mark in an open period; his changes of the next ten minutes replace slips. It is null for an
+    -- imported mark, and after any other change.
+    entered_at timestamptz,
     constraint mark_one_per_attempt unique (lesson_id, person_id, place, part, attempt),
     -- A work can be passed or not, where it gets no mark of five; homework can be looked at without a mark.
     constraint mark_known check (value in ('5', '4', '3', '2', '1', 'зач', 'незач'))
@@ -672,9 +675,9 @@ create table result_change (
 create index result_change_of_person on result_change (person_id);
 
 -- One row is one state of a mark in its history, with who wrote it and when. A write to `mark` adds its new state here if the mark then has
--- a `previous` value, if it is removed, or if a reason is given. A write that changes `mark.given_at` also adds the state that it replaces,
--- unless that is here already. Writes with the same `given_at` share a row. A mark that was given once, without a reason, and never changed
--- has no row.
+-- a `previous` value, if it is removed, if it replaces a slip, or if a reason is given. A write that changes `mark.given_at` also adds the
+-- state that it replaces, unless that is here already. Writes with the same `given_at` share a row. A mark that was given once, without a
+-- reason, and never changed has no row.
 create table mark_change (
     mark_id uuid not null references mark (id),
     person_id uuid not null,
@@ -688,6 +691,8 @@ create table mark_change (
     changed_by uuid,
     shown text,
     previous_shown text,
+    -- Whether the state before this one was a slip. A family sees neither that state nor `previous`, nor this row if it is a removal.
+    replaces_slip boolean not null default false,
     primary key (mark_id, changed_at)
 );
 create index mark_change_of_person on mark_change (person_id);
@@ -3440,6 +3445,29 @@ begin
     insert into stale_presence (school_id, place_id) values (new.school_id, coalesce(new.group_id, new.class_id));
     return null;
 end $$;
+
+-- ---- Migrations/1760-displaced-records.sql ----------------------------------------------------------------------------------------------
+
+-- One row is the first place of a prepared lesson, a due day or an announced test that a change of lessons has displaced.
+create table displaced_record (
+    kind text not null,
+    -- Where the record is stored: a lesson, an extra task or a row of control_work.
+    id uuid not null,
+    school_id uuid not null,
+    class_id uuid not null,
+    -- The lesson that it was meant for; null for a due day without a lesson of the subject.
+    lesson_id uuid,
+    day date not null,
+    number integer not null,
+    -- The due day that homework was given. Any other stored day is the choice of its teacher.
+    moved_to date,
+    -- Whether the teacher has planned the test again or given it up.
+    is_settled boolean not null default false,
+    primary key (kind, id),
+    constraint displaced_record_kind_known check (kind in ('preparation', 'due', 'test'))
+);
+create index displaced_test_of_class on displaced_record (class_id, day) where kind = 'test';
+create index displaced_test_of_lesson on displaced_record (lesson_id) where kind = 'test';
 
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 

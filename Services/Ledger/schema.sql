@@ -1506,7 +1506,11 @@ create table told_month (
     sums jsonb not null,
     until timestamptz not null,
     is_over boolean not null,
-    is_closed boolean not null
+    is_closed boolean not null,
+    -- The sums of the movements made before settled_until, to which the next count adds later ones; null before the first such count.
+    settled_sums jsonb,
+    settled_until timestamptz,
+    constraint told_month_settled_whole check ((settled_sums is null) = (settled_until is null))
 );
 create index told_month_of_school on told_month (school_id, month);
 

@@ -655,6 +655,8 @@ create table absence_note (
     class_id uuid,
     school_id uuid
 );
+-- Each batch that deletes old absence notes finds its rows by this index.
+create index absence_note_by_age on absence_note (until_on);
 create index absence_note_of_child on absence_note (child_id, until_on);
 
 -- ---- Migrations/100-homework-tasks.sql --------------------------------------------------------------------------------------------------
