@@ -91,7 +91,7 @@ extension TopicSecrecyTests {
         try await database.execute("delete from announcement_reading")
         let pages = try await NotifierService.parts(database: database, settings: ["http.publicAddress": "https://school.test"]).pages
         let sender = SendAlerts(context: JobContext(database, Outbox(service: "test")), pages: pages, publicAddress: "https://school.test")
-        _ = try await sender.send(at: now.addingTimeInterval(300))
+        _ = try await sender.send(at: now.addingTimeInterval(660))
         let digests = Digests(pages: pages, publicAddress: "https://school.test", lag: -300)
         let letters = try await database.transaction { try digests.build(at: Date(), in: $0) }.letters
         // It names the hours at school, and no gate.
