@@ -18,7 +18,8 @@ from .town import Town
 
 SESSION, RENEWAL = "__Host-session", "__Host-renewal"
 FAULTS = (aiohttp.ClientError, TimeoutError, OSError)
-FOLDED = re.compile(r"<details[^>]* data-lazy>.*?</details>", re.DOTALL)
+#: The second kind is an article's part that goes into a fold of the page.
+FOLDED = re.compile(r'<details[^>]* data-lazy>.*?</details>|<template data-into="term-.*?</template>', re.DOTALL)
 FRAGMENT = re.compile(r'data-fragment="([^"]*)"(?: data-batch="([^"]*)")?')
 
 
