@@ -137,6 +137,7 @@ package struct GradebookForm: Sendable {
             teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form), hasBegun: begins <= visit.now
         ).run(at: visit.now, in: tx, outbox: outbox)
         if minutes != written?.minutes { try tx.execute("update lesson set homework_minutes = \(minutes) where id = \(key.lessonID)") }
+        try PointsColumn.save(reader, of: key.lessonID, in: tx)
         try LessonTaskForm(key: key, subject: slot.subject, learners: listed, reader: reader).save(after: written, in: tx, outbox: outbox)
         if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
         if begins <= visit.now, reader[inputs.allPresent] == true { try RollCall.confirm(key, at: visit.now, in: tx) }

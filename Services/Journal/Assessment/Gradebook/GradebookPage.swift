@@ -111,6 +111,7 @@ package struct GradebookPage: Page {
     /// Whether the work's title and weight are hidden, because nobody gets a mark and neither was entered.
     let hidesWork: Bool
     let works: OpenWorks
+    let points: [PointsColumn]
     let address: String
     /// The open lesson for a telephone.
     let keypad: String
@@ -286,6 +287,7 @@ extension GradebookPage {
         let form = FormRenderer(for: visit, typed: values, errors: errors)
         let works = OpenWorks(places, read.open, form)
         self.works = works
+        points = places.map { PointsColumn(place: $0, named: places.count > 1, read.open, reader, errors, visit) }
         before = texts.dropLast().filter { works.shows($0.0) }.map { Before(name: inputs.cells.was($0).name, value: $1.was) }
         time = HomeworkTime(
             form.field(inputs.minutes), was: (inputs.cells.was(inputs.minutes.name).name, texts.last?.1.was ?? ""),
@@ -354,7 +356,8 @@ extension GradebookPage {
                 day: "\(lesson.day.day)", month: month(lesson.day, visit),
                 work: lesson.written == nil ? visit.tr("Nothing is written down") : work?.title,
                 sign: lesson.places.count == 1 ? nil : work?.kind?.rawValue ?? "\(place)", isHeavy: (work?.weight ?? 1) > 1,
-                isMissing: lesson.written == nil, address: address, typing: TypedColumn(keypad: keypad, place: place, isShut: isClosed))
+                isMissing: lesson.written == nil, address: address,
+                typing: TypedColumn(keypad: keypad, place: place, isShut: isClosed, points: lesson.written?.maximumPoints[place]))
         }
     }
 

@@ -16,12 +16,14 @@ struct LessonEntries {
     /// - Parameters:
     ///   - day: the lesson's day.
     ///   - rules: the assessment rules of the lesson's school.
-    init(_ reader: FormReader, on day: Day, by rules: AssessmentRules) {
+    ///   - points: the most points of the columns in which a number means points, by the work's place.
+    init(_ reader: FormReader, on day: Day, by rules: AssessmentRules, points: [Int: Int] = [:]) {
         let inputs = GradebookForm.inputs.cells
         let visit = reader.visit
         for (pupil, place) in inputs.owners(in: reader) {
             let cell = inputs.cell(pupil, place: place)
-            guard inputs.isChanged(cell, in: reader), let text = reader.read(cell, noting: &errors) else { continue }
+            guard inputs.isChanged(cell, in: reader), let typed = reader.read(cell, noting: &errors) else { continue }
+            let text: String = points[place].map { WorkPoints.spelled(typed, outOf: $0) } ?? typed
             do throws(CellEntry.Refused) {
                 let entry = try CellEntry(text, on: day, by: rules)
                 if place != LessonWork.first, entry.attendance != .present {
@@ -36,6 +38,8 @@ struct LessonEntries {
                     case .absentWithWords: visit.tr("Behind an absence only a mark can stand, as in «н 4».")
                     case .commentTooLong: visit.tr("The comment is too long.")
                     case .column: visit.tr("Several marks in one cell. Give each pupil his own; two marks for one work are written as 4/3.")
+                    case .notUnderstood where text.contains(/\d\/(\d\d|\dб)/):
+                        visit.tr("Points are a whole number that is not above the maximum, as in 17/20.")
                     case .notUnderstood:
                         rules.givesOnes
                             ? visit.tr("A mark from 1 to 5, н, б, у/п or оп.") : visit.tr("A mark from 2 to 5, н, б, у/п or оп.")
@@ -46,8 +50,10 @@ struct LessonEntries {
 
     /// Parses the changed cells, and also validates the changed fields of the lesson itself, such as the topic.
     init(whole reader: FormReader, on day: Day, by rules: AssessmentRules) {
-        self.init(reader, on: day, by: rules)
         let inputs = GradebookForm.inputs
+        var points: [Int: Int] = [:]
+        for work in inputs.works where reader[inputs.isSpelled] != true { points[work.place] = reader[work.points] }
+        self.init(reader, on: day, by: rules, points: points)
         var errors = errors
         @discardableResult func changed<Value>(_ input: Input<Value?>) -> Value? {
             inputs.cells.isChanged(input, in: reader) ? reader.read(input, noting: &errors) : nil
@@ -59,6 +65,7 @@ struct LessonEntries {
         for work in inputs.works {
             changed(work.title)
             changed(work.weight)
+            changed(work.points)
         }
         self.errors = errors
     }

@@ -43,6 +43,8 @@ package struct LessonInputs: Inputs {
         let title: Input<String?>
         /// The work's weight, in tenths.
         let weight: Input<Int?>
+        /// The most points. A form that has them means points by a number in this work's cells.
+        let points: Input<Int?>
 
         init(place: Int) {
             let ending = place == LessonWork.first ? "" : "-\(place)"
@@ -52,6 +54,7 @@ package struct LessonInputs: Inputs {
             weight =
                 Input.line("weight\(ending)", .tr("Weight"), maximumLength: 4).assisted(inputMode: "decimal").explained(error)
                 .converted(error, read: { LessonWork.tenths($0) }, written: { LessonWork(tenths: $0).weightText }).optional
+            points = Input.whole("points\(ending)", .tr("Points out of"), in: 2...999).optional
         }
 
         /// Returns this work as stored in a lesson. The first work exists even before the lesson is recorded.
@@ -77,6 +80,8 @@ package struct LessonInputs: Inputs {
     let offer = PlanOffer.inputs
     let works = LessonWork.places.map { Work(place: $0) }
     let cells = Cells()
+    /// Sent by the table's script, which writes points out, so that a bare number in a cell is a mark.
+    let isSpelled: Input<Bool> = Input.yesWhenSent("spelled", value: "1")
     let early = EarlyMarks.inputs
     /// «Все были»: the teacher says that every pupil without an absence is in the lesson.
     let allPresent = Input.yesWhenSent("all-present", value: "1")

@@ -22,6 +22,8 @@ struct TypedColumn: Encodable, Sendable, Equatable {
     let place: Int
     /// Whether the lesson is known to be closed. Each press is checked against its own lesson's lock in any case.
     let isShut: Bool
+    /// The most points, if the column takes points.
+    let points: Int?
 
     /// Whether a lesson on `day` is closed, given that the open lesson of the same period is. Only its age can spare it.
     static func isShut(_ day: Day, besideShut open: Day, _ rules: AssessmentRules, today: Day) -> Bool {

@@ -9,7 +9,7 @@ enum BlankLesson {
             """
             with removed as (
                 delete from lesson
-                where id = \(id) and num_nonnulls(topic, homework, due_on, homework_minutes, work, called_at) = 0
+                where id = \(id) and num_nonnulls(topic, homework, due_on, homework_minutes, work, maximum_points, called_at) = 0
                     and coalesce(tenths, weight * 10) = \(LessonWork().tenths) and not exists (
                         select from mark where lesson_id = \(id)
                         union all select from attendance where lesson_id = \(id)

@@ -20,6 +20,8 @@ package struct WrittenLesson: Sendable, Equatable {
     package let groupID: UUID?
     /// How long the homework is expected to take.
     var minutes: Int?
+    /// The most points of the works whose columns take points, by place.
+    var maximumPoints: [Int: Int] = [:]
 
     /// What its marks are for, where all of them are for one work.
     package var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
@@ -29,8 +31,9 @@ package struct WrittenLesson: Sendable, Equatable {
 
     private static let columns: SQL = """
         select id, class_id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id,
-            homework_minutes,
-            (select jsonb_agg(jsonb_build_object('place', place, 'title', title, 'tenths', further_work.tenths))
+            homework_minutes, maximum_points,
+            (select jsonb_agg(jsonb_build_object(
+                    'place', place, 'title', title, 'tenths', further_work.tenths, 'points', further_work.maximum_points))
                 from further_work where lesson_id = lesson.id) as further
         from lesson
         """
@@ -39,18 +42,22 @@ package struct WrittenLesson: Sendable, Equatable {
         let place: Int
         let title: String
         let tenths: Int
+        let points: Int?
     }
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [WrittenLesson] {
         try transaction.records(sql) { row in
             var works = try [LessonWork.first: LessonWork(title: row["work"], tenths: row["tenths"])]
+            var points: [Int: Int] = [:]
+            points[LessonWork.first] = try row["maximum_points", as: Int?.self]
             for work in try row["further", as: JSON<[FurtherWork]>?.self]?.value ?? [] {
                 works[work.place] = LessonWork(title: work.title, tenths: work.tenths)
+                points[work.place] = work.points
             }
             return try WrittenLesson(
                 id: row["id"], classID: row["class_id"], day: row["day"], number: row["number"], subject: row["subject"],
                 topic: row["topic"], homework: row["homework"], works: works, due: row["due_on"], groupID: row["group_id"],
-                minutes: row["homework_minutes"])
+                minutes: row["homework_minutes"], maximumPoints: points)
         }
     }
 
