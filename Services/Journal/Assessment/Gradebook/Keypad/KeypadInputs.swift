@@ -15,6 +15,8 @@ struct KeypadInputs: Inputs {
         case remark
         /// Replaces a cell with the text of its field, as typed in the gradebook's table.
         case typed
+        /// Replaces the topic, the homework or a column's most points.
+        case field
     }
 
     /// What a mark is for.
@@ -29,7 +31,7 @@ struct KeypadInputs: Inputs {
     private static let keys: [(text: String, value: Key, title: Phrase?)] =
         CellKey.all.map { ($0.text, .cell($0.key), nil) } + [
             ("absent", .absent, nil), ("present", .present, nil), ("undo", .undo, nil), ("remark", .remark, nil),
-            ("typed", .typed, nil),
+            ("typed", .typed, nil), ("field", .field, nil),
         ]
     private static let works: [(text: String, value: Work, title: Phrase?)] =
         LessonWork.places.map { ("\($0)", .place($0), nil) } + Work.kinds.map { ($0.rawValue, .kind($0), nil) }
@@ -45,8 +47,13 @@ struct KeypadInputs: Inputs {
     let undone = Input.identifier("undone").optional
     /// The teacher who pressed. A press that was queued on a phone is refused if another user has signed in since.
     let teacher = Input.identifier("teacher").optional
-    /// What a typed cell held when the teacher last saw it saved.
-    let seen = Input.text("seen", maximumLength: 500).optional
+    /// The field that the key `field` replaces, and its new text.
+    let field: Input<TypedField.Name?> = Input.choice("field", among: TypedField.Name.allCases.map { ($0.rawValue, $0, nil) }).optional
+    let text: Input<String> = Input.text("text", maximumLength: 1000).or("")
+    /// What a typed cell or field held when the teacher last saw it saved.
+    let seen = Input.text("seen", maximumLength: 5000).optional
+    /// The texts of the presses that were still waiting for a field.
+    let earlierTexts: Input<[String]> = Input.text("earlier", maximumLength: 1000).many
     /// The tokens of the presses that were still waiting for a typed cell.
     let after = Input.identifier("after").many
     /// Whether no press for the pupil was waiting when a key was pressed, so that the device showed all it had written.

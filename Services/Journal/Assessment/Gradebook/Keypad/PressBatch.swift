@@ -80,7 +80,7 @@ struct PressBatch: Sendable {
             if depends(press, on: pending, in: lesson) { try flush(in: tx) }
             var checked: PressEffect?
             do {
-                guard let key = press[inputs.key], key == .typed || key == .undo, press[inputs.token] != nil else {
+                guard let key = press[inputs.key], [.typed, .field, .undo].contains(key), press[inputs.token] != nil else {
                     throw Problem.badRequest
                 }
                 checked = try PressKey(lesson: lesson, reader: press).effect(of: key, in: tx)
@@ -121,6 +121,7 @@ struct PressBatch: Sendable {
 
     /// Whether a press can be checked only after some of these effects are written.
     private func depends(_ press: FormReader, on pending: [PressEffect], in lesson: KeypadLesson) -> Bool {
+        if let field = press[inputs.field] { return pending.contains { $0.field?.name == field } }
         var cells: [Position] = position(of: press).map { [$0] } ?? []
         if let undone = press[inputs.undone] {
             if pending.contains(where: { $0.name?.token == undone }) { return true }

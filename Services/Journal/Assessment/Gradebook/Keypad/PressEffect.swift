@@ -23,6 +23,7 @@ struct PressEffect {
     var undoneStep: Int?
     /// Whether it is «Все были».
     var confirmsPresence: Bool = false
+    var field: TypedField?
 
     /// Whether one ``RecordLesson`` can write both effects, provided that their cells differ.
     func combines(with other: PressEffect) -> Bool { reason == other.reason && isCompletion == other.isCompletion }
@@ -35,11 +36,19 @@ extension KeypadLesson {
         let teacher: UUID = visit.viewer.personID
         let changing: [PressEffect] = effects.filter { !$0.isStored }
         if let first = changing.first {
+            let fields: [TypedField] = changing.compactMap(\.field)
+            func text(of name: TypedField.Name, stored: String?) -> String? {
+                guard let typed = fields.last(where: { $0.name == name }) else { return stored }
+                return typed.text
+            }
             try RecordLesson(
-                slot: key, school: learners.school, subject: slot.subject, topic: written?.topic, homework: written?.homework,
-                due: written?.due, works: recordedWorks(after: changing), teacher: teacher,
-                teacherName: try Directory.person(teacher, in: tx)?.name.initials ?? visit.viewer.name, reason: first.reason
+                slot: key, school: learners.school, subject: slot.subject, topic: text(of: .topic, stored: written?.topic),
+                homework: text(of: .homework, stored: written?.homework), due: written?.due, works: recordedWorks(after: changing),
+                teacher: teacher,
+                teacherName: try Directory.person(teacher, in: tx)?.name.initials ?? visit.viewer.name, reason: first.reason,
+                hasBegun: !fields.isEmpty && begins <= visit.now
             ).run(at: now, in: tx, outbox: outbox)
+            for field in fields { try field.finish(in: self, tx) }
             if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
             if changing.contains(where: \.confirmsPresence) { try RollCall.confirm(key, at: visit.now, in: tx) }
         }

@@ -59,6 +59,10 @@ struct PressKey {
         switch key {
         case .typed:
             effect = try typing(TypedCell(reader, in: lesson), name: name, in: tx)
+        case .field:
+            let field: TypedField = try TypedField(reader, in: lesson, tx)
+            guard !field.isStored else { return nil }
+            effect = PressEffect(place: LessonWork.first, cells: [:], field: field)
         case .cell(let key):
             let (pupil, place, work, entry) = try change(by: key)
             try checkSchool(of: pupil, entry, in: tx)
