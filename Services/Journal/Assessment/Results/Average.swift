@@ -91,7 +91,7 @@ package struct Average: Sendable, Equatable {
 extension Average {
 
     /// A weight divided into equal parts, as text: `1,5`, `0,33`.
-    private static func weight(_ tenths: Int, by parts: Int, _ language: Language) -> String {
+    static func weight(_ tenths: Int, by parts: Int, _ language: Language) -> String {
         tenths % parts == 0
             ? language.text(tenths: tenths / parts) : text(hundredths: (tenths * 20 + parts) / (2 * parts), language)
     }

@@ -40,11 +40,12 @@ import Web
 
     private func undo(_ press: Press) -> Press { ["key": "undo", "press": UUID.v7().text, "undone": press["press"] ?? ""] }
 
-    private func post(_ presses: [Press], by teacher: Browser) async throws -> (status: Int, results: [Outcome]) {
+    private func post(_ presses: [Press], to address: String? = nil, by teacher: Browser) async throws -> (status: Int, results: [Outcome])
+    {
         let forms: [String] = presses.map { press in
             press.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }.joined(separator: "&")
         }
-        let answer: Browser.Seen = try await teacher.post(keypad, fields: forms.map { ("presses", $0) })
+        let answer: Browser.Seen = try await teacher.post(address ?? keypad, fields: forms.map { ("presses", $0) })
         return (answer.status.code, (try? JSONDecoder().decode(Reply.self, from: Data(answer.body.utf8)))?.results ?? [])
     }
 
@@ -103,6 +104,73 @@ import Web
             try await expectEqual(post([typed("5", for: school.egor, ["teacher": school.director.text])], by: teacher).status, 404)
             try await expectEqual(post(Array(repeating: five, count: PressBatch.mostPresses + 1), by: teacher).status, 400)
             try await expectEqual(cells(at: keypad, by: teacher).map(\.text), ["", "4"])
+        }
+    }
+
+    private func field(_ name: String, _ text: String, _ more: Press = [:]) -> Press {
+        ["key": "field", "press": UUID.v7().text, "field": name, "text": text].merging(more) { $1 }
+    }
+
+    @Test("topic, homework and points come as presses, count once, and are not written over somebody else's")
+    func fields() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let stored: SQL = "select concat_ws(', ', topic, homework, maximum_points) from lesson"
+            let presses: [Press] = [
+                field("topic", "Клетка"), typed("5", for: school.masha), field("homework", "§ 1"), field("points", "25"),
+                field("homework", "§ 2", ["earlier": "§ 1"]), field("points", "1", ["earlier": "25"]),
+            ]
+            try await expectEqual(post(presses, by: teacher).results.map(\.status), [200, 200, 200, 200, 200, 422])
+            let versions: [Int64] = try await school.database.rows("select version from lesson", as: Int64.self)
+            _ = try await post(presses, by: teacher)
+            try await expectEqual(school.database.rows("select version from lesson", as: Int64.self), versions)
+            try await expectEqual(post([field("topic", "Ткани")], by: teacher).results.map(\.status), [409])
+            try await expectEqual(school.database.rows(stored, as: String.self), ["Клетка, § 2, 25"])
+            try await expectEqual(teacher.post(keypad, field("homework", "", ["seen": "§ 2"])).status, .seeOther)
+            try await expectEqual(school.database.rows(stored, as: String.self), ["Клетка, 25"])
+        }
+    }
+
+    @Test("a number is points in a form that has the column's maximum, and a mark in any other")
+    func points() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let masha: String = "cell-\(school.masha.text)"
+            let egor: String = "cell-\(school.egor.text)"
+            try await expectEqual(teacher.post(school.lesson, ["points": "6", masha: "7"]).status, .unprocessableContent)
+            try await expectEqual(teacher.post(school.lesson, ["points": "6", masha: "н 4", egor: "=4"]).status, .seeOther)
+            try await expectEqual(cells(at: keypad, by: teacher).map(\.text), ["4", "н 3 4 из 6"])
+            try await expectEqual(teacher.post(school.lesson, [masha: "4"]).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["points": "6", "spelled": "1", egor: "5"]).status, .seeOther)
+            try await expectEqual(cells(at: keypad, by: teacher).map(\.text), ["5", "4"])
+            try await expectEqual(school.database.rows("select maximum_points from lesson", as: Int.self), [6])
+        }
+    }
+
+    @Test("FM-2: term marks come as presses; a refused one refuses no other, and a repeat changes nothing")
+    func termMarks() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let sheet: String = "/journal/classes/\(school.schoolClass.text)/results"
+            func result(_ text: String, for pupil: UUID, _ more: Press = [:]) -> Press {
+                let own: Press = ["press": UUID.v7().text, "teacher": school.biologist.text, "pupil": pupil.text, "text": text]
+                return own.merging(["subject": "Биология", "year": "2026", "part": "1"]) { $1 }.merging(more) { $1 }
+            }
+            let presses: [Press] = [result("на", for: school.masha), result("7", for: school.egor), result("5", for: school.mother)]
+            for _ in 1...2 {
+                let results: [Outcome] = try await post(presses, to: sheet, by: teacher).results
+                expectEqual(results.map(\.status), [200, 422, 422])
+                expectEqual(results.map(\.cell?.text), ["н/а", "", nil])
+            }
+            try await expectEqual(school.database.rows("select version::integer from result", as: Int.self), [1])
+            try await expectEqual(post([result("осв", for: school.masha)], to: sheet, by: teacher).results.map(\.status), [409])
+            let later: [Press] = [result("осв", for: school.masha, ["earlier": "на"])]
+            try await expectEqual(post(later, to: sheet, by: teacher).results.map(\.cell?.text), ["осв"])
+            for strange in [["teacher": school.director.text], ["year": "2040"]] {
+                try await expectEqual(post([result("5", for: school.egor, strange)], to: sheet, by: teacher).status, 404)
+            }
+            _ = try await post([typed("5-", for: school.masha)], by: teacher)
+            try await expect(teacher.get(sheet + School.biology).body.contains("<td class=\"sum behind\">5-</td>"))
         }
     }
 

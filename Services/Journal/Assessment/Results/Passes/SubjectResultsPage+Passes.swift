@@ -25,7 +25,7 @@ extension SubjectResultsPage {
             gradebook: TeacherAddress.gradebook(group.id, subject, nil, nil, group: group.id),
             tabs: GradebookTab.results.row(group.id, group: group.id, purpose: read.sheets.purpose, subject, visit), behaviour: nil,
             isTyped: form.typed != nil, showsAbsences: true, sheet: group.id.text, sheets: read.sheets.links(current: group.id, visit),
-            releases: nil, setting: nil)
+            releases: nil, setting: nil, sheetAddress: read.address(year: year), teacher: visit.viewer.personID)
     }
 
     private static func row(_ pupil: ChildRecord, number: Int, _ read: CoursePasses, _ form: FormRenderer) -> Row {

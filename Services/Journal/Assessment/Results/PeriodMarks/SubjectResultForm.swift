@@ -36,6 +36,8 @@ struct SubjectResultForm {
         let seen: Input<String?> = Input.line("seen-cell-{row}", maximumLength: 10).optional
         /// The behaviour mark for every empty cell.
         let all = Input.line("all", .tr("For everybody whose cell is empty"), maximumLength: 10).optional
+        /// In place of all other fields: the cells of a ``ResultBatch``, each a URL-encoded form.
+        let presses: Input<[String]> = Input.text("presses", maximumLength: 1 << 20).many
     }
 
     static let inputs = Fields()
@@ -44,31 +46,40 @@ struct SubjectResultForm {
 
     func save(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let address = try await database.transaction { [outbox] tx -> String in
-            guard let place = try Self.inputs.choice.place(reader, in: tx) else { return try CoursePassForm.save(reader, in: tx) }
-            // One after the other: the second sees what the first has written, be it in another group of the class.
-            let home = place.record.id
-            try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(home.text), 41))")
-            let read = try Self.inputs.choice.results(of: place, reader, in: tx)
-            guard read.isHead || !read.isAnothers else {
-                throw FieldErrors(["form": visit.tr("The teacher of the subject sets these marks. Nothing was saved.")])
-            }
-            guard read.mayWrite else {
-                throw FieldErrors(["form": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
-            }
-            let cells = try Self.cells(reader, read, visit)
-            let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            for (isCorrection, cells) in Dictionary(grouping: cells, by: { read.corrected.contains($0.person) }) {
-                try SetResults(
-                    school: read.record.schoolID, grade: read.record.name.grade, year: read.year, part: read.part,
-                    title: read.parts.toldTitle(read.part), subject: read.subject, cells: cells, isCorrection: isCorrection,
-                    by: visit.viewer.personID, byName: name
-                ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
-            }
-            return SubjectResultsPage.address(
-                read.record.id, group: read.group, sheet: read.sheet, read.subject, read.year, read.part, isSaved: true)
+        if let batch = try ResultBatch(reader) { return .json(try await database.transaction { tx in try batch.run(self, in: tx) }) }
+        return .seeOther(try await database.transaction { tx in try write(reader, in: tx) })
+    }
+
+    /// Lets saves of a class go one after the other: the second sees what the first has written, be it in another group of the class.
+    static func lock(_ place: ResultPlace, in tx: borrowing Transaction) throws {
+        let home = place.record.id
+        try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(home.text), 41))")
+    }
+
+    /// Saves a form, and returns the address of its page. It throws `FieldErrors` only before it has written anything.
+    @discardableResult
+    func write(_ reader: FormReader, in tx: borrowing Transaction) throws -> String {
+        let visit: Visit = reader.visit
+        guard let place = try Self.inputs.choice.place(reader, in: tx) else { return try CoursePassForm.save(reader, in: tx) }
+        try Self.lock(place, in: tx)
+        let read = try Self.inputs.choice.results(of: place, reader, in: tx)
+        guard read.isHead || !read.isAnothers else {
+            throw FieldErrors(["form": visit.tr("The teacher of the subject sets these marks. Nothing was saved.")])
         }
-        return .seeOther(address)
+        guard read.mayWrite else {
+            throw FieldErrors(["form": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
+        }
+        let cells = try Self.cells(reader, read, visit)
+        let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
+        for (isCorrection, cells) in Dictionary(grouping: cells, by: { read.corrected.contains($0.person) }) {
+            try SetResults(
+                school: read.record.schoolID, grade: read.record.name.grade, year: read.year, part: read.part,
+                title: read.parts.toldTitle(read.part), subject: read.subject, cells: cells, isCorrection: isCorrection,
+                by: visit.viewer.personID, byName: name
+            ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
+        }
+        return SubjectResultsPage.address(
+            read.record.id, group: read.group, sheet: read.sheet, read.subject, read.year, read.part, isSaved: true)
     }
 
     /// Validates the form and returns the new entries of the cells that were changed or are filled automatically.

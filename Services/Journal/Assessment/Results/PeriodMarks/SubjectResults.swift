@@ -13,6 +13,8 @@ struct SubjectResults: Sendable {
         let count: Int
         let absence: SubjectAbsences.Share
         let proposal: String?
+        /// The marks that count, as the teacher typed them: `5- 4(×3) зач`.
+        let marks: String
     }
 
     let place: ResultPlace
@@ -124,8 +126,17 @@ struct SubjectResults: Sendable {
             let proposed: String? = proposal(own, absence, all.filter { $0.personID == pupil }, isExcused: isExcused)
             let average: Average = Average(own, by: rules)
             standings[pupil] = Standing(
-                average: average, count: average.count + own.count(where: \.isPassOrFail), absence: absence, proposal: proposed)
+                average: average, count: average.count + own.count(where: \.isPassOrFail), absence: absence, proposal: proposed,
+                marks: own.compactMap { Self.written($0, visit.language) }.joined(separator: " "))
         }
+    }
+
+    /// Returns a mark with its weight unless that is 1; nil if the mark does not count.
+    private static func written(_ mark: WorkMark, _ language: Language) -> String? {
+        guard let addend = mark.addend, addend.tenths > 0 else { return mark.isPassOrFail ? mark.value : nil }
+        let value: String = mark.owed == nil ? mark.value : "•\(addend.number)"
+        guard addend.tenths != 10 * addend.sharers else { return value }
+        return "\(value)(×\(Average.weight(addend.tenths, by: addend.sharers, language)))"
     }
 
     /// Returns what is proposed for a pupil with these marks, absences and earlier results.

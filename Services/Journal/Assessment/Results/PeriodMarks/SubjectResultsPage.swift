@@ -27,6 +27,8 @@ struct SubjectResultsPage: Page {
         let isWritable: Bool
         /// The mark that `fill` would set in the cell; nil if it would set none.
         var filling: String?
+        /// The marks behind the average, with their weights.
+        var marks: String?
     }
 
     static let template = "results/subject-results"
@@ -71,6 +73,10 @@ struct SubjectResultsPage: Page {
     let releases: String?
     /// The address at which a head says what the subject is.
     let setting: String?
+    /// The page's own address, to which the table sends its cells.
+    let sheetAddress: String
+    /// The reader, under whose name the browser keeps the cells that wait for a network.
+    let teacher: UUID
 }
 
 extension SubjectResultsPage {
@@ -136,6 +142,8 @@ extension SubjectResultsPage {
         sheets = read.place.sheets
         releases = gradebook.map { _ in TeacherAddress.releases(read.record.id, group: read.group, query: ["subject": read.subject]) }
         setting = read.isHead && read.behaviour == nil ? SchoolSubjects.address(read.record.schoolID, subject: read.subject) : nil
+        sheetAddress = Self.address(read.record.id, group: read.group, sheet: read.sheet, read.subject, read.year, read.part)
+        teacher = visit.viewer.personID
     }
 
     /// Returns the notice over a form that was refused.
@@ -166,7 +174,7 @@ extension SubjectResultsPage {
             error: form.errors[cell], isLong: value.count > 3,
             note: read.apart[pupil.id].map { $0 == .notStudied ? visit.tr("does not take it") : visit.tr("set in another gradebook") },
             isWritable: read.mayWrite && read.sets(pupil.id),
-            filling: read.mayWrite && !read.lock.isCorrected && entry == nil ? read.filling(pupil.id) : nil)
+            filling: read.mayWrite && !read.lock.isCorrected && entry == nil ? read.filling(pupil.id) : nil, marks: standing?.marks)
     }
 
     /// The page on which the results of a class or of its group are set for one subject and part of the year.
