@@ -81,6 +81,7 @@ class Tab:
             for place, mark in enumerate(marks):
                 time.sleep(max(0, began + place * pause - time.monotonic()))
                 self.page.keyboard.press(mark)
+                self.page.keyboard.press("Enter")
             self.page.evaluate("document.activeElement.blur()")
             state.get_by_text("Все клетки записаны").wait_for()
         else:

@@ -22,15 +22,17 @@ def focused(page: Page) -> str:
 
 
 def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
-    """Tab or Enter after a mark skips nobody; an unsaved topic is asked about; one key saves; a refused cell is replaced by typing."""
+    """Tab or Enter after a mark skips nobody; unsaved minutes are asked about; one key saves; a refused cell is replaced by typing."""
     page = open_lesson(visitor("class-teacher"))
     cells = page.locator(CELLS)
     names = [cells.nth(place).get_attribute("name") for place in range(4)]
     mark = "5" if cells.first.input_value() != "5" else "4"
-    page.get_by_label("Тема").fill(f"Повторение {uuid.uuid4().hex[:6]}")
+    minutes = page.locator("[name=minutes]")
+    minutes.fill("11" if minutes.input_value() == "10" else "10")
     cells.first.focus()
     for place, key in enumerate(["Tab", "Enter", "Tab"]):
         page.keyboard.press("ControlOrMeta+a")
+        page.keyboard.press("Delete")
         page.keyboard.type(mark)
         page.keyboard.press(key)
         assert focused(page) == names[place + 1]
@@ -115,11 +117,13 @@ def test_two_people_in_one_lesson_see_both_marks(visitor: Any) -> None:
     cell = f"main table input[name='{name}']"
     before = page.locator(cell).input_value()
     theirs, mine = [mark for mark in "345" if mark != before][:2]
+    other.locator(cell).clear()
     other.locator(cell).fill(theirs)
     topic = f"Тема завуча {uuid.uuid4().hex[:6]}"
     other.get_by_label("Тема").fill(topic)
     submit(other, "Сохранить урок")
     mean_it(other)
+    page.locator(cell).clear()
     page.locator(cell).fill(mine)
     page.get_by_label("Тема").fill("Тема учителя")
     submit(page, "Сохранить урок")

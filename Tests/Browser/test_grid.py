@@ -1,10 +1,10 @@
-"""The gradebook's table at a desk: one press for a mark, every lesson within reach, and nothing lost without a network."""
+"""The gradebook's table at a desk: what is typed stays with its pupil, every lesson within reach, and nothing lost without a network."""
 
 import re
 from typing import Any
 
 import pytest
-from conftest import press
+from conftest import PHONE, press
 from playwright.sync_api import Page, expect
 
 CELLS = "main td.open input[data-cell]:first-child"
@@ -27,17 +27,90 @@ def settle(page: Page) -> None:
     expect(saved).to_be_visible(timeout=60_000)
 
 
-def values(page: Page) -> list[str]:
+def texts(page: Page) -> list[str]:
     return list(page.locator(CELLS).evaluate_all("cells => cells.map(cell => cell.value)"))
 
 
-def test_27_marks_take_32_presses_and_outlast_a_cut_network_and_a_closed_tab(visitor: Any, demo: Any) -> None:
+def values(page: Page) -> list[str]:
+    """The cells without the absences that their marks were typed over."""
+    return [re.sub(r"^(н|б|у/п|н/п|оп( \d\d| [6-9])?) (?=[1-5]\b)", "", text) for text in texts(page)]
+
+
+def enter_quickly(page: Page) -> None:
+    page.get_by_role("switch", name="Быстрый ввод").check()
+
+
+def type_keys(page: Page, row: int, keys: str) -> None:
+    """Clicks a cell and types words: the name of a key, or a text."""
+    page.locator(CELLS).nth(row).click()
+    for word in keys.split():
+        if re.fullmatch(r"[A-Z][A-Za-z+]{2,}", word):
+            page.keyboard.press(word)
+        else:
+            page.keyboard.type(word)
+
+
+def paste(page: Page, row: int, text: str) -> None:
+    page.locator(CELLS).nth(row).evaluate(
+        """(cell, text) => {
+            const clipboardData = new DataTransfer();
+            clipboardData.setData("text/plain", text);
+            cell.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+        }""", text)
+
+
+def drop_refused(page: Page, text: str) -> None:
+    refusal, ahead = page.get_by_role("alert").filter(has_text=f"«{text}»"), page.get_by_role("button", name="Да, сохранить за этот")
+    expect(refusal.or_(ahead).first).to_be_visible(timeout=60_000)
+    if ahead.count():
+        ahead.click()
+    refusal.get_by_role("button", name="Не записывать").click()
+
+
+@pytest.mark.parametrize(
+    ("slash", "comma", "absent", "valid"), [("/", ",", "y", "y,"), (".", "б", "н", "нб")], ids=["latin", "russian"])
+def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str, absent: str, valid: str) -> None:
+    """MK-3: the same keys in both layouts. Points, signs, two marks, a typo, a column with arrows, and marks over absences."""
+    page = open_book(visitor("class-teacher"), "Труд")
+    type_keys(page, 0, f"{'Delete Enter ' * 12} {absent} Enter {absent} Enter")
+    type_keys(page, 0, f"23{slash}25 Enter Enter {valid} Tab 5{comma}4 Enter 4{slash}3 Enter Enter 5 ArrowDown 4 ArrowDown 3 ArrowDown")
+    type_keys(page, 11, "5 Enter 4 Enter Delete 3")
+    # Neither a pause nor another tab takes a text out of its cell.
+    page.evaluate("dispatchEvent(new Event('pagehide'))")
+    expect(page.locator(CELLS).nth(13)).to_have_js_property("defaultValue", "н")
+    page.locator("main h1").click()
+    drop_refused(page, f"5{comma}4")
+    settle(page)
+    page.reload()
+    assert texts(page)[:14] == ["5 23 из 25", "", "у/п", "", "4/3", "", "5", "4", "3", "", "", "5", "н 4", "3"]
+
+
+def test_a_column_of_points_is_shifted_by_one_command_and_its_absence_stays(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    page.get_by_label("Максимум баллов").first.fill("25")
+    type_keys(page, 24, "Delete Enter Delete Enter н Enter Delete Enter")
+    settle(page)
+    page.reload()
+    expect(page.locator("main thead .open")).to_contain_text("из 25")
+    type_keys(page, 24, "23 Enter 5 Enter")
+    type_keys(page, 24, "Alt+ArrowDown")
+    expect(page.locator("main tbody .who").nth(25)).to_contain_text("23")
+    page.keyboard.press("Enter")
+    page.get_by_label("Максимум баллов").first.clear()
+    page.locator("main h1").click()
+    settle(page)
+    page.reload()
+    assert texts(page)[24:] == ["", "5 23 из 25", "н 2 5 из 25", ""]
+
+
+def test_27_marks_take_33_presses_in_quick_entry_and_outlast_a_cut_network_and_a_closed_tab(visitor: Any, demo: Any) -> None:
     one = visitor("class-teacher")
     page = open_book(one, "Труд")
     first = "4" if values(page)[0].startswith("5") else "5"
     marks = [f"{first}-", *"45345345345", "4/3", "н", "4+", *"543543543543"]
-    keys = "".join(marks).replace("н", "y")
-    assert len(marks) == 27 and 1 + len(keys) <= 32
+    keys = "".join(marks).replace("н", "y").replace("4/3", "4/3\n")
+    assert len(marks) == 27 and 1 + len(keys) <= 33
+    enter_quickly(page)
     pupil = (page.locator(CELLS).first.get_attribute("name") or "").removeprefix("cell-")
     history = f"select count(*) from journal.mark_change where person_id = '{pupil}'"
     page.locator(CELLS).first.click()
@@ -60,6 +133,7 @@ def test_27_marks_take_32_presses_and_outlast_a_cut_network_and_a_closed_tab(vis
     one.context.set_offline(False)
     page = one.context.new_page()
     page.goto(address)
+    expect(page.get_by_role("switch", name="Быстрый ввод")).to_be_checked()
     settle(page)
     averages = page.locator("main td.first").all_text_contents()
     page.reload()
@@ -71,6 +145,7 @@ def test_a_column_at_a_mark_a_second_takes_two_requests_and_a_link_waits_for_the
     one = visitor("class-teacher")
     page = open_book(one, "Труд")
     marks = ["4" if value == "5" else "5" for value in values(page)[:27]]
+    enter_quickly(page)
     page.locator(CELLS).first.click()
     page.keyboard.type(marks[0])
     page.locator("main h1").click()
@@ -92,7 +167,7 @@ def test_a_column_at_a_mark_a_second_takes_two_requests_and_a_link_waits_for_the
         page.locator("a[href='/journal/gradebook']").first.dispatch_event("click")
         page.clock.resume()
     for row in (20, 26):
-        expect(other.locator(CELLS).nth(row)).to_have_value(marks[row])
+        expect(other.locator(CELLS).nth(row)).to_have_value(re.compile(f"{marks[row]}$"))
     assert values(other)[:27] == marks and sorted(requests) == ["GET", "GET", "POST", "POST"], requests
 
 
@@ -105,12 +180,12 @@ def test_a_mark_that_is_saved_during_a_reload_shows_on_the_new_page(visitor: Any
     stale = page.request.get(address, headers={"accept": "text/html"})
     page.evaluate("() => { const now = Date.now; Date.now = () => now() + 60_000; }")
     page.locator(CELLS).first.click()
-    page.keyboard.type(mark)
+    page.keyboard.type(f"{mark}\n")
     settle(page)
     page.route(lambda asked: asked == address, lambda route: route.fulfill(response=stale), times=1)
     answer = page.reload()
     assert answer and answer.text() == stale.text()
-    expect(page.locator(CELLS).first).to_have_value(mark)
+    expect(page.locator(CELLS).first).to_have_value(re.compile(f"{mark}$"))
 
 
 def test_the_state_of_saving_leaves_the_button_beside_the_table_free(visitor: Any) -> None:
@@ -138,19 +213,27 @@ def test_typing_replaces_the_saved_words_for_no_homework(visitor: Any) -> None:
     expect(field).to_have_value("упр. 5")
 
 
-def test_homework_restored_after_a_cut_network_is_shown_as_unsaved(visitor: Any) -> None:
-    one = visitor("class-teacher")
+@pytest.mark.parametrize("is_keypad", [False, True], ids=["table", "keypad"])
+def test_homework_outlives_an_ended_sign_in_and_a_closed_tab(visitor: Any, is_keypad: bool) -> None:
+    one = visitor("class-teacher", PHONE) if is_keypad else visitor("class-teacher")
     page = open_book(one, "Труд")
-    notice = page.get_by_text("Тема и задание ещё не сохранены")
-    expect(notice).to_be_hidden()
-    one.context.set_offline(True)
-    page.locator("input[name=homework]").fill("Принести картон и клей")
-    expect(page.locator("[data-unsent]")).to_be_visible()
-    one.context.set_offline(False)
-    page.on("dialog", lambda dialog: dialog.accept())
+    if is_keypad:
+        page.goto(page.locator("thead .open").get_attribute("data-lesson") or "")
+    field, address, cookies = page.locator("input[name=homework]"), page.url, one.context.cookies()
+    task = "Принести ножницы" if "клей" in field.input_value() else "Принести картон и клей"
+    one.context.clear_cookies()
+    field.fill(task)
+    field.blur()
+    expect(page.locator("[data-status], .keypad-last").filter(has_text=re.compile("(войти|Войдите) заново"))).to_be_visible()
+    page.close()
+    one.context.add_cookies(cookies)
+    page = one.context.new_page()
+    with page.expect_response(lambda answer: answer.request.method == "POST" and answer.url.endswith("/keypad") and answer.ok):
+        page.goto(address)
+    expect(page.locator(WAITING)).to_have_count(0)
+    expect(page.locator("input[name=homework]")).to_have_value(task)
     page.reload()
-    expect(page.locator("input[name=homework]")).to_have_value("Принести картон и клей")
-    expect(notice).to_be_in_viewport()
+    expect(page.locator("input[name=homework]")).to_have_value(task)
 
 
 def test_another_lesson_is_typed_in_place_and_its_marks_change_only_by_enter(visitor: Any) -> None:
@@ -161,7 +244,7 @@ def test_another_lesson_is_typed_in_place_and_its_marks_change_only_by_enter(vis
     loads: list[Page] = []
     page.on("load", lambda loaded: loads.append(loaded))
     page.locator(CELLS).nth(7).click()
-    for keys, text in [("ArrowLeft Delete Enter ArrowUp 4", "4"), ("ArrowUp 2 ArrowDown", "4"), ("ArrowUp 5 Enter", "5")]:
+    for keys, text in [("ArrowLeft Delete Enter ArrowUp 4 Enter", "4"), ("ArrowUp 2 ArrowDown", "4"), ("ArrowUp 5 Enter", "5")]:
         for key in keys.split():
             page.keyboard.press(key)
         expect(cell).to_have_text(text)
@@ -181,40 +264,26 @@ def test_two_editors_of_one_cell_choose_while_the_other_cells_are_saved(visitor:
     free = [[mark for mark in "345" if mark != value] for value in values(page)[20:23]]
     for editor, keys in ((other, free[0][0] + free[1][0]), (page, "".join(marks[1] for marks in free))):
         editor.locator(CELLS).nth(20).click()
-        editor.keyboard.type(keys)
+        editor.keyboard.type("".join(f"{key}\n" for key in keys))
         if editor is other:
             settle(other)
     questions = page.get_by_role("alert").filter(has_text="Кто изменил")
     expect(questions).to_have_count(2)
     expect(second_tab.get_by_role("alert").filter(has_text="Кто изменил")).to_have_count(2)
     expect(second_tab.locator(".grid-state")).not_to_contain_text("Записываем")
-    questions.first.get_by_role("button", name=f"Оставить «{free[0][0]}»").click()
-    questions.get_by_role("button", name=f"Записать «{free[1][1]}»").click()
+    questions.first.get_by_role("button", name=re.compile(f"Оставить «.*{free[0][0]}»")).click()
+    questions.get_by_role("button", name=re.compile(f"Записать «.*{free[1][1]}»")).click()
     settle(page)
     settle(second_tab)
     other.reload()
     assert values(page)[20:23] == values(other)[20:23] == [free[0][0], free[1][1], free[2][1]]
 
 
-def test_a_mistyped_digit_is_refused_in_its_own_cell_and_the_column_goes_on(visitor: Any) -> None:
-    page = open_book(visitor("class-teacher"), "Труд")
-    page.locator(CELLS).nth(2).click()
-    page.keyboard.type("54635")
-    assert values(page)[2:7] == list("54635")
-    refusal, ahead = page.get_by_role("alert").filter(has_text="«6»"), page.get_by_role("button", name="Да, сохранить за этот")
-    expect(refusal.or_(ahead).first).to_be_visible(timeout=60_000)
-    if ahead.count():
-        ahead.click()
-    expect(refusal).to_be_visible(timeout=60_000)
-    page.locator(CELLS).nth(4).click()
-    page.keyboard.type("5")
-    settle(page)
-    page.reload()
-    assert values(page)[2:7] == list("54535")
-
-
 def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: Any) -> None:
-    """An empty cell of the spreadsheet changes nothing, and a column that is too long or has a heading is not pasted at all."""
+    """An empty cell of the spreadsheet changes nothing, and a column that is too long or has a heading is not pasted at all.
+
+    With surnames, the order of the lines does not matter.
+    """
     one = visitor("class-teacher")
     # Her browser is behind a VPN, and wrongly reports that it has no network.
     one.page.add_init_script("Object.defineProperty(Navigator.prototype, 'onLine', { value: false })")
@@ -222,22 +291,18 @@ def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: A
     before = values(page)
     first = "4+" if before[20] == "5-" else "5-"
 
-    def paste(text: str) -> None:
-        page.locator(CELLS).nth(20).evaluate(
-            """(cell, text) => {
-                const clipboardData = new DataTransfer();
-                clipboardData.setData("text/plain", text);
-                cell.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-            }""", text)
-
     for misfit in ("2\n" * 9, "Оценка\n5"):
-        paste(misfit)
+        paste(page, 20, misfit)
         expect(page.locator(".grid-state")).to_contain_text("Ничего не вставлено")
     for answer in ("Escape", "Enter"):
-        paste(f"{first}\r\n4\r\n\r\n3 за доску\r\n")
+        paste(page, 20, f"{first}\r\n4\r\n\r\n3 за доску\r\n")
         expect(page.locator("main tbody .who").nth(23)).to_contain_text("3 за доску")
         assert values(page) == before
         page.keyboard.press(answer)
+    names = [page.locator(CELLS).nth(row).get_attribute("aria-label") for row in (25, 24)]
+    paste(page, 0, f"{names[0]}\t4-\nНездешний Иван\t2\n{names[1]}\t3+")
+    expect(page.locator("[data-strangers]")).to_contain_text("Нездешний Иван")
+    page.keyboard.press("Enter")
     settle(page)
     page.reload()
-    assert values(page)[20:24] == [first, "4", before[22], "3 за доску"]
+    assert values(page)[20:26] == [first, "4", before[22], "3 за доску", "3+", "4-"]

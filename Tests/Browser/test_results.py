@@ -73,7 +73,7 @@ def test_one_press_leads_to_all_that_happened_to_a_mark(visitor, demo, family):
 
 
 def test_a_teacher_sets_the_marks_of_a_period_by_keyboard(visitor, demo, family):
-    """FM-2: what is proposed is taken over at once; another mark needs its reason; Enter leads down."""
+    """FM-2: what is proposed is taken over at once; another mark needs its reason; Enter leads down and saves."""
     school_class = demo.ask(f"select class_id from identity.pupil where person_id = '{family[0]['id']}'")[0][0]
     page = visitor("class-teacher").go(f"/journal/classes/{school_class}/results")
     cells = page.locator("main table input:not([type=hidden])")
@@ -86,9 +86,16 @@ def test_a_teacher_sets_the_marks_of_a_period_by_keyboard(visitor, demo, family)
     expect(cells.nth(1)).to_be_focused()
     page.keyboard.press("ControlOrMeta+a")
     page.keyboard.type("5 олимпиада")
-    press(page, "ControlOrMeta+Enter")
-    expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
+    page.keyboard.press("Enter")
+    page.keyboard.type("6")
+    page.keyboard.press("Tab")
+    page.locator("main h1").click()
+    page.get_by_role("alert").filter(has_text="«6»").get_by_role("button", name="Не записывать").click()
+    expect(page.locator(".grid-state")).to_contain_text("Все клетки записаны")
+    page.reload()
     expect(cells.first).to_have_value("осв")
+    expect(cells.nth(1)).to_have_value("5 олимпиада")
+    expect(page.locator("main td.behind", has_text=re.compile("[2-5]")).first).to_be_visible()
     fill = page.get_by_role("button", name=re.compile("выставить предложенные"))
     # In the holidays the period is over, and everybody has his mark already; in its first days nobody has enough marks.
     if fill.count():
@@ -119,6 +126,7 @@ def test_a_test_beside_the_classwork_is_entered_with_a_thumb(visitor):
     page.keyboard.press("Enter")
     expect(cells[1]).to_be_focused()
     page.keyboard.type("2>5")
+    page.keyboard.press("Enter")
     page.keyboard.type(".")
     press(page, "ControlOrMeta+Enter")
     mean_it(page)

@@ -27,6 +27,7 @@ def test_a_lesson_is_written_by_keyboard_and_rings_at_home(visitor, demo, family
     mine.focus()
     mark = "5" if mine.input_value() == "4" else "4"
     page.keyboard.press("ControlOrMeta+a")
+    page.keyboard.press("Delete")
     page.keyboard.type(mark)
     page.keyboard.press("Enter")
     # Enter leads down, not away.

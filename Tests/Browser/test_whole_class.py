@@ -34,6 +34,8 @@ def tab_to(page: Page, selector: str) -> None:
 
 def replace(page: Page, text: str) -> None:
     page.keyboard.press("ControlOrMeta+a")
+    # A mark that is typed straight over an absence keeps it.
+    page.keyboard.press("Delete")
     page.keyboard.type(text)
 
 

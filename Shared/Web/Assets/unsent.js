@@ -68,13 +68,13 @@
    */
   const isTick = (field) => field.type === "checkbox" || field.type === "radio";
   /**
-   * Returns the fields whose values are kept, each with its key. The gradebook's cells have a queue of their own.
+   * Returns the fields whose values are kept, each with its key. The gradebook's cells, topic and homework have a queue of their own.
    * @param {HTMLFormElement} form
    * @returns {[string, DraftField][]}
    */
   const fieldsOf = (form) =>
     /** @type {DraftField[]} */ ([...form.querySelectorAll("input, textarea, select")])
-      .filter((field) => !field.matches("[type=hidden], [type=password], [type=file], [multiple], [data-cell]"))
+      .filter((field) => !field.matches("[type=hidden], [type=password], [type=file], [multiple], [data-cell], [data-no-draft]"))
       .map((field) => [[field.name, field.id, isTick(field) ? field.value : ""].join(" "), field]);
   /**
    * @param {DraftField} field

@@ -1,18 +1,36 @@
-// The gradebook's table: what each key does, and when a cell is saved.
+// The table of a gradebook or of term marks: what each key does, and when a cell is saved.
 
-import { find } from "../../../../../Shared/Web/Assets/elements.js";
+import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
 import "../keypad/backlog.js";
-import { advise, endPaste, focusQuestion, hasPasted, panel, phrases, showNotices } from "./notices.js";
+import { advise, focusQuestion, panel, phrases, showNotices } from "./notices.js";
+import { endPreview, hasPreview, offerShift } from "./preview.js";
 import { finishCell, isSending, isWaiting, keepHolding, prolongHolding, queues, release, save, startSaving, undo } from "./saving.js";
-import { book, cellOf, cells, enter, fillField, form, labelOf, rows, showOpenLesson, words } from "./table.js";
-import { collectedEntries, continued, tidied, wholeEntry } from "./typing.js";
+import {
+  book,
+  cellOf,
+  cells,
+  columnOf,
+  enter,
+  fillField,
+  form,
+  isSheet,
+  labelOf,
+  maximumOf,
+  meaningOf,
+  rows,
+  showOpenLesson,
+  words,
+} from "./table.js";
+import { continued, isWhole, partsOf } from "./typing.js";
 
 /** @import { Cell } from "./table.js" */
 
 /** @type {HTMLElement | null} */
 const saveButton = form.querySelector("[data-save]");
+const quickEntry = find(panel, "[data-quick]", HTMLInputElement);
+const quickEntryKey = `quick entry ${wordsOf(find(document, "[data-presses]")).presses}`;
 /**
- * The entry from which the cursor has just moved on by itself. The next key may still belong to it.
+ * The entry from which quick entry has just moved on. The next key may still belong to it.
  * @type {{ cell: Cell, text: string } | undefined}
  */
 let passed;
@@ -28,13 +46,18 @@ let lastFocused;
  * @type {Cell | undefined}
  */
 let clicked;
+/**
+ * The cell under the cursor, if the teacher has deleted from its absence.
+ * @type {Cell | undefined}
+ */
+let erased;
 
 /** @param {Cell} cell */
 const isEdited = ({ field }) => field?.value !== field?.defaultValue;
 /** @param {Cell} cell */
 const needsEnter = (cell) => !cell.was && cell.text !== "" && cell !== resumed;
 /** @param {Cell} cell */
-const below = (cell, step = 1) => rows[cell.row + step]?.[cell.column];
+const below = (cell, step = 1) => columnOf(cell)[columnOf(cell).indexOf(cell) + step];
 
 /**
  * @param {Cell} cell
@@ -43,7 +66,9 @@ const below = (cell, step = 1) => rows[cell.row + step]?.[cell.column];
 function commit(cell, isConfirmed) {
   const isOffered = !form.dataset.typed && !cell.isShut && !cell.text;
   if (!cell.field || !(isEdited(cell) || (isConfirmed && isOffered))) return;
-  const text = tidied(cell.field.value);
+  const { value, defaultValue } = cell.field;
+  const text = isEdited(cell) ? meaningOf(cell, value, cell === erased ? "" : defaultValue) : value;
+  erased = undefined;
   fillField(cell, text);
   // An offered absence that is erased leaves nothing to save.
   if (!text && !cell.text && !cell.saved) cell.field.classList.remove("cell-waits");
@@ -61,35 +86,25 @@ function commitFocused() {
 }
 
 /**
- * Saves a cell whose entry is whole and moves on. In the last row the cursor stays behind the entry.
+ * In quick entry, saves a single mark or «н» and moves on. In the last row the cursor stays behind the entry.
  * @param {Cell} cell
  */
 function moveOnIfWhole(cell) {
-  const text = cell.field && wholeEntry(cell.field.value, "ones" in words);
-  if (!cell.field || !text || needsEnter(cell)) return;
-  cell.field.value = text;
+  const typed = cell.field?.value ?? "";
+  const marks = maximumOf(cell) ? "" : "ones" in words ? "12345" : "2345";
+  if (!quickEntry.checked || !isWhole(typed, marks) || (isSheet && !/^\d$/.test(typed)) || needsEnter(cell)) return;
   commit(cell, true);
   const next = below(cell);
   resumed = next ? undefined : cell;
   enter(next);
-  passed = next && { cell, text };
+  passed = next && { cell, text: cell.text };
 }
 
-/**
- * Gives each entry that has collected in a cell to its own pupil, and returns the cell of the last one.
- * @param {Cell} first
- */
-function spreadDown(first) {
-  const entries = collectedEntries(first.field?.value ?? "") ?? [];
-  const targets = entries.map((_, step) => below(first, step));
-  if (targets.some((cell) => !cell || cell.isShut || needsEnter(cell))) return first;
-  // Leaving a cell saves it.
-  targets.forEach((cell, step) => {
-    if (step) enter(cell);
-    if (cell.field) cell.field.value = entries[step];
-  });
-  return targets.pop() ?? first;
-}
+// Whoever deletes an absence before typing a mark means that the pupil was there.
+book.addEventListener("beforeinput", (event) => {
+  const cell = cellOf(event.target);
+  if (cell?.field && event.inputType.startsWith("delete") && partsOf(cell.field.value).sign) erased = cell;
+});
 
 book.addEventListener("input", (event) => {
   let cell = cellOf(event.target);
@@ -107,7 +122,7 @@ book.addEventListener("input", (event) => {
   passed = undefined;
   cell.field?.classList.toggle("long", cell.field.value.length > 3);
   advise(needsEnter(cell) && isEdited(cell) ? phrases.needsEnter : "");
-  if (isKey) moveOnIfWhole(spreadDown(cell));
+  if (isKey) moveOnIfWhole(cell);
 });
 
 book.addEventListener("focusout", ({ target, relatedTarget }) => {
@@ -118,7 +133,12 @@ book.addEventListener("focusout", ({ target, relatedTarget }) => {
   else commit(cell);
   if (!cellOf(relatedTarget)) release();
   else if (cell === resumed) finishCell();
-  [passed, resumed, clicked, lastFocused] = [undefined, undefined, undefined, cell];
+  passed =
+    resumed =
+    clicked =
+    erased =
+      undefined;
+  lastFocused = cell;
   if (cell.was) return;
   const { field } = cell;
   cell.field = undefined;
@@ -164,6 +184,7 @@ function takeKey(cell, event) {
     enter(undo());
   } else if (key === "Escape") {
     fillField(cell, cell.field?.defaultValue ?? "");
+    erased = undefined;
     enter(cell);
     advise();
   } else if (passed && key === "Backspace") {
@@ -178,7 +199,8 @@ function takeKey(cell, event) {
     if (next || shiftKey) enter(next);
     else if (!focusQuestion()) saveButton?.focus();
   } else if (key === "ArrowDown" || key === "ArrowUp") {
-    enter(below(cell, key === "ArrowUp" ? -1 : 1));
+    if (!needsEnter(cell)) commit(cell);
+    enter(below(cell, key === "ArrowUp" ? -1 : 1) ?? cell);
   } else if (key === "Tab" && !cell.was && below(cell, shiftKey ? -1 : 1)) {
     enter(below(cell, shiftKey ? -1 : 1));
   } else {
@@ -189,12 +211,21 @@ function takeKey(cell, event) {
   return true;
 }
 
+/** @param {1 | -1} step */
+function shift(step) {
+  commitFocused();
+  offerShift(cellOf(document.activeElement) ?? lastFocused, step);
+}
+
 form.addEventListener("keydown", (event) => {
   const cell = cellOf(event.target);
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
     event.preventDefault();
     if (cell) commit(cell);
     if (saveButton) form.requestSubmit(saveButton);
+  } else if (cell && event.altKey && (event.key === "ArrowDown" || event.key === "ArrowUp")) {
+    event.preventDefault();
+    shift(event.key === "ArrowUp" ? -1 : 1);
   } else if (cell) {
     prolongHolding();
     if (!event.altKey && takeKey(cell, event)) event.preventDefault();
@@ -204,6 +235,10 @@ form.addEventListener("keydown", (event) => {
   }
 });
 find(panel, "[data-undo]").addEventListener("click", () => enter(undo()));
+find(panel, "[data-shift=up]").addEventListener("click", () => shift(-1));
+find(panel, "[data-shift=down]").addEventListener("click", () => shift(1));
+quickEntry.checked = remembered(quickEntryKey) === "1";
+quickEntry.addEventListener("change", () => remembered(quickEntryKey, quickEntry.checked ? "1" : "0"));
 // A question that is answered with the mouse leaves the cursor where it is.
 panel.addEventListener("mousedown", (event) => {
   if (event.target instanceof Element && event.target.matches("[data-questions] button")) event.preventDefault();
@@ -230,6 +265,9 @@ function postpone(event, repeat) {
   return true;
 }
 
+// The lesson's fields must be queued before the listeners below ask what is on its way.
+startSaving();
+showNotices();
 book.addEventListener("presses", () => {
   showNotices();
   const repeat = postponed;
@@ -243,7 +281,7 @@ book.addEventListener("presses", () => {
 });
 addEventListener("submit", (event) => {
   const sent = /** @type {HTMLFormElement} */ (event.target);
-  if (sent === form) endPaste(true);
+  if (sent === form) endPreview(true);
   if (postpone(event, () => sent.requestSubmit(event.submitter)) || sent !== form) return;
   // The form would write these cells in the name of whoever has signed in since.
   if ([...queues.values()].some((queue) => queue.refused().some(({ status }) => status === 404))) {
@@ -257,14 +295,18 @@ addEventListener("click", (event) => {
   if (link && !link.target && !event.ctrlKey && !event.metaKey && !event.shiftKey) postpone(event, () => link.click());
 }, true);
 addEventListener("beforeunload", (event) => {
-  commitFocused();
-  if (!isFormSent && (isWaiting() || hasPasted())) event.preventDefault();
+  release();
+  if (!isFormSent && (isWaiting() || hasPreview())) event.preventDefault();
   isFormSent = false;
 }, true);
-addEventListener("pagehide", commitFocused);
-document.addEventListener("visibilitychange", () => document.hidden && commitFocused());
+addEventListener("pagehide", release);
+document.addEventListener("visibilitychange", () => document.hidden && release());
 
-startSaving();
+// This script writes points out, so the form must not read a mark in a column of points as points.
+if (!isSheet) form.append(make("input", { type: "hidden", name: "spelled", value: "1" }));
 showOpenLesson();
 // Once more when everything has its width.
-addEventListener("load", showOpenLesson, { once: true });
+addEventListener("load", () => {
+  showOpenLesson();
+  enter(cells.find(({ field }) => field?.id && `#${field.id}` === location.hash));
+}, { once: true });

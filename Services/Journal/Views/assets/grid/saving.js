@@ -1,8 +1,9 @@
-// Saves the table's cells as presses, through one queue for each lesson.
+// Saves the table's cells as presses, through one queue for each lesson or sheet of term marks.
 
 import { find, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
+import { LessonFields } from "../keypad/fields.js";
 import { PressQueue } from "../keypad/queue.js";
-import { book, cells, drawCell, fillField, form, labelOf, rows, takeRecorded, words } from "./table.js";
+import { book, cells, drawCell, fillField, form, isSheet, labelOf, rows, showMaximums, takeRecorded, words } from "./table.js";
 
 /** @import { Press } from "../keypad/press.js" */
 /** @import { Lesson, RecordedCell, Stop } from "../keypad/queue.js" */
@@ -18,6 +19,12 @@ const longestHold = 20000;
 const teacher = wordsOf(find(document, "[data-presses]")).presses;
 /** @type {Map<string, PressQueue>} */
 export const queues = new Map();
+const openHead = wordsOf(find(book, "thead .open"));
+/**
+ * The open lesson's topic, homework and most points, unless it is closed.
+ * @type {LessonFields | undefined}
+ */
+export let lessonFields;
 /**
  * The fields with which the teacher has answered a lesson's questions, so that she is asked once.
  * @type {Map<string, Record<string, string>>}
@@ -46,6 +53,8 @@ const queueOf = (cell) => /** @type {PressQueue} */ (queues.get(cell.lesson));
  * @param {Press} press
  */
 export const cellOfPress = (queue, press) => cells.find((cell) => cell.key === press.cell && cell.lesson === queue.address);
+/** @param {PressQueue} queue */
+export const fieldsOf = (queue) => (queue === lessonFields?.queue ? lessonFields : undefined);
 export const canUndo = () => steps.length > 0;
 export const isWaiting = () => [...queues.values()].some((queue) => queue.presses.length);
 export const isSending = () => navigator.onLine && [...queues.values()].some((queue) => queue.isSending);
@@ -63,6 +72,8 @@ function draw() {
   for (const cell of waitingCells) if (!newest.has(cell)) drawCell(cell, undefined, false);
   for (const [cell, press] of newest) drawCell(cell, press.text, queueOf(cell).refusals.has(press.token));
   waitingCells = new Set(newest.keys());
+  lessonFields?.draw();
+  showMaximums();
   book.dispatchEvent(new Event("presses"));
 }
 
@@ -76,6 +87,20 @@ function showRecorded(cell, recorded) {
 }
 
 /**
+ * Returns a lesson or a sheet of term marks as the school has it, or null without an answer.
+ * @param {PressQueue} queue
+ * @returns {Promise<Pick<Lesson, "cells" | "plan"> | null>}
+ */
+async function readRecorded({ address }) {
+  const asked = fetch(isSheet ? address : `${address}?cells=1`, { headers: { accept: "application/json" } });
+  const page = await asked.then((answer) => answer.json()).catch(() => null);
+  if (!isSheet) return page;
+  /** @type {{ field: string, was: string }[]} */
+  const lines = page?.rows ?? [];
+  return { cells: lines.map(({ field, was }) => ({ pupil: field.slice(-36), place: 1, text: was })) };
+}
+
+/**
  * Asks for the cells of presses that another tab or the previous page has sent, or the keypad has left.
  * @param {PressQueue} queue
  * @param {Pick<Press, "cell" | "pupils">[]} presses
@@ -84,11 +109,11 @@ async function refresh(queue, presses) {
   const stale = cells.filter((cell) =>
     cell.lesson === queue.address && presses.some((press) => (press.cell ? press.cell === cell.key : press.pupils.includes(cell.pupil)))
   );
-  if (!stale.length) return draw();
+  const staleFields = presses.filter((press) => fieldsOf(queue)?.fieldOf(press));
+  if (!stale.length && !staleFields.length) return draw();
   const known = stale.map((cell) => cell.saved);
-  const asked = fetch(`${queue.address}?cells=1`, { headers: { accept: "application/json" } });
-  /** @type {Lesson | null} */
-  const lesson = await asked.then((answer) => answer.json()).catch(() => null);
+  const lesson = await readRecorded(queue);
+  fieldsOf(queue)?.takeFrom(staleFields, lesson?.plan?.fields);
   stale.forEach((cell, index) => {
     const recorded = lesson?.cells?.find(({ pupil, place }) => pupil.toLowerCase() === cell.pupil && String(place) === cell.place);
     if (recorded && cell.saved === known[index]) showRecorded(cell, recorded);
@@ -140,6 +165,7 @@ function noteRecorded(key, { cell }) {
 function takeCell(queue, press, recorded) {
   const cell = cellOfPress(queue, press);
   if (cell && recorded) showRecorded(cell, recorded);
+  fieldsOf(queue)?.take(press, press.text);
   noteRecorded(queue.key, press);
   // The press has recorded who was there.
   if (cell?.was) form.querySelector("[data-roll]")?.setAttribute("hidden", "");
@@ -158,7 +184,8 @@ function enqueue(cell, text, fields) {
   if (reason instanceof HTMLInputElement && reason.value) body.set("reason", reason.value);
   queueOf(cell).edit((waiting) => {
     for (const earlier of waiting.filter((press) => press.cell === cell.key)) {
-      body.append("after", new URLSearchParams(earlier.body).get("undone") ?? earlier.token);
+      if (isSheet) body.append("earlier", earlier.text ?? "");
+      else body.append("after", new URLSearchParams(earlier.body).get("undone") ?? earlier.token);
     }
     const shown = { pupils: [cell.pupil], sign: text.split(" ")[0] || "×", cell: cell.key, text, label: labelOf(cell) };
     return [...waiting, { ...shown, token, body: String(body), same: token, isFinal: fields.key === "undo" }];
@@ -187,6 +214,14 @@ function retract({ cell, token }) {
   return true;
 }
 
+/** Returns the fields that select the sheet of term marks. */
+function sheetFields() {
+  const sent = new FormData(form);
+  return Object.fromEntries(
+    ["subject", "year", "part", "sheet"].filter((name) => sent.has(name)).map((name) => [name, `${sent.get(name)}`]),
+  );
+}
+
 /**
  * @param {Cell} cell
  * @param {string} text
@@ -194,12 +229,14 @@ function retract({ cell, token }) {
  */
 function change(cell, text, completes = false) {
   const before = cell.text;
-  const token = enqueue(cell, text, { key: "typed", [`cell-${cell.key}`]: text, seen: cell.saved, completes: completes ? "1" : "" });
+  /** @type {Record<string, string>} */
+  const fields = isSheet ? { ...sheetFields(), text } : { key: "typed", [`cell-${cell.key}`]: text, completes: completes ? "1" : "" };
+  const token = enqueue(cell, text, { ...fields, seen: cell.saved });
   cell.text = text;
   return { cell, token, before };
 }
 
-/** Saves the reasons from parents' notes, which a lesson offers only until its first cell is saved. */
+/** Saves the reasons from parents' notes, which a lesson offers only until anything of it is saved. */
 function saveOffered() {
   if (form.dataset.typed) return;
   for (const cell of cells) {
@@ -277,7 +314,7 @@ export function save(cell, text, goesOn) {
 }
 
 /**
- * Saves pasted texts as one step.
+ * Saves pasted or shifted texts as one step.
  * @param {{ cell: Cell, text: string }[]} pasted
  */
 export function saveAll(pasted) {
@@ -292,7 +329,11 @@ export function saveAll(pasted) {
 /** Undoes the last step, and returns its first cell. */
 export function undo() {
   const step = steps.pop() ?? [];
-  for (const made of [...step].reverse()) if (!retract(made)) enqueue(made.cell, made.before, { key: "undo", undone: made.token });
+  for (const made of [...step].reverse()) {
+    if (retract(made)) continue;
+    if (!isSheet) enqueue(made.cell, made.before, { key: "undo", undone: made.token });
+    else enqueue(made.cell, made.before, { ...sheetFields(), text: made.before, seen: made.cell.saved });
+  }
   draw();
   release();
   return step.shift()?.cell;
@@ -330,10 +371,11 @@ export function insist(queue, stops, reason) {
  * @param {Stop[]} stops
  */
 export function discard(queue, stops) {
-  for (const { press, recorded } of stops) {
+  for (const { press, recorded, question } of stops) {
     if (!press) continue;
     const cell = cellOfPress(queue, press);
     if (cell && recorded) showRecorded(cell, recorded);
+    fieldsOf(queue)?.take(press, question?.fields.find(({ name }) => name === "seen")?.value);
     forget(queue, press);
   }
   queue.resume();
@@ -342,7 +384,7 @@ export function discard(queue, stops) {
 
 /** Shows and sends what earlier pages have left, and follows what other tabs do with it. */
 export function startSaving() {
-  for (const { lesson: address, day } of cells.filter((cell) => !cell.row)) {
+  for (const { lesson: address, day } of [...cells, openHead]) {
     if (queues.has(address)) continue;
     const lesson = { teacher, address, title: `${words.title}, ${day}` };
     /** @type {PressQueue} */
@@ -353,10 +395,18 @@ export function startSaving() {
       (press, cell) => takeCell(queue, press, cell),
     );
     queues.set(address, queue);
+    if (address === openHead.lesson && !isSheet && !("shut" in openHead)) {
+      lessonFields = new LessonFields(form, queue, teacher, () => {
+        saveOffered();
+        draw();
+        release();
+      });
+    }
     // A refused form has brought these cells back, with its own errors and questions.
     for (const press of queue.read()) {
       const cell = cellOfPress(queue, press);
-      if (form.dataset.typed && press.mayHaveArrived && cell?.was && cell.field?.value === press.text) queue.drop(press);
+      const field = cell?.was ? cell.field : fieldsOf(queue)?.fieldOf(press);
+      if (form.dataset.typed && press.mayHaveArrived && field && field.value === press.text) queue.drop(press);
     }
   }
   for (const { field, saved } of cells) field?.classList.toggle("cell-waits", field.value !== saved);
@@ -373,6 +423,7 @@ export function startSaving() {
     const before = JSON.parse(oldValue ?? "null")?.presses ?? [];
     const left = queue.read().map(({ token }) => token);
     const gone = before.filter(({ token }) => !left.includes(token));
+    for (const press of gone) if (press.mayHaveArrived && !press.refusal) fieldsOf(queue)?.take(press, press.text);
     if (queue.adoptRefusals() || gone.length) refresh(queue, gone.filter((press) => press.mayHaveArrived));
   });
 }

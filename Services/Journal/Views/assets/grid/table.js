@@ -1,6 +1,8 @@
-// The cells of the gradebook's table. Those of the open lesson are fields of its form; any other gets a field while it has the focus.
+// The cells of a gradebook or of a sheet of term marks.
+// Those of the open column are fields of the page's form; any other gets a field while it has the focus.
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
+import { entryOf } from "./typing.js";
 
 /** @import { Look, RecordedCell } from "../keypad/queue.js" */
 /**
@@ -16,6 +18,7 @@ import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/ele
  * @property {string} place The position of its work in the lesson.
  * @property {string} key What its presses call it, unique within the lesson.
  * @property {boolean} isShut
+ * @property {string} [points] The most points of its column, unless it is of the open lesson.
  * @property {string} saved Its text at the school, as far as this page knows.
  * @property {string} text Its text once all waiting presses are recorded.
  * @property {Look} [look] How it looks when saved, unless it is of the open lesson.
@@ -26,6 +29,8 @@ import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/ele
 export const book = find(document, "[data-lessons]");
 export const words = wordsOf(book);
 export const form = /** @type {HTMLFormElement} */ (book.closest("form"));
+/** Whether the table is a sheet of term marks, which has neither absences nor points. */
+export const isSheet = "sheet" in words;
 const heads = [...find(book, "thead tr", HTMLTableRowElement).cells];
 
 /**
@@ -34,10 +39,13 @@ const heads = [...find(book, "thead tr", HTMLTableRowElement).cells];
  * @returns {Cell[]}
  */
 function readRow(line, row) {
-  const first = find(line, "[data-cell]", HTMLInputElement);
+  /** @type {HTMLInputElement | null} */
+  const first = line.querySelector("[data-cell]");
+  // A sheet also lists the pupils whose marks are set elsewhere.
+  if (!first) return [];
   const owner = { row, who: line.cells[0], pupil: first.name.slice(-36), name: first.getAttribute("aria-label") ?? "" };
   return [...line.cells].flatMap((box) => {
-    const { lesson, day, place, shut } = wordsOf(heads[box.cellIndex]);
+    const { lesson, day, place, shut, points } = wordsOf(heads[box.cellIndex]);
     const common = { ...owner, box, lesson, day, isShut: shut !== undefined };
     /** @type {Omit<Cell, "column" | "key" | "text">[]} */
     const open = [.../** @type {NodeListOf<HTMLInputElement>} */ (box.querySelectorAll("[data-cell]"))].map((field) => {
@@ -48,7 +56,7 @@ function readRow(line, row) {
     if (open.length || !lesson) return open;
     const [isBad, isAbsence, hasComment] = ["bad", "x", "has"].map((name) => box.classList.contains(name));
     const look = { shown: box.textContent, note: box.title, isBad, isAbsence, hasComment };
-    return [{ ...common, place, look, saved: box.dataset.text ?? look.shown }];
+    return [{ ...common, place, points, look, saved: box.dataset.text ?? look.shown }];
   }).map((cell, column) => ({ ...cell, column, text: cell.saved, key: cell.place === "1" ? cell.pupil : `${cell.place}-${cell.pupil}` }));
 }
 
@@ -60,6 +68,34 @@ export const cellOf = (field) => cells.find((cell) => cell.field === field);
 
 /** @param {Cell} cell */
 export const labelOf = (cell) => `${cell.name}, ${cell.day}`;
+
+/** @param {Cell} cell */
+export const columnOf = ({ column }) => rows.flatMap((row) => row[column] ?? []);
+
+/**
+ * Returns the most points of a cell's column, or 0 if it takes marks.
+ * @param {Cell} cell
+ */
+export function maximumOf({ was, place, points }) {
+  const field = was && form.elements.namedItem(place === "1" ? "points" : `points-${place}`);
+  const maximum = Number(field instanceof HTMLInputElement ? field.value : points);
+  return Number.isInteger(maximum) && maximum > 1 ? maximum : 0;
+}
+
+/**
+ * Returns what a text that is typed or pasted into a cell is saved as.
+ * @param {Cell} cell
+ * @param {string} text
+ * @param {string} before The text that it replaces.
+ */
+export const meaningOf = (cell, text, before) => (isSheet ? text.trim() : entryOf(text, before, maximumOf(cell)));
+
+/** Writes «из 25» above the open lesson's columns of points. */
+export function showMaximums() {
+  const label = book.querySelector("[data-maximums]");
+  const maximums = (rows[0] ?? []).filter(({ was }) => was).map(maximumOf);
+  if (label) write(label, maximums.some(Boolean) ? maximums.map((one) => (one ? `${words.outOf} ${one}` : "–")).join(" · ") : "");
+}
 
 /**
  * Scrolls a cell out from under the columns and notices that stay in view.
@@ -149,7 +185,7 @@ export function takeRecorded(cell, { text, look, average, explained, work, weigh
     return;
   }
   cell.was.value = text;
-  if (look.hasComment || !cell.box.querySelector(".works")) cell.box.classList.toggle("has", look.hasComment);
+  if (look && (look.hasComment || !cell.box.querySelector(".works"))) cell.box.classList.toggle("has", look.hasComment);
   // The form must not take the planned work that this press has named for somebody else's change.
   for (const [name, value] of Object.entries({ work, weight })) {
     const [field, was] = [name, `was-${name}`].map((one) => form.elements.namedItem(one));

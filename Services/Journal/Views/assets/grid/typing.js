@@ -1,63 +1,81 @@
-// The rules of typing down a column: which text is a whole entry, and which key goes on with the entry before.
+// The rules of typing into a cell: what a text means, and when quick entry moves on.
 
-/** «н» and «б» in the Latin layout, and the Latin letters that look or sound like them. The server reads longer words itself. */
-const letters = new Map([..."нyhn"].map((key) => [key, "н"]));
-for (const key of "б,<b") letters.set(key, "б");
-const words = /^([нб.*•]|н[/\\]?[пg]|н\/[б,]|оп|jg|op|у[/\\]?п|e\/?g|зач|pfx|н(езач|tpfx))$/;
+/** Signs as they are typed in the Latin layout, or in Latin letters that look or sound like them. The server reads the rarer ones. */
+const latinSigns = new Map(Object.entries({ y: "н", h: "н", n: "н", ",": "б", "<": "б", b: "б", "y,": "нб", jg: "оп", "e/g": "у/п" }));
+const leadingSign = /^(н\/?[бп]|у\/?п|[нб]|оп(?: (?:[6-9]|\d\d))?)(?: |$)/i;
 
 /**
- * Returns an entry in its usual spelling if it is whole, so that the next key belongs to the next pupil. Returns null otherwise.
+ * Splits a cell's text into its sign of absence or lateness, and the mark with all that follows it.
  * @param {string} text
- * @param {boolean} givesOnes Whether «1» is a mark. Elsewhere it begins points, as in «17/20».
  */
-export function wholeEntry(text, givesOnes) {
-  const typed = text.toLowerCase().replaceAll("\\", "/");
-  const mark = `[${givesOnes ? 1 : 2}-5][-+]?`;
-  const entry = letters.get(typed) ?? typed;
-  return words.test(entry) || new RegExp(`^(н )?${mark}([/>→]${mark})*$`).test(entry) ? entry : null;
+export function partsOf(text) {
+  const [whole = "", sign = ""] = leadingSign.exec(text) ?? [];
+  return { sign, mark: text.slice(whole.length) };
 }
 
 /**
- * Returns what an entry becomes if the key typed after it belongs to it, or null if the key begins the next pupil's entry.
+ * Returns the text of a cell in a column of points with its number written out. `WorkPoints.spelled` has the same rule.
+ * @param {string} text
+ * @param {number} maximum
+ */
+function spelledPoints(text, maximum) {
+  const { sign, mark } = partsOf(text);
+  if (/^оп/i.test(sign) || !/^\d+(?! \S+ из( |$))( |$)/.test(mark)) return text;
+  return `${sign} ${mark.replace(/^\d+/, `$&/${maximum}${maximum < 10 ? "б" : ""}`)}`.trim();
+}
+
+/**
+ * Returns what a text typed into a lesson's cell is saved as. A leading «=» keeps a number from being read as points.
+ * @param {string} typed
+ * @param {string} before The text that it replaces, whose absence a mark keeps (MK-3).
+ * @param {number} [maximum] The most points, if the column takes points.
+ */
+export function entryOf(typed, before, maximum) {
+  const plain = typed.replace(/^\s*=/, "").replace(/\s+/g, " ").trim();
+  // The Russian layout has «.» on the key of «/», and «\» where «/» needs Shift.
+  const read = latinSigns.get(plain.toLowerCase()) ?? plain.replace(/^(\d+)[.\\](\d{2,3})(?= |$)/, "$1/$2");
+  const text = maximum && !typed.trim().startsWith("=") ? spelledPoints(read, maximum) : read;
+  const isMark = /^([1-5](?!\d)|\d+\/\d|(не)?зач|(yt)?pfx|[.*•])/i.test(text);
+  return isMark ? `${partsOf(before).sign} ${text}`.trim() : text;
+}
+
+/**
+ * Returns whether quick entry moves on after a text: a single mark or «н».
+ * @param {string} text
+ * @param {string} marks The digits that are marks in this column.
+ */
+export function isWhole(text, marks) {
+  const [, digit] = /^(?:[нб] |[ун]\/п )?(\d)[-+]?$/i.exec(text) ?? [];
+  return digit ? marks.includes(digit) : (latinSigns.get(text.toLowerCase()) ?? text.toLowerCase()) === "н";
+}
+
+/**
+ * Returns what an entry becomes if the key typed after quick entry has moved on belongs to it, or null if it begins the next entry.
  * @param {string} entry
  * @param {string} key
  */
 export function continued(entry, key) {
-  // The Russian layout has «Ю» on the key of «>», and «\» where «/» needs Shift.
-  const sign = key.replace(/^[–—−]$/, "-").replace(/^Ю$/, ">").replace("\\", "/").toLowerCase();
-  const endings = /\d$/.test(entry) ? "-+/>06789" : /\d[-+]$/.test(entry) ? "/>" : entry === "н" ? "/пgеt" : /зач$/.test(entry) ? "её" : "";
-  return sign.length === 1 && `${endings} `.includes(sign) ? entry + sign : null;
+  // The Russian layout has «Ю» on the key of «>».
+  const sign = key.replace(/^[–—−]$/, "-").replace(/^Ю$/, ">").replace(/^[.\\]$/, "/").toLowerCase();
+  const endings = /\d$/.test(entry) ? "-+/>,06789" : /\d[-+]$/.test(entry) ? "/>" : "/бп,gеt";
+  if (sign.length !== 1 || !`${endings} `.includes(sign)) return null;
+  return entry + (entry === "н" ? { ",": "б", g: "п" }[sign] ?? sign : sign);
 }
 
 /**
- * Returns the entries of several pupils that have collected in one cell, or null while the text can still become points.
- * A mistyped «6» holds the cursor, because it may belong to «26/30». Without the slash each key was one pupil's.
- * @param {string} text
+ * Returns a column's texts once those from a row on have moved by one row, or null if an entry would be lost.
+ * @param {string[]} texts
+ * @param {number} from
+ * @param {1 | -1} step
+ * @param {boolean} movesSigns Whether absences move too, or stay with their pupils.
  */
-export function collectedEntries(text) {
-  const isRun = /^(1\d|[02-9])\d[-+\d]$/.test(text) || (/^\d+.$/.test(text) && letters.has(text.slice(-1).toLowerCase()));
-  // A comma is «б» in the Latin layout, but also half a point.
-  return isRun && !text.endsWith(",") ? text.match(/.[-+]?/g) : null;
+export function shifted(texts, from, step, movesSigns) {
+  const parts = texts.map((text) => (movesSigns ? { sign: "", mark: text } : partsOf(text)));
+  const lost = step > 0 ? parts[parts.length - 1] : parts[from - 1] ?? parts[0];
+  if (lost.mark) return null;
+  return parts.map(({ sign, mark }, row) => {
+    const source = row - step;
+    const moved = source >= from ? parts[source]?.mark ?? "" : row >= from ? "" : mark;
+    return `${sign} ${moved}`.trim();
+  });
 }
-
-/**
- * Returns a field's text as it is saved. A leading «=» only keeps the cursor in the cell, as in «=25/30».
- * @param {string} text
- */
-export const tidied = (text) => text.replace(/^\s*=/, "").trim();
-
-/**
- * Returns the cells that were copied from a spreadsheet, without the empty ones, or null if the text is a single value.
- * @param {string} clipboard
- */
-export function copiedCells(clipboard) {
-  const lines = clipboard.trimEnd().split(/\r\n?|\n/);
-  const cells = lines.flatMap((line, down) => line.split("\t").map((text, right) => ({ down, right, text: text.trim() })));
-  return cells.length < 2 ? null : cells.filter(({ text }) => text);
-}
-
-/**
- * Returns whether a copied text is a name or a heading, which would put every mark into the wrong cell.
- * @param {string} text
- */
-export const isLabel = (text) => /^(?!(не)?зач)\p{L}{3}/iu.test(text);

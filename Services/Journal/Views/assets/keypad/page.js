@@ -2,16 +2,35 @@
 
 import { find } from "../../../../../Shared/Web/Assets/elements.js";
 import "./backlog.js";
+import { LessonFields } from "./fields.js";
 import { afterKey, confirmedAhead, needsPupil } from "./press.js";
 import { PressQueue } from "./queue.js";
 import { chosenSeat, comment, form, place, questionForm, reason, showChosen, showRecorded, showWaiting, words } from "./screen.js";
 
-const queue = new PressQueue({ teacher: words.presses, address: words.address, title: words.title }, showQueue, showRecorded);
+/** @import { Press } from "./press.js" */
+/** @import { Lesson } from "./queue.js" */
+
+const queue = new PressQueue({ teacher: words.presses, address: words.address, title: words.title }, showQueue, showAnswer);
+const plan = find(document, "#plan", HTMLFormElement);
+const fields = plan.matches("[data-shut]") ? undefined : new LessonFields(plan, queue, words.presses, () => {
+  showQueue();
+  queue.send();
+});
 // Only one step is undone, also by a finger that bounces.
 let hasUndone = false;
 
 function showQueue() {
   showWaiting(queue.read(), queue.stopped, hasUndone);
+  fields?.draw();
+}
+
+/**
+ * @param {Lesson} lesson
+ * @param {Press} press
+ */
+function showAnswer(lesson, press) {
+  showRecorded(lesson);
+  fields?.takeFrom([press], lesson.plan?.fields);
 }
 
 /** @param {string} key */
@@ -84,5 +103,8 @@ addEventListener("beforeunload", (event) => {
 
 showChosen();
 showQueue();
-queue.catchUp(showRecorded);
+queue.catchUp((lesson) => {
+  showRecorded(lesson);
+  if (!fields?.isEdited()) fields?.takeFrom([{ cell: "topic" }, { cell: "homework" }], lesson.plan?.fields);
+});
 queue.start();

@@ -10,7 +10,7 @@
  * @property {boolean} isFinal Whether the press cannot be undone.
  * @property {boolean} [mayHaveArrived]
  * @property {import("./queue.js").Stop} [refusal] Why the school has refused this cell, for the other tabs.
- * @property {string} [cell] The cell of the gradebook's table whose whole text it sets. Such a press holds up no other if it is refused.
+ * @property {string} [cell] The table's cell or the lesson's field whose whole text it sets. If refused, it holds up no other press.
  * @property {string} [text] What it leaves in that cell.
  * @property {string} [label] Names that cell on a page that lacks it, as after the pupil's move.
  */

@@ -12,7 +12,7 @@
  * @property {string} pupil
  * @property {number} place
  * @property {string} text
- * @property {Look} look
+ * @property {Look} [look] A sheet of term marks answers with the text alone.
  * @property {string} [average]
  * @property {string} [explained]
  * @property {string} [work]
@@ -28,6 +28,7 @@
  * @property {RecordedCell} [cell] The cell that the press names.
  * @property {RecordedCell[]} [cells] All cells, if they were asked for.
  * @property {Question} [question]
+ * @property {{ fields: Field[] }} [plan] Its topic and homework.
  */
 /** @typedef {{ title?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
 /** @typedef {{ token: string, status: number, question?: Question, cell?: RecordedCell }} Outcome What became of one press of a batch. */

@@ -87,7 +87,7 @@ function showRefusal({ press, question, problem }) {
   if (!press) return;
   questionForm.hidden = false;
   const seat = press.pupils.length === 1 && seatOf(press.pupils[0]);
-  const subject = seat ? `${nameAt(seat)}, ${press.sign}. ` : "";
+  const subject = seat ? `${nameAt(seat)}, ${press.sign}. ` : press.label ? `${press.label}. ` : "";
   find(questionForm, "p").textContent = subject + (question?.text ?? problem ?? words.failed);
   const button = find(questionForm, "button");
   button.textContent = question ? question.button ?? "" : words.again;
