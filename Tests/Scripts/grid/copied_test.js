@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { placeCopied } from "../../../Services/Journal/Views/assets/grid/copied.js";
+import { placeCopied } from "../../../Services/Journal/Views/assets/grid/typing.js";
 
 const names = ["Ёлкин Пётр", "Зачесов Лев", "Иванов Иван", "Иванов Олег", "Иванова Анна", "Ли Ян"];
 

@@ -1,10 +1,12 @@
-// Says what is not saved yet and why, and asks what to do with refused cells.
+// Says what is not saved yet and why, and asks what to do with refused, pasted and shifted cells.
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
-import { canUndo, cellOfPress, discard, fieldsOf, insist, lessonFields, queues } from "./saving.js";
-import { cells, enter, form, labelOf } from "./table.js";
+import { canUndo, cellOfPress, discard, fieldsOf, insist, lessonFields, queues, saveAll } from "./saving.js";
+import { book, cellOf, cells, columnOf, enter, form, labelOf, meaningOf, rows } from "./table.js";
+import { partsOf, placeCopied, shifted } from "./typing.js";
 
 /** @import { PressQueue, Stop } from "../keypad/queue.js" */
+/** @import { Cell } from "./table.js" */
 
 export const panel = find(document, ".grid-state");
 export const phrases = wordsOf(panel);
@@ -90,8 +92,7 @@ export function showNotices() {
   const isCutOff = waiting.some(({ stopped }) => !navigator.onLine || (stopped && !stopped.press));
   const cause = waiting.some(({ stopped }) => stopped?.isOutdated) ? phrases.outdated : phrases.offline;
   const why = isLoggedOut ? phrases.signedOut : isCutOff ? cause : asked.size ? phrases.unsaved : phrases.sending;
-  const isPreviewed = !find(panel, "[data-preview]").hidden;
-  const isTyped = isPreviewed || lessonFields?.isEdited() || cells.some(({ field, text }) => field && field.value.trim() !== text);
+  const isTyped = hasPreview() || lessonFields?.isEdited() || cells.some(({ field, text }) => field && field.value.trim() !== text);
   const caution = isCutOff && waiting.some((queue) => !queue.isKept) ? `. ${phrases.unkept}` : "";
   hasWaited ||= count > 0;
   write(status, advice || (count ? `${why} ${count}${caution}` : hasWaited && !isTyped ? phrases.saved : phrases.idle));
@@ -121,3 +122,107 @@ export function focusQuestion() {
   if (asked.size) find(questions, "input, button").focus();
   return asked.size > 0;
 }
+
+// Pasted and shifted entries stand beside the names until the teacher accepts them.
+const previewNotice = find(panel, "[data-preview]");
+const [accept, reject] = previewNotice.querySelectorAll("button");
+const strangersLine = find(previewNotice, "[data-strangers]");
+const signsChoice = find(previewNotice, "[data-signs]");
+const movesSigns = find(signsChoice, "input", HTMLInputElement);
+/** @type {{ cell: Cell, text: string }[]} */
+let previewed = [];
+/**
+ * Where the cursor was, and the direction if the preview is of a shift.
+ * @type {{ cell: Cell, step?: 1 | -1 } | undefined}
+ */
+let origin;
+
+export const hasPreview = () => !previewNotice.hidden;
+
+/**
+ * @param {typeof previewed} next
+ * @param {string[]} [strangers]
+ */
+function preview(next, strangers = []) {
+  for (const { cell } of previewed) cell.box.classList.remove("cell-pasted");
+  for (const old of book.querySelectorAll(".pasted-mark")) old.remove();
+  previewed = next;
+  for (const { cell, text } of [...previewed].reverse()) {
+    const replaced = cell.text && !`${text} `.startsWith(`${cell.text} `) ? make("del", {}, cell.text.split(" ")[0]) : "";
+    cell.who.append(make("b", { className: "pasted-mark", title: text }, replaced, " ", text));
+    cell.box.classList.add("cell-pasted");
+  }
+  write(find(previewNotice, "b"), String(previewed.length));
+  write(find(strangersLine, "b"), strangers.join("; "));
+  strangersLine.hidden = !strangers.length;
+  const hasSigns = origin?.step && columnOf(origin.cell).some(({ text }) => partsOf(text).sign);
+  signsChoice.hidden = !hasSigns;
+  previewNotice.hidden = !origin;
+  advise();
+}
+
+/** @param {boolean} isAccepted */
+export function endPreview(isAccepted) {
+  if (!origin) return;
+  const { cell, step } = origin;
+  const changes = previewed;
+  origin = undefined;
+  preview([]);
+  if (isAccepted) saveAll(changes);
+  enter(isAccepted && !step ? changes[changes.length - 1].cell : cell);
+}
+
+/**
+ * Returns the cells that a shift changes, or null if it would lose an entry.
+ * @param {Cell} start
+ * @param {1 | -1} step
+ */
+function changesOfShift(start, step) {
+  const column = columnOf(start);
+  const texts = shifted(column.map(({ text }) => text), column.indexOf(start), step, movesSigns.checked);
+  return texts && column.map((cell, row) => ({ cell, text: texts[row] })).filter(({ cell, text }) => text !== cell.text);
+}
+
+/**
+ * Offers to move the entries of a column by one row, from a cell down to the last pupil.
+ * @param {Cell | undefined} start
+ * @param {1 | -1} step
+ */
+export function offerShift(start, step) {
+  endPreview(false);
+  movesSigns.checked = false;
+  const changes = start && !start.isShut ? changesOfShift(start, step) : [];
+  if (!start || !changes?.length) return advise(changes ? phrases.shiftNothing : phrases.shiftBlocked);
+  origin = { cell: start, step };
+  preview(changes);
+  accept.focus({ preventScroll: true });
+}
+
+movesSigns.addEventListener("change", () => {
+  const changes = origin?.step && changesOfShift(origin.cell, origin.step);
+  if (changes) return preview(changes);
+  movesSigns.checked = false;
+  advise(phrases.shiftBlocked);
+});
+
+book.addEventListener("paste", (event) => {
+  const start = cellOf(event.target);
+  const names = rows.map((row) => row[0]?.name ?? "");
+  const copied = start && !start.isShut && placeCopied(event.clipboardData?.getData("text/plain") ?? "", names, start.row);
+  if (!start || !copied) return;
+  event.preventDefault();
+  const placed = copied.placed.map(({ row, right, text }) => ({ cell: rows[row]?.[start.column + right], text }));
+  if (!placed.length || placed.some(({ cell }) => !cell)) return advise(phrases.misfit);
+  origin = { cell: start };
+  preview(placed.map(({ cell, text }) => ({ cell, text: meaningOf(cell, text, cell.text) })), copied.strangers);
+  accept.focus({ preventScroll: true });
+});
+// What is typed meanwhile would be overwritten by a preview that was made before it.
+book.addEventListener("input", () => {
+  if (!origin) return;
+  origin = undefined;
+  preview([]);
+});
+accept.addEventListener("click", () => endPreview(true));
+reject.addEventListener("click", () => endPreview(false));
+addEventListener("keydown", ({ key }) => key === "Escape" && endPreview(false));

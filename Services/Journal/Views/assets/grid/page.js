@@ -1,9 +1,7 @@
 // The table of a gradebook or of term marks: what each key does, and when a cell is saved.
 
 import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
-import "../keypad/backlog.js";
-import { advise, focusQuestion, panel, phrases, showNotices } from "./notices.js";
-import { endPreview, hasPreview, offerShift } from "./preview.js";
+import { advise, endPreview, focusQuestion, hasPreview, offerShift, panel, phrases, showNotices } from "./notices.js";
 import { finishCell, isSending, isWaiting, keepHolding, prolongHolding, queues, release, save, startSaving, undo } from "./saving.js";
 import {
   book,

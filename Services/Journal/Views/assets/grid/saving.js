@@ -1,7 +1,7 @@
 // Saves the table's cells as presses, through one queue for each lesson or sheet of term marks.
 
 import { find, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
-import { LessonFields } from "../keypad/fields.js";
+import { LessonFields } from "../keypad/backlog.js";
 import { PressQueue } from "../keypad/queue.js";
 import { book, cells, drawCell, fillField, form, isSheet, labelOf, rows, showMaximums, takeRecorded, words } from "./table.js";
 

@@ -1,8 +1,7 @@
 // A lesson's keypad: connects the keys and the school's questions with the queue of presses.
 
 import { find } from "../../../../../Shared/Web/Assets/elements.js";
-import "./backlog.js";
-import { LessonFields } from "./fields.js";
+import { LessonFields } from "./backlog.js";
 import { afterKey, confirmedAhead, needsPupil } from "./press.js";
 import { PressQueue } from "./queue.js";
 import { chosenSeat, comment, form, place, questionForm, reason, showChosen, showRecorded, showWaiting, words } from "./screen.js";
