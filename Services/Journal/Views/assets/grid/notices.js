@@ -1,9 +1,9 @@
-// Says what is not saved yet and why, and asks what to do with refused and pasted cells.
+// Says what is not saved yet and why, and asks what to do with refused, pasted and shifted cells.
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
-import { canUndo, cellOfPress, discard, insist, queues, saveAll } from "./saving.js";
-import { book, cellOf, cells, enter, form, labelOf, rows } from "./table.js";
-import { copiedCells, isLabel, tidied } from "./typing.js";
+import { canUndo, cellOfPress, discard, fieldsOf, insist, lessonFields, queues, saveAll } from "./saving.js";
+import { book, cellOf, cells, columnOf, enter, form, labelOf, meaningOf, rows } from "./table.js";
+import { partsOf, placeCopied, shifted } from "./typing.js";
 
 /** @import { PressQueue, Stop } from "../keypad/queue.js" */
 /** @import { Cell } from "./table.js" */
@@ -12,7 +12,6 @@ export const panel = find(document, ".grid-state");
 export const phrases = wordsOf(panel);
 const status = find(panel, "[data-status]");
 const questions = find(panel, "[data-questions]");
-const taskFields = [...form.querySelectorAll("input")].filter(({ name }) => name === "topic" || name === "homework");
 /**
  * The questions on the page by lesson and text. Cells that were refused for the same reason share one.
  * @type {Map<string, { element: HTMLElement, stops: Stop[] }>}
@@ -53,10 +52,12 @@ function makeQuestion(queue, { press, question, problem, recorded, status }) {
   });
   element.setAttribute("role", "alert");
   if (question?.asksReason) element.append(make("label", {}, phrases.reason, reason));
-  const isRetyped = question && !question.button && cell && !cell.isShut;
+  const field = press && fieldsOf(queue)?.fieldOf(press);
+  const isRetyped = question && !question.button && (field || (cell && !cell.isShut));
   const theirs = status === 409 && recorded && `${phrases.keep} ${recorded.text ? `«${recorded.text}»` : phrases.nothing}`;
-  const retype = () => enter(made.stops[0].press && cellOfPress(queue, made.stops[0].press));
-  const first = isRetyped ? button(phrases.retype, retype) : button(question?.button ?? phrases.again, agree);
+  const retype = () => (field ? field.focus() : enter(made.stops[0].press && cellOfPress(queue, made.stops[0].press)));
+  const place = field ? phrases.toField : phrases.retype;
+  const first = isRetyped ? button(place, retype) : button(question?.button ?? phrases.again, agree);
   element.append(make("p", { className: "row" }, first, button(theirs || phrases.discard, refuse)));
   questions.append(element);
   return made;
@@ -91,24 +92,21 @@ export function showNotices() {
   const isCutOff = waiting.some(({ stopped }) => !navigator.onLine || (stopped && !stopped.press));
   const cause = waiting.some(({ stopped }) => stopped?.isOutdated) ? phrases.outdated : phrases.offline;
   const why = isLoggedOut ? phrases.signedOut : isCutOff ? cause : asked.size ? phrases.unsaved : phrases.sending;
-  const isTyped = hasPasted() || cells.some(({ field, text }) => field && tidied(field.value) !== text);
+  const isTyped = hasPreview() || lessonFields?.isEdited() || cells.some(({ field, text }) => field && field.value.trim() !== text);
   const caution = isCutOff && waiting.some((queue) => !queue.isKept) ? `. ${phrases.unkept}` : "";
   hasWaited ||= count > 0;
   write(status, advice || (count ? `${why} ${count}${caution}` : hasWaited && !isTyped ? phrases.saved : phrases.idle));
   // The count changes with every key, so only its reason is read aloud.
   say(advice || (isCutOff ? why : hasWaited && !count && !isTyped ? phrases.saved : ""));
-  const isTaskTyped = taskFields.some((field) => field.value !== field.defaultValue);
-  const isTaskUnsent = isTaskTyped && Boolean(form.querySelector("[data-unsent]"));
-  find(panel, "[data-unsaved-task]").hidden = !isTaskTyped;
-  panel.classList.toggle("grid-state--waits", isCutOff || isTaskUnsent || Boolean(advice || panel.querySelector(".notice:not([hidden])")));
+  panel.classList.toggle("grid-state--waits", isCutOff || Boolean(advice || panel.querySelector(".notice:not([hidden])")));
   find(panel, "[data-sign-in]").hidden = !isLoggedOut;
   find(panel, "[data-undo]").hidden = !canUndo();
-  panel.hidden = !hasWaited && cells.every((cell) => cell.isShut);
+  panel.hidden = !hasWaited && !lessonFields && cells.every((cell) => cell.isShut);
 }
 
-for (const field of taskFields) field.addEventListener("input", showNotices);
-// Text that was typed without a network is restored at this event.
-addEventListener("pageshow", () => setTimeout(showNotices));
+form.addEventListener("input", ({ target }) => {
+  if (target instanceof HTMLInputElement && lessonFields?.fieldOf({ cell: target.name })) showNotices();
+});
 
 /**
  * Shows a sentence in place of the state, until it is called without one.
@@ -125,48 +123,106 @@ export function focusQuestion() {
   return asked.size > 0;
 }
 
-const pasteQuestion = find(panel, "[data-paste]");
-const [accept, reject] = pasteQuestion.querySelectorAll("button");
+// Pasted and shifted entries stand beside the names until the teacher accepts them.
+const previewNotice = find(panel, "[data-preview]");
+const [accept, reject] = previewNotice.querySelectorAll("button");
+const strangersLine = find(previewNotice, "[data-strangers]");
+const signsChoice = find(previewNotice, "[data-signs]");
+const movesSigns = find(signsChoice, "input", HTMLInputElement);
 /** @type {{ cell: Cell, text: string }[]} */
-let pasted = [];
+let previewed = [];
+/**
+ * Where the cursor was, and the direction if the preview is of a shift.
+ * @type {{ cell: Cell, step?: 1 | -1 } | undefined}
+ */
+let origin;
 
-export const hasPasted = () => pasted.length > 0;
+export const hasPreview = () => !previewNotice.hidden;
 
-/** @param {typeof pasted} next */
-function preview(next) {
-  for (const { cell } of pasted) cell.box.classList.remove("cell-pasted");
+/**
+ * @param {typeof previewed} next
+ * @param {string[]} [strangers]
+ */
+function preview(next, strangers = []) {
+  for (const { cell } of previewed) cell.box.classList.remove("cell-pasted");
   for (const old of book.querySelectorAll(".pasted-mark")) old.remove();
-  pasted = next;
-  for (const { cell, text } of [...pasted].reverse()) {
-    const replaced = cell.text && cell.text !== text ? make("del", {}, cell.text.split(" ")[0]) : "";
+  previewed = next;
+  for (const { cell, text } of [...previewed].reverse()) {
+    const replaced = cell.text && !`${text} `.startsWith(`${cell.text} `) ? make("del", {}, cell.text.split(" ")[0]) : "";
     cell.who.append(make("b", { className: "pasted-mark", title: text }, replaced, " ", text));
     cell.box.classList.add("cell-pasted");
   }
-  write(find(pasteQuestion, "b"), String(pasted.length));
-  pasteQuestion.hidden = !pasted.length;
+  write(find(previewNotice, "b"), String(previewed.length));
+  write(find(strangersLine, "b"), strangers.join("; "));
+  strangersLine.hidden = !strangers.length;
+  const hasSigns = origin?.step && columnOf(origin.cell).some(({ text }) => partsOf(text).sign);
+  signsChoice.hidden = !hasSigns;
+  previewNotice.hidden = !origin;
   advise();
 }
 
 /** @param {boolean} isAccepted */
-export function endPaste(isAccepted) {
-  const shown = pasted;
-  if (!shown.length) return;
+export function endPreview(isAccepted) {
+  if (!origin) return;
+  const { cell, step } = origin;
+  const changes = previewed;
+  origin = undefined;
   preview([]);
-  if (isAccepted) saveAll(shown);
-  enter(shown[isAccepted ? shown.length - 1 : 0].cell);
+  if (isAccepted) saveAll(changes);
+  enter(isAccepted && !step ? changes[changes.length - 1].cell : cell);
 }
 
-// Cells copied from a spreadsheet fill the table downward and to the right, once the teacher has seen them beside the names.
+/**
+ * Returns the cells that a shift changes, or null if it would lose an entry.
+ * @param {Cell} start
+ * @param {1 | -1} step
+ */
+function changesOfShift(start, step) {
+  const column = columnOf(start);
+  const texts = shifted(column.map(({ text }) => text), column.indexOf(start), step, movesSigns.checked);
+  return texts && column.map((cell, row) => ({ cell, text: texts[row] })).filter(({ cell, text }) => text !== cell.text);
+}
+
+/**
+ * Offers to move the entries of a column by one row, from a cell down to the last pupil.
+ * @param {Cell | undefined} start
+ * @param {1 | -1} step
+ */
+export function offerShift(start, step) {
+  endPreview(false);
+  movesSigns.checked = false;
+  const changes = start && !start.isShut ? changesOfShift(start, step) : [];
+  if (!start || !changes?.length) return advise(changes ? phrases.shiftNothing : phrases.shiftBlocked);
+  origin = { cell: start, step };
+  preview(changes);
+  accept.focus({ preventScroll: true });
+}
+
+movesSigns.addEventListener("change", () => {
+  const changes = origin?.step && changesOfShift(origin.cell, origin.step);
+  if (changes) return preview(changes);
+  movesSigns.checked = false;
+  advise(phrases.shiftBlocked);
+});
+
 book.addEventListener("paste", (event) => {
   const start = cellOf(event.target);
-  const copied = copiedCells(event.clipboardData?.getData("text/plain") ?? "");
-  if (!start || start.isShut || !copied) return;
+  const names = rows.map((row) => row[0]?.name ?? "");
+  const copied = start && !start.isShut && placeCopied(event.clipboardData?.getData("text/plain") ?? "", names, start.row);
+  if (!start || !copied) return;
   event.preventDefault();
-  const placed = copied.map(({ down, right, text }) => ({ cell: rows[start.row + down]?.[start.column + right], text }));
-  if (placed.some(({ cell, text }) => !cell || isLabel(text))) return advise(phrases.misfit);
-  preview(placed);
+  const placed = copied.placed.map(({ row, right, text }) => ({ cell: rows[row]?.[start.column + right], text }));
+  if (!placed.length || placed.some(({ cell }) => !cell)) return advise(phrases.misfit);
+  origin = { cell: start };
+  preview(placed.map(({ cell, text }) => ({ cell, text: meaningOf(cell, text, cell.text) })), copied.strangers);
   accept.focus({ preventScroll: true });
 });
-accept.addEventListener("click", () => endPaste(true));
-reject.addEventListener("click", () => endPaste(false));
-addEventListener("keydown", ({ key }) => key === "Escape" && endPaste(false));
+// What is typed meanwhile would be overwritten by a preview that was made before it.
+book.addEventListener("input", () => {
+  if (!origin) return;
+  origin = undefined;
+  preview([]);
+});
+accept.addEventListener("click", () => endPreview(true));
+reject.addEventListener("click", () => endPreview(false));
+addEventListener("keydown", ({ key }) => key === "Escape" && endPreview(false));
