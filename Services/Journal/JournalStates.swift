@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import JournalCore
@@ -152,14 +153,12 @@ enum JournalStates {
         _ type: E.Type, _ place: @escaping @Sendable (E) -> (classID: UUID, day: Day)
     ) -> @Sendable ([E], borrowing Transaction) throws -> [E] {
         { events, tx in
-            let classes: [UUID] = Array(Set(events.map { place($0).classID }))
+            let classes: [ClassRecord] = try Directory.classes(Array(Set(events.map { place($0).classID })), in: tx)
             let found: [(UUID, Int)] = try tx.rows(
-                """
-                select c.id, y.year from directory_class c join closed_year y on y.school_id = c.school_id
-                where c.id = any(\(classes)) and y.is_archived
-                """, as: UUID.self, Int.self)
+                "select school_id, year from closed_year where school_id = any(\(classes.map(\.schoolID))) and is_archived",
+                as: UUID.self, Int.self)
             var archived: [UUID: Set<Int>] = [:]
-            for (schoolClass, year) in found { archived[schoolClass, default: []].insert(year) }
+            for record in classes { archived[record.id] = Set(found.filter { $0.0 == record.schoolID }.map(\.1)) }
             return events.filter { archived[place($0).classID]?.contains(StudyPeriods.year(of: place($0).day)) != true }
         }
     }

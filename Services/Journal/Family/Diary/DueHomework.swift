@@ -182,7 +182,7 @@ struct DueHomework: Sendable {
                 continue
             }
             let first = lesson.groupID == nil ? timetable.step(from: lesson, by: 1) { $0.subject == task.subject } : nil
-            if let first, isDivided(first, of: schoolClass, task.subject, timetable) {
+            if let first, timetable.isDivided(by: first, of: schoolClass, task.subject) {
                 tasks[first.day, default: []].append((hisLesson(on: first.day), task))
             } else if let next = first.flatMap({ $0.groupID == nil ? $0 : nil }) ?? timetable.step(from: lesson, by: 1, where: fits),
                 isHis(on: next.day)
@@ -191,14 +191,6 @@ struct DueHomework: Sendable {
             }
         }
         return tasks
-    }
-
-    /// Whether the class's lessons of a subject have been divided by the time of this one.
-    static func isDivided(_ lesson: LessonKey, of schoolClass: UUID, _ subject: String, _ timetable: SchoolTimetable) -> Bool {
-        guard lesson.groupID != nil else { return false }
-        return !timetable.lines(inYearWith: lesson.day).contains {
-            $0.group == schoolClass && $0.subject == subject && $0.holds(on: lesson.day)
-        }
     }
 
     /// Reads the lessons and the extra tasks (`ExtraHomework`) whose homework may be due between two days.

@@ -77,7 +77,7 @@ struct PlannedRecords: Sendable {
             where d.class_id = any(\(classes)) and d.kind = 'test' and d.day \(between)
             order by day, number, id
             """
-        try tx.prefetch([ofHomework, ofTests])
+        try tx.prefetch([ofLessons, ofHomework, ofTests])
         lessons = try tx.records(ofLessons) { row in
             try Lesson(
                 id: row["id"], book: Book(row: row), place: LessonChange.Place(day: row["day"], number: row["number"]),

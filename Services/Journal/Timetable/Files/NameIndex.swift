@@ -26,11 +26,13 @@ struct NameIndex: Sendable {
     private let people: [String: Set<UUID>]
 
     init(_ school: UUID, in transaction: borrowing Transaction) throws {
-        let rows = try transaction.rows(
-            """
+        let query: SQL = """
             select kind, name, meaning from timetable_name where school_id = \(school)
             union all select distinct 'taught', subject, '' from timetable_line where school_id = \(school)
-            """, as: String.self, String.self, String.self)
+            """
+        // Whoever matches names reads the timetable next.
+        try transaction.prefetch([query, TimetableSnapshot.stampQuery(of: [school])])
+        let rows = try transaction.rows(query, as: String.self, String.self, String.self)
         let classes = try Directory.classes(ofSchool: school, in: transaction)
         let staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles.union([.classTeacher]), in: transaction)
         (self.classes, self.staff) = (classes, staff)

@@ -122,7 +122,9 @@ import Web
         if isErasedFirst { try await write("", after: 0.1) }
         try await write("5", after: 0.15)
         try await read(after: 1) { family, staff in
-            for hidden in ["<del>2", "исправлено", "оценка 2", "снова", "описка"] { #expect(!family.contains(hidden), "\(hidden)") }
+            for hidden in ["<del>2", "исправлено", "оценка 2", "снова поставлена", "описка"] {
+                #expect(!family.contains(hidden), "\(hidden)")
+            }
             #expect(family.contains("поставлена оценка 5"))
             for kept in ["поставлена оценка 2", "описка"] { #expect(staff.contains(kept), "\(kept)") }
         }

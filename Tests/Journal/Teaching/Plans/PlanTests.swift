@@ -246,7 +246,6 @@ import Web
             func topics() async throws -> [String?] { [try await first.topic("2026-12-01/3"), try await second.topic("2026-12-01/3")] }
             try await expectEqual(topics(), ["Тема 5", "Тема 7"])
 
-            try await first.write("2026-11-24/3", ["topic": "Записано заранее"])
             let deputy = try await school.reader(school.director, client)
             let root = "/journal/schools/\(school.school.text)"
             let absent = ["teacher": divided.ivanova.text, "from": "2026-11-24", "until": "2026-11-24"]

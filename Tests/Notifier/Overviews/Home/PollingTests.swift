@@ -16,6 +16,8 @@ struct PollingTests {
 
     private func withFullReplica(_ body: @escaping @Sendable (TestClient) async throws -> Void) async throws {
         try await school.open()
+        // What the fixtures have noted is told before a page takes its version.
+        await LiveFeed.changes.tell(school.database)
         let parts: Parts = try await NotifierService.parts(database: school.database, settings: ["http.maximumStreams": "0"])
         try await Application(router: NotifierService.router(parts)).test(.router) { try await body($0) }
     }

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The homework for everybody that is due in one lesson, by the rules by which ``DueHomework`` places it in a pupil's diary.
+/// The homework for everybody that is due in one lesson, by the rules that place it in a pupil's diary.
 struct HomeworkForLesson: Sendable {
     let query: SQL
     private let key: LessonKey
@@ -50,7 +50,7 @@ struct HomeworkForLesson: Sendable {
     private func isDue(from given: LessonKey, isDated: Bool) -> Bool {
         if isDated { return isFirstOfDay(for: given) }
         if given.groupID == nil, let first = timetable.step(from: given, by: 1, where: { $0.subject == subject }),
-            DueHomework.isDivided(first, of: key.classID, subject, timetable)
+            timetable.isDivided(by: first, of: key.classID, subject)
         {
             return first.day == key.day && isFirstOfDay(for: given)
         }
@@ -62,5 +62,13 @@ struct HomeworkForLesson: Sendable {
         let slots: [SchoolTimetable.Slot] = timetable.slots(of: key.classID, on: key.day).filter { $0.subject == subject }
         let first: SchoolTimetable.Slot? = slots.first { $0.part?.id == given.groupID } ?? slots.first { $0.part?.id == key.groupID }
         return first?.number == key.number && first?.part?.id == key.groupID
+    }
+}
+
+extension SchoolTimetable {
+    /// Whether the class's lessons of a subject have been divided by the time of this one.
+    func isDivided(by lesson: LessonKey, of schoolClass: UUID, _ subject: String) -> Bool {
+        guard lesson.groupID != nil else { return false }
+        return !lines(inYearWith: lesson.day).contains { $0.group == schoolClass && $0.subject == subject && $0.holds(on: lesson.day) }
     }
 }
