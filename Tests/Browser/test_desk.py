@@ -52,14 +52,14 @@ def test_homework_with_a_file_reaches_two_classes_in_four_presses(visitor: Any, 
     fits(page)
     copy = teacher.context.new_page()
     copy.goto(other.get_by_role("link").get_attribute("href"))
-    expect(copy.locator("input[name=homework]")).to_have_value("Рабочий лист")
+    expect(copy.locator("textarea[name=homework]")).to_have_value("Рабочий лист")
     assert copy.request.get(copy.get_by_role("link", name="лист.txt").get_attribute("href")).body() == b"1, 2, 3"
     for field in ["topic", "homework"]:
         page.locator(f"input[name={field}]").clear()
     with page.expect_navigation():
         page.locator("button[name=unshare]").last.click()
     copy.reload()
-    expect(copy.locator("input[name=homework]")).to_have_value("")
+    expect(copy.locator("textarea[name=homework]")).to_have_value("")
     expect(copy.get_by_role("link", name="лист.txt")).to_have_count(0)
 
 

@@ -206,7 +206,7 @@ def test_a_click_selects_the_entry_of_a_cell_to_which_the_keys_have_led(visitor:
 
 
 def test_typing_replaces_the_saved_words_for_no_homework(visitor: Any) -> None:
-    field = open_book(visitor("class-teacher"), "Труд").locator("input[name=homework]")
+    field = open_book(visitor("class-teacher"), "Труд").locator("textarea[name=homework]")
     field.evaluate("field => field.defaultValue = 'не задано'")
     field.click()
     field.page.keyboard.type("упр. 5")
@@ -219,7 +219,7 @@ def test_homework_outlives_an_ended_sign_in_and_a_closed_tab(visitor: Any, is_ke
     page = open_book(one, "Труд")
     if is_keypad:
         page.goto(page.locator("thead .open").get_attribute("data-lesson") or "")
-    field, address, cookies = page.locator("input[name=homework]"), page.url, one.context.cookies()
+    field, address, cookies = page.locator("textarea[name=homework]"), page.url, one.context.cookies()
     task = "Принести ножницы" if "клей" in field.input_value() else "Принести картон и клей"
     one.context.clear_cookies()
     field.fill(task)
@@ -231,9 +231,9 @@ def test_homework_outlives_an_ended_sign_in_and_a_closed_tab(visitor: Any, is_ke
     with page.expect_response(lambda answer: answer.request.method == "POST" and answer.url.endswith("/keypad") and answer.ok):
         page.goto(address)
     expect(page.locator(WAITING)).to_have_count(0)
-    expect(page.locator("input[name=homework]")).to_have_value(task)
+    expect(page.locator("textarea[name=homework]")).to_have_value(task)
     page.reload()
-    expect(page.locator("input[name=homework]")).to_have_value(task)
+    expect(page.locator("textarea[name=homework]")).to_have_value(task)
 
 
 def test_another_lesson_is_typed_in_place_and_its_marks_change_only_by_enter(visitor: Any) -> None:

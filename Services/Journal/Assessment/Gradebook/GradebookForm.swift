@@ -36,12 +36,15 @@ package struct GradebookForm: Sendable {
         book.form(
             path, .enterLessons, about: subject, most: AttachedFile.mostOfForm, inputs: Self.inputs.and(LessonLock.correction.conditional),
             again: { try await refused($0, $1, at: nil) }
-        ) { visit in try await save(visit, at: nil, leadingTo: nil) { $0 } }
+        ) { visit in
+            try await UnsavedPage.answering(.lesson, visit, database) { try await save(visit, at: nil, leadingTo: nil) { $0 } }
+        }
     }
 
     /// Returns the page of a form that was too large, or whose transaction was rolled back.
     private func refused(_ visit: Visit, _ errors: FieldErrors, at given: (day: Day, number: Int)?) async throws -> GradebookPage {
-        let place: (day: Day, number: Int) = try await database.read { tx in try given ?? Learners(visit, in: tx).place(visit) }
+        let named: NamedLesson? = try await NamedLesson(visit.formReader())
+        let place: (day: Day, number: Int) = try await database.read { try given ?? Learners(visit, in: $0).place(of: named, visit) }
         return try await GradebookPage(for: visit, database, at: place, typed: visit.formReader().form, errors: errors)
     }
 
@@ -58,7 +61,7 @@ package struct GradebookForm: Sendable {
         do {
             (place, outcome) = try await database.transaction { tx -> ((day: Day, number: Int), Outcome) in
                 var learners: Learners = try Learners(visit, in: tx)
-                let place: (day: Day, number: Int) = try given ?? learners.place(visit)
+                let place: (day: Day, number: Int) = try given ?? learners.place(of: NamedLesson(reader), visit)
                 if given != nil { learners.open(place.number, on: place.day) }
                 return (place, try write(reader, learners, at: place, in: tx))
             }
@@ -84,14 +87,12 @@ package struct GradebookForm: Sendable {
         let form = reader.form
         let timetable = learners.timetable
         let (day, number) = place
-        let there = timetable.plan(of: learners.classID, on: day).filter { $0.number == number && learners.allow($0) }
-        guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : Self.notHeld }
+        let named: NamedLesson? = try NamedLesson(reader)
+        let slot: SchoolTimetable.Slot = try learners.heldSlot(at: place, named: named)
         let key = slot.key(in: learners.classID, on: day)
         let lock = try LessonLock(visit, learners, day, in: tx)
         if inputs.task.sharing.isPressed(in: reader) { try ShareLesson.lock(learners.school, in: tx) }
-        try key.lock(in: tx)
-        // Somebody may have cancelled it while we waited.
-        if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
+        try key.lockHeld(named: named, in: tx)
         let written = try WrittenLesson.find(key.lessonID, in: tx)
         let known = try LessonCells.of(key.lessonID, in: tx)
         let listed: Learners = try learners.at(key, subject: slot.subject, cells: known, in: tx)

@@ -112,7 +112,11 @@ package struct GradebookPage: Page {
     let hidesWork: Bool
     let works: OpenWorks
     let points: [PointsColumn]
+    let sheet: LessonSheet
+    /// Nil if the open lesson is closed, or no other is shown.
+    let move: ColumnMove.Shown?
     let address: String
+    let named: NamedLesson
     /// The open lesson for a telephone.
     let keypad: String
     /// The reader, under whose name the browser keeps the cells that wait for a network.
@@ -247,7 +251,7 @@ extension GradebookPage {
         }
         let places = OpenWorks.places(of: read.open, reader)
         let openCells = read.cells[read.key.lessonID] ?? [:]
-        let lessonKey = RemarkForm.name(of: read.key)
+        let lessonKey = RemarkForm.name(of: read.key, subject: read.slot.subject)
         let grid: [[[Cell]]] = [read.term.before, read.term.after].map(read.shown)
         rows = read.learners.pupils.enumerated().map { index, pupil in
             let field = inputs.cells.cell(pupil.id).name
@@ -298,6 +302,9 @@ extension GradebookPage {
             form.field(inputs.minutes), was: (inputs.cells.was(inputs.minutes.name).name, texts.last?.1.was ?? ""),
             read.standing.planning.load, homework: read.open?.homework, visit)
         fields = inputs.fields(read.open, works: LessonWork.first...LessonWork.first, form)
+        sheet = LessonSheet(fields, points)
+        move = isShut ? nil : ColumnMove.Shown(read.term, open: read.open, read.learners, visit)
+        self.named = NamedLesson(read.key, subject: read.slot.subject)
         let isUnmarked: Bool = read.marking.common == .firstGrade || read.marking.common == .ungraded
         hidesWork = isUnmarked && !works.hasSeveral && fields.suffix(2).map(\.value) == ["", LessonWork().weightText]
         disagreements = undecided.isEmpty ? [] : Self.disagreements(undecided, read, stored, sent, visit)
@@ -362,37 +369,9 @@ extension GradebookPage {
                 work: lesson.written == nil ? visit.tr("Nothing is written down") : work?.title,
                 sign: lesson.places.count == 1 ? nil : work?.kind?.rawValue ?? "\(place)", isHeavy: (work?.weight ?? 1) > 1,
                 isMissing: lesson.written == nil, address: address,
-                typing: TypedColumn(keypad: keypad, place: place, isShut: isClosed, points: lesson.written?.maximumPoints[place]))
+                typing: TypedColumn(
+                    keypad: keypad, lessonID: lesson.id, place: place, isShut: isClosed, points: lesson.written?.maximumPoints[place]))
         }
-    }
-
-    /// `ноя`.
-    static func month(_ day: Day, _ visit: Visit) -> String {
-        String(visit.format.date(day).unicodeScalars.drop { $0 != "\u{A0}" }.dropFirst().prefix(3))
-    }
-
-    /// Whether he was there stands with the lesson's first work, beside a mark that he has all the same (MK-3).
-    static func cell(_ cells: LessonCells?, place: Int = LessonWork.first, isReleased: Bool = false) -> Cell {
-        // Most cells are empty, and most of the others hold one digit.
-        if cells == nil, !isReleased { return Cell(text: "", shown: "", isBad: false, isAbsence: false, note: nil) }
-        if cells?.attendance == nil, let given = cells?.marks[place]?.given, given.count == 1, given[0].part == 1,
-            given[0].value.utf8.count == 1
-        {
-            let isBad: Bool = MarkValue.hasFailing(given[0].value)
-            let (value, comment) = (given[0].value, given[0].comment)
-            return Cell(text: value, shown: value, isBad: isBad, isAbsence: false, note: comment, hasComment: comment != nil)
-        }
-        let (mark, owed) = (cells?.marks[place], cells?.owed[place])
-        let attendance = place == LessonWork.first ? cells?.attendance : nil
-        let given = mark?.value ?? owed?.sign
-        let released = isReleased && place == LessonWork.first && given == nil ? Release.sign : nil
-        let sign = attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? released
-        let words = attendance?.state == .late && given != nil ? [given] : [sign, given]
-        let shown = words.compactMap(\.self).joined(separator: " ")
-        return Cell(
-            text: MarkValue.plain(shown), shown: shown, isBad: mark.map { MarkValue.hasFailing($0.value) } ?? false,
-            isAbsence: mark == nil && words.contains { $0 != nil }, note: mark?.comment ?? owed?.due?.short,
-            hasComment: mark?.comment != nil)
     }
 
     private struct Reading {

@@ -70,6 +70,7 @@ package struct LessonInputs: Inputs {
 
     /// The gradebook's subject, needed to show the page again after a refused form.
     let subject = Input.storedName("subject").optional
+    let lesson: NamedLesson.Fields = NamedLesson.inputs
     let topic = Input.line("topic", .tr("Topic"), maximumLength: 500).optional
     let homework = Input.line("homework", .tr("Homework"), maximumLength: 500).optional
     /// «Не задано»: the teacher says that there is no homework. It fills only an empty field, so it never replaces a task.

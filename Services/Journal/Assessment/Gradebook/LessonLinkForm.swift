@@ -24,7 +24,7 @@ package enum LessonLinkForm {
         ]
         for (path, about) in places {
             book.form(
-                path, .enterLessons, about: about, inputs: link.and(GradebookForm.inputs.fromKeypad),
+                path, .enterLessons, about: about, inputs: link.and(GradebookForm.inputs.fromKeypad, NamedLesson.inputs),
                 again: { visit, errors in try await page(visit, database, errors: errors) },
                 { try await save($0, database) })
         }
@@ -39,14 +39,15 @@ package enum LessonLinkForm {
     }
 
     private static func page(_ visit: Visit, _ database: Database, errors: FieldErrors) async throws -> GradebookPage {
-        let place: (day: Day, number: Int) = try await database.read { try Learners(visit, in: $0).place(visit) }
+        let named: NamedLesson? = try await NamedLesson(visit.formReader())
+        let place: (day: Day, number: Int) = try await database.read { try Learners(visit, in: $0).place(of: named, visit) }
         return try await GradebookPage(for: visit, database, at: place, linkErrors: errors)
     }
 
     private static func save(_ visit: Visit, _ database: Database) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
         let next: String = try await database.transaction { tx in
-            let lesson: KeypadLesson = try KeypadLesson(visit, isWriting: true, in: tx)
+            let lesson: KeypadLesson = try KeypadLesson(visit, named: NamedLesson(reader), isWriting: true, in: tx)
             let key: LessonKey = lesson.key
             let learners: Learners = lesson.learners
             let address: String = try reader.read(link)

@@ -33,6 +33,7 @@ struct LessonOpening: Sendable {
     let homework: String?
     private let learners: Learners
     private let key: LessonKey
+    private let named: NamedLesson
 
     /// Its queries have been sent with those of `planning`.
     init(
@@ -48,6 +49,7 @@ struct LessonOpening: Sendable {
         homework = planning.due.isEmpty ? nil : planning.due.joined(separator: " · ")
         self.learners = learners
         self.key = key
+        named = NamedLesson(key, subject: slot.subject)
     }
 
     /// - Parameter most: how many pupils are named for one cause.
@@ -74,7 +76,7 @@ struct LessonOpening: Sendable {
             ] + hints.all.map { (inputs.away.name, $0.pupil.id.text) }
         let recording: Recording = Recording(
             address: learners.keypadAddress(key.day, key.number), button: button(visit),
-            fields: sent.map { KeypadPage.Hidden(name: $0.name, value: $0.value) })
+            fields: sent.map { KeypadPage.Hidden(name: $0.name, value: $0.value) } + named.hiddenFields)
         let gap: String? = hints.dataMissingSince.map { GateCoverage.words(missingSince: $0, visit) }
         return Shown(
             homework: homework, missing: missing(visit), gates: hints.all.isEmpty ? gap : nil,

@@ -27,6 +27,7 @@ package struct LessonsPage: Page {
         let missing: String?
         /// Where «Все были» is sent; nil once it is known who was there, and for a closed lesson.
         let roll: String?
+        let named: NamedLesson
     }
 
     package static let template = "gradebook/index"
@@ -171,6 +172,7 @@ extension LessonsPage {
             title: lesson.title, detail: detail, address: lesson.address, keypad: lesson.keypad,
             isNow: isToday && hasBegun && lesson.bell.map { time < $0.ends } ?? false,
             missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")),
-            roll: hasBegun && lesson.mayWrite && lesson.door == nil && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)
+            roll: hasBegun && lesson.mayWrite && lesson.door == nil && missing.contains(.roll) ? RollCall.address(of: lesson) : nil,
+            named: NamedLesson(lesson.key, subject: lesson.slot.subject))
     }
 }

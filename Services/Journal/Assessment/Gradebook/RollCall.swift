@@ -15,13 +15,14 @@ package struct RollCall {
 
     package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let roll = RollCall(database: database, outbox: outbox)
-        book.post("/journal/classes/{class}/lessons/{day}/{number}/roll", .enterLessons, about: .schoolClass(parameter: "class")) {
-            try await roll.save($0)
+        let places: [(path: String, about: RouteSubject)] = [
+            ("/journal/classes/{class}/lessons/{day}/{number}/roll", .schoolClass(parameter: "class")),
+            ("/journal/groups/{group}/lessons/{day}/{number}/roll", .group(parameter: "group")),
+            ("/journal/lessons/{lesson}/roll", Learners.substitute),
+        ]
+        for (path, about) in places {
+            book.post(path, .enterLessons, about: about, inputs: NamedLesson.inputs) { try await roll.save($0) }
         }
-        book.post("/journal/groups/{group}/lessons/{day}/{number}/roll", .enterLessons, about: .group(parameter: "group")) {
-            try await roll.save($0)
-        }
-        book.post("/journal/lessons/{lesson}/roll", .enterLessons, about: Learners.substitute) { try await roll.save($0) }
     }
 
     static func address(of lesson: OwnLessons.Lesson) -> String {
@@ -54,9 +55,10 @@ package struct RollCall {
     /// Records that everybody was present, without changing any cell.
     /// If the lesson is closed, or somebody has marked an absence meanwhile, it redirects to the lesson instead.
     private func save(_ visit: Visit) async throws -> Answer {
+        let named: NamedLesson? = try await NamedLesson(visit.formReader())
         let address = try await database.transaction { [outbox] tx -> String in
             let learners = try Learners(visit, in: tx)
-            let (day, number) = try learners.place(visit)
+            let (day, number) = try learners.place(of: named, visit)
             let timetable = learners.timetable
             guard let slot = timetable.slots(of: learners.classID, on: day).first(where: { $0.number == number && learners.allow($0) })
             else { throw Problem.notFound }

@@ -18,6 +18,7 @@ struct TypedColumn: Encodable, Sendable, Equatable {
 
     /// The address of the lesson's keypad.
     let keypad: String
+    let lessonID: UUID
     /// The position of the work in its lesson.
     let place: Int
     /// Whether the lesson is known to be closed. Each press is checked against its own lesson's lock in any case.

@@ -35,8 +35,8 @@
   }
 
   const nothingSet = document.querySelector("[data-nothing-set]")?.getAttribute("data-nothing-set");
-  /** @type {HTMLInputElement | null} */
-  const homework = document.querySelector("input[name=homework]");
+  /** @type {HTMLTextAreaElement | null} */
+  const homework = document.querySelector("textarea[name=homework]");
   // The saved words are selected, so that typing replaces them. A click places the cursor after the focus has come.
   for (const type of ["focus", "click"]) {
     homework?.addEventListener(type, () => {

@@ -89,7 +89,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let refused = try await teacher.post(school.lesson, [cell: "5"])
             expect(refused.status == .unprocessableContent && refused.body.contains("В первом классе оценок нет"))
-            #expect(refused.body.contains("lesson-form unmarked"))
+            #expect(refused.body.contains("work-form unmarked"))
             for typed in ["+", "зачтено", "н", "зач"] {
                 try await expectEqual(teacher.post(school.lesson, [cell: typed]).status, .seeOther, "\(typed)")
             }

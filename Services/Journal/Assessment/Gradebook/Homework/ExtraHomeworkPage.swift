@@ -42,6 +42,7 @@ struct ExtraHomeworkPage: Page {
     let day: String
     let gradebook: String
     let address: String
+    let named: NamedLesson
     let text: Field
     let due: Field
     let minutes: Field
@@ -60,8 +61,9 @@ struct ExtraHomeworkPage: Page {
 extension ExtraHomeworkPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
+        let meant: NamedLesson? = try form.reader.flatMap(NamedLesson.init)
         let (lesson, tasks, people, attached, loads, takesWork) = try await database.read { tx in
-            let lesson = try TaughtLesson(visit, in: tx)
+            let lesson = try TaughtLesson(visit, named: meant, in: tx)
             let tasks = try ExtraHomework.of(lesson.key, in: tx)
             let loads = try Set(tasks.map(\.due)).map {
                 ($0, try HomeworkLoad(lesson.key, lesson.slot.subject, due: $0, lesson.learners, in: tx))
@@ -79,6 +81,7 @@ extension ExtraHomeworkPage {
         day = visit.format.longDate(lesson.key.day)
         gradebook = lesson.gradebook
         address = lesson.tasks()
+        named = NamedLesson(lesson.key, subject: lesson.slot.subject)
         let inputs = HomeworkForms.inputs
         text = form.field(inputs.text)
         due = form.field(inputs.due)

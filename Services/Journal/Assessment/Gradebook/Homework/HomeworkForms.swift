@@ -10,6 +10,7 @@ import Web
 /// Handles the forms by which a teacher sets and withdraws homework with files, or for some pupils only.
 package struct HomeworkForms {
     struct Fields: Inputs {
+        let lesson: NamedLesson.Fields = NamedLesson.inputs
         let text = Input.text("text", .tr("What is to be done"), maximumLength: ExtraHomework.longest)
         let due = Input.day("due", .tr("Due on"), hint: .tr("Empty: for the next lesson.")).explained(LessonInputs.dueError).optional
         let minutes = HomeworkMinutes.input
@@ -38,7 +39,7 @@ package struct HomeworkForms {
             book.form(
                 path, .enterLessons, about: about, most: AttachedFile.mostOfForm, inputs: inputs.and(inputs.text.conditional),
                 again: { try await ExtraHomeworkPage(for: $0, database, errors: $1) }
-            ) { try await forms.give($0) }
+            ) { visit in try await UnsavedPage.answering(.extraHomework, visit, database) { try await forms.give(visit) } }
             book.post(path + "/{task}/withdrawal", .enterLessons, about: about) { try await forms.withdraw($0) }
             book.get(path + "/{task}/files/{file}", .enterLessons, about: about) { try await forms.file($0) }
         }
@@ -54,7 +55,7 @@ package struct HomeworkForms {
         let inputs = Self.inputs
         let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
-            let lesson = try TaughtLesson(visit, in: tx)
+            let lesson = try TaughtLesson(visit, named: NamedLesson(reader), in: tx)
             let takesWork: Bool = try SubmissionSettings.of(school: lesson.learners.school, in: tx).isEnabled
             if let id = reader[inputs.task] {
                 guard let task = try ExtraHomework.of(lesson.key, in: tx).first(where: { $0.id == id }) else { throw Problem.notFound }
@@ -120,10 +121,17 @@ package struct HomeworkForms {
         return isTicked
     }
 
+    /// Returns the lesson of an extra task of the path's class or group, so that the task's address follows a moved lesson.
+    private static func lesson(ofTask task: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> NamedLesson? {
+        guard let group = (try? visit.uuid("class")) ?? (try? visit.uuid("group")) else { return nil }
+        let own: SQL = "select lesson_id, subject from homework_task where id = \(task) and coalesce(group_id, class_id) = \(group)"
+        return try tx.records(own) { try NamedLesson(id: $0["lesson_id"], subject: $0["subject"]) }.first
+    }
+
     private func withdraw(_ visit: Visit) async throws -> Answer {
         let task = try visit.uuid("task")
         let address = try await database.transaction { [outbox] tx -> String in
-            let lesson = try TaughtLesson(visit, in: tx)
+            let lesson = try TaughtLesson(visit, named: Self.lesson(ofTask: task, visit, in: tx), in: tx)
             // Pressed a second time there is nothing left to take back.
             if let found = try ExtraHomework.of(lesson.key, in: tx).first(where: { $0.id == task }) {
                 guard !found.hasSubmissions else { throw Problem(.conflict, "Pupils have handed in this homework, so it stays") }
@@ -139,7 +147,7 @@ package struct HomeworkForms {
         let task = try visit.uuid("task")
         let file = try visit.uuid("file")
         return try await database.read { tx in
-            let lesson = try TaughtLesson(visit, in: tx)
+            let lesson = try TaughtLesson(visit, named: Self.lesson(ofTask: task, visit, in: tx), in: tx)
             guard try task == lesson.key.lessonID || ExtraHomework.of(lesson.key, in: tx).contains(where: { $0.id == task }) else {
                 throw Problem.notFound
             }

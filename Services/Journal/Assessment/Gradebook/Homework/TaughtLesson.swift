@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A lesson that the user teaches, resolved from the request's path.
+/// A lesson that the user teaches, resolved from the request's path and its ``NamedLesson``.
 /// The path has `{class}` or `{group}` with `{day}` and `{number}`, or `{lesson}` for a substitute.
 struct TaughtLesson: Sendable {
     let learners: Learners
@@ -12,9 +12,9 @@ struct TaughtLesson: Sendable {
     /// The day of the same pupils' next lesson in the subject.
     let next: Day?
 
-    init(_ visit: Visit, in transaction: borrowing Transaction) throws {
+    init(_ visit: Visit, named: NamedLesson?, in transaction: borrowing Transaction) throws {
         let learners = try Learners(visit, in: transaction)
-        let (day, number) = try learners.place(visit)
+        let (day, number) = try learners.place(of: named, visit)
         let timetable = learners.timetable
         guard let found = timetable.lesson(of: learners.classID, near: day, number: number, where: { learners.allow($0) }) else {
             throw Problem.notFound

@@ -24,7 +24,9 @@ package struct KeypadForm {
             PressKey.inputs.key.conditional, LessonLock.correction.conditional, KeypadPage.query.cells.inQuery, Input.saved.inQuery)
         for (path, about) in places {
             book.page(path, .enterLessons, about: about, inputs: KeypadPage.query) { try await KeypadPage(for: $0, database) }
-            book.post(path, .enterLessons, about: about, inputs: inputs) { try await form.press($0) }
+            book.post(path, .enterLessons, about: about, inputs: inputs) { visit in
+                try await UnsavedPage.answering(.presses, visit, database) { try await form.press(visit) }
+            }
         }
     }
 
@@ -36,7 +38,8 @@ package struct KeypadForm {
         let refusal: PressKey.Refusal
         do {
             let (address, isElsewhere) = try await database.transaction { [outbox] tx -> (String, Bool) in
-                let lesson = try KeypadLesson(visit, isWriting: true, in: tx)
+                if reader[inputs.key] == .move { return (try ColumnMove(reader: reader).run(in: tx, outbox: outbox), true) }
+                let lesson = try KeypadLesson(visit, named: NamedLesson(reader), isWriting: true, in: tx)
                 let key = try reader.read(inputs.key)
                 let pupil = lesson.learners.pupils.map(\.id).first { $0 == reader[inputs.pupil] }
                 if key == .remark, let pupil, lesson.hasRemarks(for: pupil, visit) { return (lesson.remarks(of: pupil), true) }

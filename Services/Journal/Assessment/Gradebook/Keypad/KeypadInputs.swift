@@ -17,6 +17,8 @@ struct KeypadInputs: Inputs {
         case typed
         /// Replaces the topic, the homework or a column's most points.
         case field
+        /// Moves a column into another lesson, as ``ColumnMove`` describes.
+        case move
     }
 
     /// What a mark is for.
@@ -31,12 +33,14 @@ struct KeypadInputs: Inputs {
     private static let keys: [(text: String, value: Key, title: Phrase?)] =
         CellKey.all.map { ($0.text, .cell($0.key), nil) } + [
             ("absent", .absent, nil), ("present", .present, nil), ("undo", .undo, nil), ("remark", .remark, nil),
-            ("typed", .typed, nil), ("field", .field, nil),
+            ("typed", .typed, nil), ("field", .field, nil), ("move", .move, nil),
         ]
     private static let works: [(text: String, value: Work, title: Phrase?)] =
         LessonWork.places.map { ("\($0)", .place($0), nil) } + Work.kinds.map { ($0.rawValue, .kind($0), nil) }
 
     let key = Input.choice("key", among: keys)
+    let lesson: NamedLesson.Fields = NamedLesson.inputs
+    let move: ColumnMove.Fields = ColumnMove.inputs
     let pupil = Input.identifier("pupil").optional
     let work = Input.choice("work", among: works).or(.place(LessonWork.first))
     let comment = Input.line("comment", .tr("Comment on the mark"), maximumLength: CellEntry.longestComment).optional
@@ -65,6 +69,6 @@ struct KeypadInputs: Inputs {
     let ahead = EarlyMarks.inputs.ahead
     /// The hidden fields with each cell's text as the teacher last saw it.
     let cells = LessonInputs.Cells()
-    /// In place of all other fields: the presses of a ``PressBatch``, each a URL-encoded form.
+    /// In place of all other fields but the lesson's name: the presses of a ``PressBatch``, each a URL-encoded form.
     let presses: Input<[String]> = Input.text("presses", maximumLength: 1 << 20).many
 }

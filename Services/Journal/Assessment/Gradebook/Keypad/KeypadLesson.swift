@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The lesson that a keypad's path names, with its marks, attendance and works.
+/// The lesson that a keypad's request names, with its marks, attendance and works.
 struct KeypadLesson: Sendable {
     let learners: Learners
     let timetable: SchoolTimetable
@@ -24,21 +24,16 @@ struct KeypadLesson: Sendable {
     let presses: [LessonPress]
     /// The lesson's graded works, by position.
     /// The first always exists; while it has no title, a planned control work takes its place.
-    let works: [Int: LessonWork]
+    var works: [Int: LessonWork]
 
     /// - Parameter isWriting: locks the lesson before its cells are read.
-    init(_ visit: Visit, isWriting: Bool, in tx: borrowing Transaction) throws {
+    init(_ visit: Visit, named: NamedLesson?, isWriting: Bool, in tx: borrowing Transaction) throws {
         let all = try Learners(visit, in: tx)
-        let (day, number) = try all.place(visit)
+        let (day, number) = try all.place(of: named, visit)
         let timetable = all.timetable
-        let there = timetable.plan(of: all.classID, on: day).filter { $0.number == number && all.allow($0) }
-        guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : GradebookForm.notHeld }
+        let slot: SchoolTimetable.Slot = try all.heldSlot(at: (day, number), named: named)
         let key = slot.key(in: all.classID, on: day)
-        if isWriting {
-            try key.lock(in: tx)
-            // Somebody may have cancelled it while we waited.
-            if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw GradebookForm.notHeld }
-        }
+        if isWriting { try key.lockHeld(named: named, in: tx) }
         (self.timetable, self.slot, self.key) = (timetable, slot, key)
         if tx.isRead { try Self.prefetch(key, slot.subject, all, visit, in: tx) }
         cells = try LessonCells.of(key.lessonID, in: tx)
@@ -73,6 +68,8 @@ struct KeypadLesson: Sendable {
         try tx.prefetch(own + NotesOfLesson.queries(key, members, all.timetable))
     }
 
+    var named: NamedLesson { NamedLesson(key, subject: slot.subject) }
+
     func cell(of pupil: UUID, place: Int) -> CellEntry { cells[pupil]?.entry(of: place) ?? .empty }
 
     /// Returns the positions of the works for which a pupil's cell is not empty.
@@ -97,7 +94,7 @@ struct KeypadLesson: Sendable {
     }
 
     func remarks(of pupil: UUID) -> String {
-        Routes.address("/journal/children/{child}/remarks", pupil, query: ["lesson": RemarkForm.name(of: key)])
+        Routes.address("/journal/children/{child}/remarks", pupil, query: ["lesson": RemarkForm.name(of: key, subject: slot.subject)])
     }
 
     /// Whether the user may write remarks about a pupil: a substitute may not, and nobody may once the pupil has left.

@@ -80,6 +80,7 @@ struct KeypadPage: Page {
     /// The lesson's date, number and end: `23 ноября, 1-й урок, до 9:15`.
     let when: String
     let address: String
+    let named: NamedLesson
     let teacher: UUID
     let token: UUID
     /// The homework that is due in this lesson.
@@ -122,6 +123,7 @@ extension KeypadPage {
         let work = PressKey.inputs.work
         let ahead = PressKey.inputs.ahead
         let saved = Input.saved
+        let lesson: NamedLesson.Fields = NamedLesson.inputs
         let cells: Input<Bool> = Input.yesWhenSent("cells", value: "1")
     }
 
@@ -135,13 +137,15 @@ extension KeypadPage {
         let inputs = PressKey.inputs
         let asked = sent ?? visit.queryReader
         let chosen: UUID? = asked[inputs.pupil]
-        let read = try await database.read(keepingPlans: true) { try Reading(visit, chosen: chosen, in: $0) }
+        let meant: NamedLesson? = try NamedLesson(asked)
+        let read = try await database.read(keepingPlans: true) { try Reading(visit, named: meant, chosen: chosen, in: $0) }
         let lesson = read.lesson
         title = lesson.learners.heading(lesson.slot.subject)
         let number = lesson.key.dayAndHour(lesson.bell, visit)
         let time: String = lesson.key.isMeeting ? number : lesson.bell.map { visit.tr("%@, until %@", number, $0.ends.text) } ?? number
         when = lesson.home.commonPeriod?.kind == .remote ? visit.tr("%@, remotely", time) : time
         address = lesson.address()
+        named = lesson.named
         (teacher, token) = (visit.viewer.personID, UUID.v7(at: visit.now))
         homework = read.opening.homework
         strip = read.strip(visit)
@@ -215,8 +219,8 @@ extension KeypadPage {
         /// The period's marks of the pupils whose cells are asked for; none for a substitute, who knows this lesson alone.
         let marks: [UUID: [WorkMark]]
 
-        init(_ visit: Visit, chosen: UUID?, in tx: borrowing Transaction) throws {
-            let lesson = try KeypadLesson(visit, isWriting: false, in: tx)
+        init(_ visit: Visit, named: NamedLesson?, chosen: UUID?, in tx: borrowing Transaction) throws {
+            let lesson = try KeypadLesson(visit, named: named, isWriting: false, in: tx)
             let learners = lesson.learners
             let day = lesson.key.day
             self.lesson = lesson

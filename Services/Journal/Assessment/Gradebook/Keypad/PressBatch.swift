@@ -37,6 +37,7 @@ struct PressBatch: Sendable {
     /// `keypad/queue.js` sends no more than this.
     static let mostPresses: Int = 60
     private let presses: [FormReader]
+    private let named: NamedLesson?
     private let visit: Visit
 
     private var inputs: KeypadInputs { PressKey.inputs }
@@ -46,6 +47,7 @@ struct PressBatch: Sendable {
         guard !reader.has(PressKey.inputs.key), reader.has(PressKey.inputs.presses) else { return nil }
         let forms: [String] = reader.form.all(PressKey.inputs.presses.name)
         guard forms.count <= Self.mostPresses else { throw Problem.badRequest }
+        named = try NamedLesson(reader)
         visit = reader.visit
         presses = forms.map { FormReader(Form(encoded: $0), for: reader.visit) }
         try presses.forEach(PressKey.checkTeacher)
@@ -64,13 +66,13 @@ struct PressBatch: Sendable {
 
     /// Records the presses in their order, and returns the failures by the press's index.
     private func write(in tx: borrowing Transaction, outbox: Outbox) throws -> (KeypadLesson, [Int: Failure]) {
-        var lesson: KeypadLesson = try KeypadLesson(visit, isWriting: true, in: tx)
+        var lesson: KeypadLesson = try KeypadLesson(visit, named: named, isWriting: true, in: tx)
         var failures: [Int: Failure] = [:]
         var pending: [PressEffect] = []
         var moment: Date = visit.now
         func flush(in tx: borrowing Transaction) throws {
             try lesson.record(pending, visit, at: moment, in: tx, outbox: outbox)
-            lesson = try KeypadLesson(visit, isWriting: true, in: tx)
+            lesson = try KeypadLesson(visit, named: named, isWriting: true, in: tx)
             pending = []
             // A mark's history has one step for each moment.
             moment += 0.001

@@ -75,6 +75,8 @@ struct PressKey {
         case .undo:
             guard let restoring = try undoing() else { return nil }
             effect = restoring
+        case .move:
+            throw Problem.badRequest
         case .remark:
             throw Refusal(text: visit.tr("Choose a pupil first."))
         }

@@ -40,14 +40,22 @@ package struct RemarkForm {
         return (record, timetable, try OwnGroups.of([child], in: transaction))
     }
 
-    /// Returns the text that names a lesson in a remark's form. A meeting also names its group.
-    static func name(of key: LessonKey) -> String { "\(key.day)/\(key.number)" + (key.isMeeting ? "/\(key.classID.text)" : "") }
+    /// Returns the text that names a lesson in a remark's form: its day and number, then a meeting's group or a ``NamedLesson``.
+    static func name(of key: LessonKey, subject: String) -> String {
+        "\(key.day)/\(key.number)/" + (key.isMeeting ? key.classID.text : "\(key.lessonID.text)/\(subject)")
+    }
 
     /// Returns the pupil's lesson that a text such as `2026-11-20/3` names; nil if he has no such lesson.
     static func lesson(
         _ text: String, of pupil: ChildRecord, _ timetable: SchoolTimetable, _ groups: OwnGroups
     ) -> (key: LessonKey, slot: SchoolTimetable.Slot)? {
-        let parts = text.split(separator: "/")
+        let parts = text.split(separator: "/", maxSplits: 3)
+        if parts.count == 4, let day = Day(String(parts[0])), let id = UUID(uuidString: String(parts[2])), let schoolClass = pupil.classID {
+            guard let found = NamedLesson(id: id, subject: String(parts[3])).find(of: schoolClass, near: day, in: timetable) else {
+                return nil
+            }
+            return lesson("\(found.key.day)/\(found.key.number)", of: pupil, timetable, groups).flatMap { $0.key.lessonID == id ? $0 : nil }
+        }
         if parts.count == 3, let day = Day(String(parts[0])), let number = Int(parts[1]), ClubLessons.numbers.contains(number),
             let club = UUID(uuidString: String(parts[2])).flatMap(timetable.clubs.group),
             groups.stays(of: pupil.id).contains(where: { $0.groupID == club.id && $0.isThere(on: day) })

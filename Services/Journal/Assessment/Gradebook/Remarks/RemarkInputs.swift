@@ -8,8 +8,8 @@ package struct RemarkInputs: Inputs {
     }
 
     package let text = Input.text("text", .tr("Text"), maximumLength: Remark.longest)
-    /// The lesson from whose page the teacher came: `2026-11-20/3`.
-    package let lesson = Input.line("lesson", maximumLength: 60).optional
+    /// The lesson from whose page the teacher came, as ``RemarkForm/name(of:subject:)`` writes it.
+    package let lesson = Input.line("lesson", maximumLength: 300).optional
     /// The form's idempotency token: sending the form twice creates one remark.
     let token = Input.identifier("id").optional
     /// The ID of the remark that this form created earlier, when the new text is to replace it.

@@ -1,6 +1,7 @@
 // Says what is not saved yet and why, and asks what to do with refused, pasted and shifted cells.
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
+import { showUnsaved } from "../keypad/backlog.js";
 import { canUndo, cellOfPress, discard, fieldsOf, insist, lessonFields, queues, saveAll } from "./saving.js";
 import { book, cellOf, cells, columnOf, enter, form, labelOf, meaningOf, rows } from "./table.js";
 import { partsOf, placeCopied, shifted } from "./typing.js";
@@ -66,14 +67,16 @@ function makeQuestion(queue, { press, question, problem, recorded, status }) {
 function showQuestions() {
   for (const question of asked.values()) question.stops = [];
   for (const queue of queues.values()) {
-    for (const stop of queue.refused()) {
+    showUnsaved(queue, (list) => questions.append(list));
+    for (const stop of queue.unsaved ? [] : queue.refused()) {
       const key = [queue.address, stop.question?.text ?? stop.problem, stop.question?.button].join();
       const question = asked.get(key) ?? makeQuestion(queue, stop);
       asked.set(key, question);
       question.stops.push(stop);
       const cell = stop.press && cellOfPress(queue, stop.press);
       const one = `${cell ? labelOf(cell) : stop.press?.label ?? queue.title}: «${stop.press?.text || stop.press?.sign}».`;
-      question.element.dataset.subject = question.stops.length > 1 ? `${queue.title}. ${phrases.unsaved} ${question.stops.length}.` : one;
+      const { dataset } = question.element;
+      dataset.subject = question.stops.length > 1 ? `${dataset.subject} ${one}` : one;
     }
   }
   for (const [key, { element, stops }] of asked) {
@@ -91,7 +94,7 @@ export function showNotices() {
   const isLoggedOut = waiting.some(({ stopped }) => stopped?.isSignedOut);
   const isCutOff = waiting.some(({ stopped }) => !navigator.onLine || (stopped && !stopped.press));
   const cause = waiting.some(({ stopped }) => stopped?.isOutdated) ? phrases.outdated : phrases.offline;
-  const why = isLoggedOut ? phrases.signedOut : isCutOff ? cause : asked.size ? phrases.unsaved : phrases.sending;
+  const why = isLoggedOut ? phrases.signedOut : isCutOff ? cause : questions.childElementCount ? phrases.unsaved : phrases.sending;
   const isTyped = hasPreview() || lessonFields?.isEdited() || cells.some(({ field, text }) => field && field.value.trim() !== text);
   const caution = isCutOff && waiting.some((queue) => !queue.isKept) ? `. ${phrases.unkept}` : "";
   hasWaited ||= count > 0;
@@ -105,7 +108,7 @@ export function showNotices() {
 }
 
 form.addEventListener("input", ({ target }) => {
-  if (target instanceof HTMLInputElement && lessonFields?.fieldOf({ cell: target.name })) showNotices();
+  if ((target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && lessonFields?.fieldOf({ cell: target.name })) showNotices();
 });
 
 /**
@@ -119,8 +122,8 @@ export function advise(text = "") {
 
 /** Moves the focus to the first question, and returns whether there is one. */
 export function focusQuestion() {
-  if (asked.size) find(questions, "input, button").focus();
-  return asked.size > 0;
+  if (questions.childElementCount) find(questions, "input, button").focus();
+  return questions.childElementCount > 0;
 }
 
 // Pasted and shifted entries stand beside the names until the teacher accepts them.

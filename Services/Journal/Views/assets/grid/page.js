@@ -2,7 +2,19 @@
 
 import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
 import { advise, endPreview, focusQuestion, hasPreview, offerShift, panel, phrases, showNotices } from "./notices.js";
-import { finishCell, isSending, isWaiting, keepHolding, prolongHolding, queues, release, save, startSaving, undo } from "./saving.js";
+import {
+  finishCell,
+  isSending,
+  isWaiting,
+  keepHolding,
+  lessonFields,
+  prolongHolding,
+  queues,
+  release,
+  save,
+  startSaving,
+  undo,
+} from "./saving.js";
 import {
   book,
   cellOf,
@@ -281,8 +293,9 @@ addEventListener("submit", (event) => {
   const sent = /** @type {HTMLFormElement} */ (event.target);
   if (sent === form) endPreview(true);
   if (postpone(event, () => sent.requestSubmit(event.submitter)) || sent !== form) return;
-  // The form would write these cells in the name of whoever has signed in since.
-  if ([...queues.values()].some((queue) => queue.refused().some(({ status }) => status === 404))) {
+  // The form would write these cells in the name of whoever has signed in since, or list those of a lost lesson a second time.
+  const isForeign = [...queues.values()].some((queue) => queue.refused().some(({ status }) => status === 404));
+  if (isForeign || lessonFields?.queue.unsaved) {
     event.preventDefault();
     focusQuestion();
   }

@@ -1,7 +1,7 @@
 // Saves the table's cells as presses, through one queue for each lesson or sheet of term marks.
 
 import { find, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
-import { LessonFields } from "../keypad/backlog.js";
+import { addressOfColumn, LessonFields } from "../keypad/backlog.js";
 import { PressQueue } from "../keypad/queue.js";
 import { book, cells, drawCell, fillField, form, isSheet, labelOf, rows, showMaximums, takeRecorded, words } from "./table.js";
 
@@ -19,7 +19,8 @@ const longestHold = 20000;
 const teacher = wordsOf(find(document, "[data-presses]")).presses;
 /** @type {Map<string, PressQueue>} */
 export const queues = new Map();
-const openHead = wordsOf(find(book, "thead .open"));
+const openColumn = find(book, "thead .open");
+const openHead = { lesson: addressOfColumn(openColumn), day: wordsOf(openColumn).day };
 /**
  * The open lesson's topic, homework and most points, unless it is closed.
  * @type {LessonFields | undefined}
@@ -92,7 +93,7 @@ function showRecorded(cell, recorded) {
  * @returns {Promise<Pick<Lesson, "cells" | "plan"> | null>}
  */
 async function readRecorded({ address }) {
-  const asked = fetch(isSheet ? address : `${address}?cells=1`, { headers: { accept: "application/json" } });
+  const asked = fetch(isSheet ? address : `${address}&cells=1`, { headers: { accept: "application/json" } });
   const page = await asked.then((answer) => answer.json()).catch(() => null);
   if (!isSheet) return page;
   /** @type {{ field: string, was: string }[]} */
@@ -395,7 +396,7 @@ export function startSaving() {
       (press, cell) => takeCell(queue, press, cell),
     );
     queues.set(address, queue);
-    if (address === openHead.lesson && !isSheet && !("shut" in openHead)) {
+    if (address === openHead.lesson && !isSheet && !openColumn.matches("[data-shut]")) {
       lessonFields = new LessonFields(form, queue, teacher, () => {
         saveOffered();
         draw();

@@ -2,6 +2,7 @@
 // Those of the open column are fields of the page's form; any other gets a field while it has the focus.
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
+import { addressOfColumn } from "../keypad/backlog.js";
 import { entryOf } from "./typing.js";
 
 /** @import { Look, RecordedCell } from "../keypad/queue.js" */
@@ -14,7 +15,7 @@ import { entryOf } from "./typing.js";
  * @property {string} name The pupil's name.
  * @property {string} day
  * @property {string} pupil
- * @property {string} lesson The address to which its presses go.
+ * @property {string} lesson The address of its queue.
  * @property {string} place The position of its work in the lesson.
  * @property {string} key What its presses call it, unique within the lesson.
  * @property {boolean} isShut
@@ -32,6 +33,7 @@ export const form = /** @type {HTMLFormElement} */ (book.closest("form"));
 /** Whether the table is a sheet of term marks, which has neither absences nor points. */
 export const isSheet = "sheet" in words;
 const heads = [...find(book, "thead tr", HTMLTableRowElement).cells];
+const addresses = heads.map(addressOfColumn);
 
 /**
  * @param {HTMLTableRowElement} line
@@ -45,7 +47,8 @@ function readRow(line, row) {
   if (!first) return [];
   const owner = { row, who: line.cells[0], pupil: first.name.slice(-36), name: first.getAttribute("aria-label") ?? "" };
   return [...line.cells].flatMap((box) => {
-    const { lesson, day, place, shut, points } = wordsOf(heads[box.cellIndex]);
+    const { day, place, shut, points } = wordsOf(heads[box.cellIndex]);
+    const lesson = addresses[box.cellIndex];
     const common = { ...owner, box, lesson, day, isShut: shut !== undefined };
     /** @type {Omit<Cell, "column" | "key" | "text">[]} */
     const open = [.../** @type {NodeListOf<HTMLInputElement>} */ (box.querySelectorAll("[data-cell]"))].map((field) => {

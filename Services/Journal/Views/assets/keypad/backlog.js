@@ -1,14 +1,17 @@
 // What the table and the keypad queue besides their own cells: the open lesson's fields, and the presses that wait for other lessons.
-// Except on a keypad, the page also names the lessons whose presses cannot be sent.
+// Except on a keypad, the page also names the lessons whose presses cannot be sent. Every page lists those of a lesson that is not held.
 
 import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
-import { PressQueue, storagePrefix } from "./queue.js";
+import { entriesOf, forAnotherLesson } from "./press.js";
+import { partsOfAddress, PressQueue, queueAddress, storagePrefix } from "./queue.js";
 
 /** @import { Press } from "./press.js" */
-/** @import { Field } from "./queue.js" */
+/** @import { Field, Unsaved } from "./queue.js" */
 
 const place = find(document, "[data-presses]");
-const { presses: teacher, address: openLesson, discard: discardLabel } = wordsOf(place);
+const { presses: teacher, address: keypadPath, id: keypadLesson, subject, discard: discardLabel } = wordsOf(place);
+/** The address of the queue of the keypad's own lesson; undefined on other pages. */
+export const openLesson = keypadPath && queueAddress(keypadPath, keypadLesson, subject);
 const prefix = storagePrefix(teacher);
 
 function waitingLessons() {
@@ -20,6 +23,76 @@ function waitingLessons() {
   }
 }
 
+/**
+ * The list of each queue whose lesson is not held, with the presses that it shows.
+ * @type {Map<PressQueue, { element: HTMLElement, tokens: string }>}
+ */
+const unsavedLists = new Map();
+
+/**
+ * Hands a queue's presses to the queue of another address.
+ * @param {PressQueue} queue
+ * @param {PressQueue} other
+ * @param {(presses: Press[]) => Press[]} change
+ */
+function handOver(queue, other, change) {
+  other.edit((own) => [...change(queue.read()).filter(({ token }) => !own.some((one) => one.token === token)), ...own]);
+  if (other.isKept) queue.edit(() => []);
+}
+
+/**
+ * Puts a queue's presses into another lesson and opens it, since any question about them is asked there.
+ * @param {PressQueue} queue
+ * @param {Unsaved} unsaved
+ * @param {Unsaved["targets"][number]} target
+ */
+async function putInto(queue, { heading, subject }, target) {
+  const address = queueAddress(target.address, target.id, subject);
+  const title = `${heading.replace(/, [^,]*$/, "")}, ${target.title}`;
+  const other = new PressQueue({ teacher, address, title }, () => {}, undefined, () => {});
+  handOver(queue, other, forAnotherLesson);
+  if (!other.isKept) {
+    // Without storage they would not outlast this page.
+    await other.send();
+    const left = other.read().map(({ token }) => token);
+    queue.edit((all) => all.filter(({ token }) => left.includes(token)));
+  }
+  await queue.resume();
+  if (!queue.presses.length) location.assign(openLesson ? address : target.table);
+}
+
+/**
+ * Lists the presses of a queue whose lesson is not held, with a button for each lesson that can take them. Otherwise it removes the list.
+ * @param {PressQueue} queue
+ * @param {(list: HTMLElement) => void} insert
+ */
+export function showUnsaved(queue, insert) {
+  const { unsaved, presses } = queue;
+  const tokens = unsaved ? presses.map(({ token }) => token).join() : "";
+  if (tokens === (unsavedLists.get(queue)?.tokens ?? "")) return;
+  unsavedLists.get(queue)?.element.remove();
+  unsavedLists.delete(queue);
+  if (!unsaved || !tokens) return;
+  /** @type {(title: string, onclick: () => void) => HTMLElement} */
+  const button = (title, onclick) => make("button", { type: "button", className: "btn", onclick }, title);
+  const entries = entriesOf(presses, unsaved.names).map(({ title, text }) => make("li", {}, make("b", {}, title), `: ${text}`));
+  const targets = unsaved.targets.map((target) => button(target.title, () => putInto(queue, unsaved, target)));
+  const discard = button(unsaved.words.discard, () => {
+    queue.edit(() => []);
+    queue.resume();
+  });
+  const element = make(
+    "div",
+    { className: "notice notice--alarm unsaved-list noprint" },
+    make("p", {}, make("b", {}, `${unsaved.heading}. `), `${unsaved.words.reason}.`),
+    make("ul", {}, ...entries),
+    make("p", { className: "row" }, targets.length ? `${unsaved.words.choice}:` : "", ...targets, discard),
+  );
+  element.setAttribute("role", "alert");
+  unsavedLists.set(queue, { element, tokens });
+  insert(element);
+}
+
 /** @param {string} address */
 function sendLesson(address) {
   /** @type {{ title: string }} */
@@ -29,6 +102,7 @@ function sendLesson(address) {
   const line = make("li", {}, make("a", { href: address }, title), " ", discard);
   const queue = new PressQueue({ teacher, address, title }, showLine, undefined, () => {});
   function showLine() {
+    showUnsaved(queue, (list) => (openLesson ? place.after(list) : place.before(list)));
     if (openLesson) return;
     discard.hidden = !queue.stopped?.press || Boolean(queue.stopped.question);
     if (queue.stopped) find(place, "ul").append(line);
@@ -42,8 +116,27 @@ function sendLesson(address) {
   queue.start();
 }
 
-const shownLessons = [openLesson, ...[...document.querySelectorAll("[data-lesson]")].map((column) => column.getAttribute("data-lesson"))];
-for (const address of waitingLessons()) if (!shownLessons.includes(address)) sendLesson(address);
+/**
+ * Returns the address of the queue of a table's column; undefined for a column without one.
+ * @param {HTMLElement} head
+ */
+export function addressOfColumn(head) {
+  const { lesson, id } = wordsOf(head);
+  return lesson && queueAddress(lesson, id, head.closest("[data-subject]")?.getAttribute("data-subject") ?? "");
+}
+
+const heads = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-lesson]")]);
+const shownLessons = [openLesson, ...heads.map(addressOfColumn)].filter(Boolean);
+for (const address of waitingLessons().filter((one) => !shownLessons.includes(one))) {
+  // The page shows the lesson at the hour to which it was moved. Presses that name no lesson belong to the one at their path.
+  const { path, name } = partsOfAddress(address);
+  const shown = shownLessons.find((one) => (name ? partsOfAddress(one).name === name : partsOfAddress(one).path === path));
+  /** @type {{ title: string }} */
+  const { title } = JSON.parse(remembered(prefix + address) ?? "{}");
+  const [from, to] = [address, shown ?? address].map((one) => new PressQueue({ teacher, address: one, title }, () => {}));
+  if (shown) handOver(from, to, (presses) => presses);
+  if (from.read().length) sendLesson(address);
+}
 
 /** @param {string} text */
 const tidied = (text) => text.replace(/\s+/g, " ").trim();
@@ -63,10 +156,10 @@ export class LessonFields {
     this.onQueued = onQueued;
     /**
      * Each field by its name, with the hidden one that holds its saved text.
-     * @type {Map<string, { field: HTMLInputElement, was: HTMLInputElement }>}
+     * @type {Map<string, { field: HTMLInputElement | HTMLTextAreaElement, was: HTMLInputElement }>}
      */
     this.fields = new Map();
-    for (const field of form.querySelectorAll("input")) {
+    for (const field of [...form.querySelectorAll("input"), ...form.querySelectorAll("textarea")]) {
       const was = form.elements.namedItem(`was-${field.name}`);
       if (!/^(topic|homework|points(-\d)?)$/.test(field.name) || !(was instanceof HTMLInputElement)) continue;
       this.fields.set(field.name, { field, was });
@@ -74,6 +167,12 @@ export class LessonFields {
       // A window that loses the focus keeps its cursor.
       field.addEventListener("focusout", () => field === document.activeElement || this.commit());
     }
+    // The topic and the homework wrap, but have no line breaks. Enter saves the lesson, as in any other field.
+    form.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || event.ctrlKey || event.metaKey || !(event.target instanceof HTMLTextAreaElement)) return;
+      event.preventDefault();
+      form.requestSubmit();
+    });
     for (const leaving of ["beforeunload", "pagehide", "submit"]) addEventListener(leaving, () => this.commit(), true);
   }
 

@@ -1,7 +1,7 @@
 // A lesson's keypad: connects the keys and the school's questions with the queue of presses.
 
 import { find } from "../../../../../Shared/Web/Assets/elements.js";
-import { LessonFields } from "./backlog.js";
+import { LessonFields, openLesson, showUnsaved } from "./backlog.js";
 import { afterKey, confirmedAhead, needsPupil } from "./press.js";
 import { PressQueue } from "./queue.js";
 import { chosenSeat, comment, form, place, questionForm, reason, showChosen, showRecorded, showWaiting, words } from "./screen.js";
@@ -9,7 +9,7 @@ import { chosenSeat, comment, form, place, questionForm, reason, showChosen, sho
 /** @import { Press } from "./press.js" */
 /** @import { Lesson } from "./queue.js" */
 
-const queue = new PressQueue({ teacher: words.presses, address: words.address, title: words.title }, showQueue, showAnswer);
+const queue = new PressQueue({ teacher: words.presses, address: openLesson, title: words.title }, showQueue, showAnswer);
 const plan = find(document, "#plan", HTMLFormElement);
 const fields = plan.matches("[data-shut]") ? undefined : new LessonFields(plan, queue, words.presses, () => {
   showQueue();
@@ -19,7 +19,8 @@ const fields = plan.matches("[data-shut]") ? undefined : new LessonFields(plan, 
 let hasUndone = false;
 
 function showQueue() {
-  showWaiting(queue.read(), queue.stopped, hasUndone);
+  showWaiting(queue.read(), queue.unsaved ? { isUnsaved: true } : queue.stopped, hasUndone);
+  showUnsaved(queue, (list) => questionForm.before(list));
   fields?.draw();
 }
 

@@ -32,7 +32,19 @@
  */
 /** @typedef {{ message?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
 /** @typedef {{ token: string, status: number, question?: Question, cell?: RecordedCell }} Outcome What became of one press of a batch. */
-/** @typedef {{ status: number, page?: (Lesson | Problem) & { results?: Outcome[] } }} Answer The status is 0 if no answer came. */
+/**
+ * @typedef {object} Unsaved The answer to presses whose lesson is not held.
+ * @property {string} heading
+ * @property {string} subject
+ * @property {{ reason: string, choice: string, discard: string }} words
+ * @property {{ pupil: string, name: string }[]} names
+ * @property {{ id: string, title: string, address: string, table: string }[]} targets The lessons into which they can be put.
+ */
+/**
+ * @typedef {object} Answer
+ * @property {number} status It is 0 if no answer came.
+ * @property {(Lesson | Problem) & { results?: Outcome[] } & Partial<Unsaved>} [page]
+ */
 /**
  * @typedef {object} Stop Why the first press is still here.
  * @property {Press} [press] The press, if the school has refused it. It then waits for the teacher.
@@ -41,6 +53,7 @@
  * @property {number} [status]
  * @property {RecordedCell} [recorded] What the school has in the refused press's cell.
  * @property {boolean} [isSignedOut]
+ * @property {boolean} [isUnsaved] Whether the lesson is not held.
  * @property {boolean} [isOutdated] Whether a copy of Journal has answered that knows no batches.
  */
 
@@ -60,16 +73,36 @@ const recordedKey = "press recorded";
 export const storagePrefix = (teacher) => `presses ${teacher} `;
 
 /**
+ * Returns the address of a lesson's queue, whose query names the lesson wherever it is moved. A sheet of term marks has no `id`.
+ * @param {string} path
+ * @param {string} [id]
+ * @param {string} [subject]
+ */
+export const queueAddress = (path, id, subject = "") =>
+  id ? `${path}?${new URLSearchParams({ "lesson-id": id.toLowerCase(), "lesson-subject": subject })}` : path;
+
+/**
+ * Splits a queue's address into its path and the fields that name its lesson, which may be empty.
+ * @param {string} address
+ */
+export function partsOfAddress(address) {
+  const [, path = address, name = ""] = /^(.*)\?(lesson-id=.*)$/.exec(address) ?? [];
+  return { path, name };
+}
+
+/**
  * @param {string} address
  * @param {URLSearchParams} body
  * @returns {Promise<Answer>}
  */
 async function post(address, body) {
+  const { path, name } = partsOfAddress(address);
+  for (const [field, value] of new URLSearchParams(name)) body.set(field, value);
   const stop = new AbortController();
   const timer = setTimeout(() => stop.abort(), patience);
   try {
     const keepalive = body.has("presses") && String(body).length < 2 * mostBytes;
-    const answer = await fetch(address, { method: "POST", body, keepalive, headers: { accept: "application/json" }, signal: stop.signal });
+    const answer = await fetch(path, { method: "POST", body, keepalive, headers: { accept: "application/json" }, signal: stop.signal });
     return { status: answer.status, page: await answer.json() };
   } catch {
     return { status: 0 };
@@ -144,6 +177,11 @@ export class PressQueue {
     this.presses = [];
     /** @type {Stop | null} */
     this.stopped = null;
+    /**
+     * Set while the lesson is not held. All presses then wait for the teacher, or for the lesson to come back.
+     * @type {Unsaved | undefined}
+     */
+    this.unsaved = undefined;
     /** Whether localStorage works. Without it the presses live as long as the page. */
     this.isKept = true;
     this.isSending = false;
@@ -270,12 +308,18 @@ export class PressQueue {
       const isBatch = Boolean(this.onCell && batch[0].cell);
       const body = new URLSearchParams(isBatch ? batch.map((press) => ["presses", press.body]) : batch[0].body);
       const answer = navigator.onLine ? await this.deliver(batch, body) : { status: 0 };
+      if (answer.status) this.unsaved = answer.status === 410 && answer.page?.targets ? /** @type {Unsaved} */ (answer.page) : undefined;
+      if (answer.status && this.unsaved) {
+        this.stopped = null;
+        break;
+      }
       if (isBatch) this.settleBatch(batch, answer);
       else this.settle(batch[0], answer);
       if (this.stopped && !this.stopped.press) this.retry = setTimeout(() => this.send(), this.stopped.isSignedOut ? 20 * pause : pause);
       if (this.stopped && !this.stopped.press?.cell) break;
       this.onChange();
     }
+    if (!this.read().length) this.unsaved = undefined;
     if (!this.next().length) this.stopped = this.refused()[0] ?? null;
     this.isSending = false;
     this.onChange();

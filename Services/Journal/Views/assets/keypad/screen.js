@@ -78,6 +78,7 @@ export function showRecorded(lesson) {
 function statusOf(waiting, stop) {
   if (!waiting) return lastRecorded;
   if (!stop) return words.sending;
+  if (stop.isUnsaved) return words.failed;
   if (stop.press && waiting > 1) return `${words.heldUp} ${waiting}`;
   return stop.press ? words.failed : `${stop.isSignedOut ? words.signedOut : words.waiting} ${waiting}`;
 }
