@@ -1,6 +1,7 @@
 """The gradebook's table at a desk: what is typed stays with its pupil, every lesson within reach, and nothing lost without a network."""
 
 import re
+import uuid
 from typing import Any
 
 import pytest
@@ -87,6 +88,7 @@ def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str
 
 def test_a_column_of_points_is_shifted_by_one_command_and_its_absence_stays(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Труд")
+    page.locator(".lesson-rare").evaluate("fields => fields.open = true")
     page.get_by_label("Максимум баллов").first.fill("25")
     type_keys(page, 24, "Delete Enter Delete Enter н Enter Delete Enter")
     settle(page)
@@ -306,3 +308,31 @@ def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: A
     settle(page)
     page.reload()
     assert values(page)[20:26] == [first, "4", before[22], "3 за доску", "3+", "4-"]
+
+
+def test_a_mark_for_a_lesson_that_is_gone_is_listed_by_name_and_put_into_another(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    type_keys(page, 20, "Delete Enter")
+    page.locator("main h1").click()
+    expect(page.locator(WAITING)).to_have_count(0)
+    name, head = page.locator(CELLS).nth(20).get_attribute("aria-label"), page.locator("main thead .open")
+    own, day = head.get_attribute("data-id") or "", head.locator("b").inner_text()
+    # The server finds no lesson under another identifier, as after a new timetable.
+    page.route("**/keypad", lambda route: route.continue_(post_data=route.request.post_data.replace(own, str(uuid.uuid4()))))
+    type_keys(page, 20, "б Enter")
+    page.locator("main h1").click()
+    unsaved = page.locator(".unsaved-list")
+    expect(unsaved.get_by_role("listitem")).to_have_text([f"{name}: б"])
+    page.unroute("**/keypad")
+    others = unsaved.get_by_role("button", name=re.compile("урок")).filter(has_not_text=re.compile(rf"^{day}\s"))
+    with page.expect_navigation():
+        others.last.click()
+    expect(page.locator(CELLS).nth(20)).to_have_value("б")
+    expect(page.locator(WAITING)).to_have_count(0)
+    expect(head).not_to_have_attribute("data-id", own)
+    page.get_by_text("Перенести открытый столбец").click()
+    page.get_by_role("combobox", name="Перенести в другой урок").select_option(own)
+    with page.expect_navigation():
+        page.get_by_role("button", name="Перенести в другой урок").click()
+    expect(head).to_have_attribute("data-id", own)
+    expect(page.locator(CELLS).nth(20)).to_have_value("б")

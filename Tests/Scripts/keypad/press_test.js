@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { afterKey, confirmedAhead } from "../../../Services/Journal/Views/assets/keypad/press.js";
+import { afterKey, confirmedAhead, entriesOf, forAnotherLesson } from "../../../Services/Journal/Views/assets/keypad/press.js";
 
 const form = new FormData();
 const fields = "press=page&undone=recorded&ahead=&pupil=anna&was-anna=4&was-boris=3&away=boris&away=vera&work=oral&comment=good";
@@ -46,4 +46,16 @@ Deno.test("undoing drops a press that never left, and names one that may have ar
 
 Deno.test("confirming a lesson that has not begun twice is the same as once", () => {
   assert.equal(confirmedAhead(confirmedAhead(five)).body, five.body.replace("ahead=", "ahead=1"));
+});
+
+Deno.test("presses go into another lesson without what they saw or confirmed in their own", () => {
+  const moved = forAnotherLesson(afterKey([confirmedAhead(five)], "present", form, "second"));
+  assert.deepEqual(moved.map(({ body }) => body), ["key=5&press=first&undone=recorded&pupil=anna&work=oral&alone=1"]);
+});
+
+Deno.test("what was not saved is listed by the pupils' names, with the last text of each cell", () => {
+  const names = [{ pupil: "anna", name: "Аня" }, { pupil: "boris", name: "Борис" }, { pupil: "vera", name: "Вера" }];
+  const topics = ["Кор", "Корень"].map((text) => ({ ...five, pupils: [], cell: "topic", label: "Тема", text }));
+  const entries = entriesOf([...afterKey([five], "absent", form, "second"), ...topics], names);
+  assert.deepEqual(entries.map(({ title, text }) => `${title} ${text}`), ["Аня 5", "Борис н", "Вера н", "Тема Корень"]);
 });

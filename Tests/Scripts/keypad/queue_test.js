@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { PressQueue } from "../../../Services/Journal/Views/assets/keypad/queue.js";
+import { PressQueue, queueAddress } from "../../../Services/Journal/Views/assets/keypad/queue.js";
 
 const key = "presses teacher /lesson";
 
@@ -167,4 +167,23 @@ Deno.test("a page reads the lesson again only if a press was recorded while it w
   sessionStorage.setItem("press recorded", String(Date.now() - performance.now() - 1000));
   await queue.catchUp(show);
   assert.equal(shown, 1);
+});
+
+Deno.test("every press names its lesson, and all wait while that lesson is not held", async () => {
+  const { queue: earlier } = lesson([]);
+  const queue = new PressQueue({ teacher: "teacher", address: queueAddress("/lesson", "ID", "Труд"), title: "7Б" }, () => {});
+  queue.edit(() => earlier.read());
+  const answers = [Response.json({ targets: [] }, { status: 410 }), Response.json({ pupils: [] }), Response.json({ pupils: [] })];
+  /** @type {string[]} */
+  const posted = [];
+  /** @type {(address: string, options: { body: URLSearchParams }) => Response | undefined} */
+  const value = (address, { body }) => {
+    posted.push(`${address} ${body.get("lesson-id")} ${body.get("lesson-subject")}`);
+    return answers.shift();
+  };
+  Object.defineProperty(globalThis, "fetch", { value });
+  await queue.send();
+  assert.deepEqual([queue.unsaved, queue.read().length, queue.stopped], [{ targets: [] }, 2, null]);
+  await queue.send();
+  assert.deepEqual([queue.unsaved, queue.read(), posted], [undefined, [], Array(3).fill("/lesson id Труд")]);
 });

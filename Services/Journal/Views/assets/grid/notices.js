@@ -108,7 +108,9 @@ export function showNotices() {
 }
 
 form.addEventListener("input", ({ target }) => {
-  if ((target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && lessonFields?.fieldOf({ cell: target.name })) showNotices();
+  if ((target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && lessonFields?.fieldOf({ cell: target.name })) {
+    showNotices();
+  }
 });
 
 /**
