@@ -17,10 +17,12 @@ extension GradebookPage {
             given[0].value.utf8.count == 1
         {
             let isBad: Bool = MarkValue.hasFailing(given[0].value)
-            let (value, comment) = (given[0].value, given[0].comment)
+            let value: String = given[0].value
+            let comment: String? = given[0].comment
             return Cell(text: value, shown: value, isBad: isBad, isAbsence: false, note: comment, hasComment: comment != nil)
         }
-        let (mark, owed) = (cells?.marks[place], cells?.owed[place])
+        let mark = cells?.marks[place]
+        let owed = cells?.owed[place]
         let attendance = place == LessonWork.first ? cells?.attendance : nil
         let given = mark?.value ?? owed?.sign
         let released = isReleased && place == LessonWork.first && given == nil ? Release.sign : nil

@@ -124,7 +124,8 @@ export function advise(text = "") {
 
 /** Moves the focus to the first question, and returns whether there is one. */
 export function focusQuestion() {
-  if (questions.childElementCount) find(questions, "input, button").focus();
+  // A list takes the focus itself, so that one Enter too many chooses no lesson.
+  if (questions.childElementCount) find(questions, ".unsaved-list, input, button").focus();
   return questions.childElementCount > 0;
 }
 

@@ -83,7 +83,7 @@ export function showUnsaved(queue, insert) {
   });
   const element = make(
     "div",
-    { className: "notice notice--alarm unsaved-list noprint" },
+    { className: "notice notice--alarm unsaved-list noprint", tabIndex: -1 },
     make("p", {}, make("b", {}, `${unsaved.heading}. `), `${unsaved.words.reason}.`),
     make("ul", {}, ...entries),
     make("p", { className: "row" }, targets.length ? `${unsaved.words.choice}:` : "", ...targets, discard),

@@ -29,6 +29,7 @@
  * @property {RecordedCell[]} [cells] All cells, if they were asked for.
  * @property {Question} [question]
  * @property {{ fields: Field[] }} [plan] Its topic and homework.
+ * @property {undefined} [message] Only a problem has one.
  */
 /** @typedef {{ message?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
 /** @typedef {{ token: string, status: number, question?: Question, cell?: RecordedCell }} Outcome What became of one press of a batch. */
