@@ -40,7 +40,7 @@ def test_homework_with_a_file_reaches_two_classes_in_four_presses(visitor: Any, 
     presses = count_presses(teacher.page)
     page = teacher.go(f"/journal/classes/{school_class}/gradebook?{urlencode({'subject': subject, 'day': day})}")
     for field, text in [("topic", "Повторение"), ("homework", "Рабочий лист")]:
-        page.locator(f"input[name={field}]").click()
+        page.locator(f"textarea[name={field}]").click()
         page.keyboard.insert_text(text)
     with page.expect_file_chooser() as chooser:
         page.get_by_label("Файлы к заданию").click()
@@ -55,7 +55,7 @@ def test_homework_with_a_file_reaches_two_classes_in_four_presses(visitor: Any, 
     expect(copy.locator("textarea[name=homework]")).to_have_value("Рабочий лист")
     assert copy.request.get(copy.get_by_role("link", name="лист.txt").get_attribute("href")).body() == b"1, 2, 3"
     for field in ["topic", "homework"]:
-        page.locator(f"input[name={field}]").clear()
+        page.locator(f"textarea[name={field}]").clear()
     with page.expect_navigation():
         page.locator("button[name=unshare]").last.click()
     copy.reload()

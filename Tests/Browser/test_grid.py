@@ -312,11 +312,15 @@ def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: A
 
 def test_a_mark_for_a_lesson_that_is_gone_is_listed_by_name_and_put_into_another(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Труд")
+    earlier = page.locator("main thead th[data-id]:has(+ .open) b")
+    if not earlier.count():
+        pytest.skip("the quarter has had one lesson")
+    day = earlier.inner_text()
     type_keys(page, 20, "Delete Enter")
     page.locator("main h1").click()
     expect(page.locator(WAITING)).to_have_count(0)
     name, head = page.locator(CELLS).nth(20).get_attribute("aria-label"), page.locator("main thead .open")
-    own, day = head.get_attribute("data-id") or "", head.locator("b").inner_text()
+    own = head.get_attribute("data-id") or ""
     # The server finds no lesson under another identifier, as after a new timetable.
     page.route("**/keypad", lambda route: route.continue_(post_data=route.request.post_data.replace(own, str(uuid.uuid4()))))
     type_keys(page, 20, "б Enter")
@@ -324,9 +328,8 @@ def test_a_mark_for_a_lesson_that_is_gone_is_listed_by_name_and_put_into_another
     unsaved = page.locator(".unsaved-list")
     expect(unsaved.get_by_role("listitem")).to_have_text([f"{name}: б"])
     page.unroute("**/keypad")
-    others = unsaved.get_by_role("button", name=re.compile("урок")).filter(has_not_text=re.compile(rf"^{day}\s"))
     with page.expect_navigation():
-        others.last.click()
+        unsaved.get_by_role("button", name=re.compile(rf"^{day}\s")).first.click()
     expect(page.locator(CELLS).nth(20)).to_have_value("б")
     expect(page.locator(WAITING)).to_have_count(0)
     expect(head).not_to_have_attribute("data-id", own)
