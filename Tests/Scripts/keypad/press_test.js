@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { afterKey, confirmedAhead, entriesOf, forAnotherLesson } from "../../../Services/Journal/Views/assets/keypad/press.js";
+import { afterKey, confirmedAhead } from "../../../Services/Journal/Views/assets/keypad/press.js";
+import { entriesOf, forAnotherLesson } from "../../../Services/Journal/Views/assets/keypad/queue.js";
 
 const form = new FormData();
 const fields = "press=page&undone=recorded&ahead=&pupil=anna&was-anna=4&was-boris=3&away=boris&away=vera&work=oral&comment=good";

@@ -2,8 +2,7 @@
 // Except on a keypad, the page also names the lessons whose presses cannot be sent. Every page lists those of a lesson that is not held.
 
 import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
-import { entriesOf, forAnotherLesson } from "./press.js";
-import { partsOfAddress, PressQueue, queueAddress, storagePrefix } from "./queue.js";
+import { entriesOf, forAnotherLesson, partsOfAddress, PressQueue, queueAddress, storagePrefix } from "./queue.js";
 
 /** @import { Press } from "./press.js" */
 /** @import { Field, Unsaved } from "./queue.js" */

@@ -159,6 +159,31 @@ function stopInBatch(press, answer, own) {
   return answer.page?.pupils ? { isOutdated: true } : stopFor(press, answer);
 }
 
+/**
+ * Returns presses as they go into another lesson. They have seen nothing of it, so it asks before any of them replaces an entry.
+ * @param {Press[]} presses
+ * @returns {Press[]}
+ */
+export const forAnotherLesson = (presses) =>
+  presses.flatMap((press) => {
+    const fields = [...new URLSearchParams(press.body)].filter(([name]) => !/^(seen|ahead|reason|was-.*|lesson-.*)$/.test(name));
+    const body = new URLSearchParams(fields);
+    // «Все были» says nothing about another lesson.
+    return body.get("key") === "present" ? [] : [{ ...press, body: String(body), refusal: undefined, mayHaveArrived: false }];
+  });
+
+/**
+ * Returns what waiting presses would write, as titles and texts. Of a cell or field only the last text counts.
+ * @param {Press[]} presses
+ * @param {{ pupil: string, name: string }[]} names
+ */
+export const entriesOf = (presses, names) =>
+  presses.filter(({ cell }, index) => !cell || !presses.slice(index + 1).some((later) => later.cell === cell)).flatMap((press) => {
+    const text = press.text || new URLSearchParams(press.body).get("comment") || press.sign;
+    const titles = press.pupils.map((id) => names.find(({ pupil }) => pupil.toLowerCase() === id.toLowerCase())?.name ?? press.label ?? "");
+    return (titles.length || !press.label ? titles : [press.label]).map((title) => ({ title, text }));
+  });
+
 /** The presses of one lesson, the oldest first. */
 export class PressQueue {
   /**
