@@ -40,6 +40,10 @@ struct NamedLesson: Encodable, Sendable, Equatable {
         [KeypadPage.Hidden(name: Self.inputs.id.name, value: id.text), KeypadPage.Hidden(name: Self.inputs.subject.name, value: subject)]
     }
 
+    func matches(_ slot: SchoolTimetable.Slot, of schoolClass: UUID, on day: Day) -> Bool {
+        slot.subject == subject && slot.key(in: schoolClass, on: day).lessonID == id
+    }
+
     /// Returns where the lesson is held among a class's lessons; nil if it is not held.
     ///
     /// The days are searched from `day` outwards, because a move that was withdrawn leaves no record of where the lesson went.
@@ -48,11 +52,10 @@ struct NamedLesson: Encodable, Sendable, Equatable {
     ) -> (key: LessonKey, slot: SchoolTimetable.Slot)? {
         for distance in 0...Self.reach {
             for other in distance == 0 ? [day] : [day + distance, day - distance] {
-                let slots: [SchoolTimetable.Slot] = timetable.plan(of: schoolClass, on: other)
-                let own: [SchoolTimetable.Slot] = slots.filter {
-                    $0.subject == subject && $0.key(in: schoolClass, on: other).lessonID == id
+                let slots: [SchoolTimetable.Slot] = timetable.slots(of: schoolClass, on: other)
+                if let slot = slots.first(where: { matches($0, of: schoolClass, on: other) }) {
+                    return (slot.key(in: schoolClass, on: other), slot)
                 }
-                if let slot = own.first(where: \.isHeld) { return (slot.key(in: schoolClass, on: other), slot) }
             }
         }
         return nil
@@ -75,7 +78,7 @@ extension Learners {
     /// Returns the lesson that is held at a day and number, if the user may write in it.
     func heldSlot(at place: (day: Day, number: Int), named: NamedLesson?) throws -> SchoolTimetable.Slot {
         let there: [SchoolTimetable.Slot] = timetable.plan(of: classID, on: place.day).filter {
-            $0.number == place.number && allow($0) && (named == nil || $0.subject == named?.subject)
+            $0.number == place.number && allow($0) && named?.matches($0, of: classID, on: place.day) != false
         }
         guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : GradebookForm.notHeld }
         return slot

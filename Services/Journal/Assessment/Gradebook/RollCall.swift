@@ -60,8 +60,10 @@ package struct RollCall {
             let learners = try Learners(visit, in: tx)
             let (day, number) = try learners.place(of: named, visit)
             let timetable = learners.timetable
-            guard let slot = timetable.slots(of: learners.classID, on: day).first(where: { $0.number == number && learners.allow($0) })
-            else { throw Problem.notFound }
+            let slots: [SchoolTimetable.Slot] = timetable.slots(of: learners.classID, on: day).filter {
+                $0.number == number && learners.allow($0) && named?.matches($0, of: learners.classID, on: day) != false
+            }
+            guard let slot = slots.first else { throw Problem.notFound }
             let key = slot.key(in: learners.classID, on: day)
             guard Self.hasBegun(key, timetable, visit) else { throw Self.notBegun }
             try key.lock(in: tx)

@@ -16,9 +16,10 @@ struct TaughtLesson: Sendable {
         let learners = try Learners(visit, in: transaction)
         let (day, number) = try learners.place(of: named, visit)
         let timetable = learners.timetable
-        guard let found = timetable.lesson(of: learners.classID, near: day, number: number, where: { learners.allow($0) }) else {
-            throw Problem.notFound
+        let found: (key: LessonKey, slot: SchoolTimetable.Slot)? = timetable.lesson(of: learners.classID, near: day, number: number) {
+            learners.allow($0) && named?.matches($0, of: learners.classID, on: day) != false
         }
+        guard let found else { throw Problem.notFound }
         self.learners = try learners.at(found.key, subject: found.slot.subject, in: transaction)
         key = found.key
         slot = found.slot
