@@ -1,6 +1,7 @@
 """The gradebook's table at a desk: what is typed stays with its pupil, every lesson within reach, and nothing lost without a network."""
 
 import re
+import uuid
 from typing import Any
 
 import pytest
@@ -87,6 +88,7 @@ def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str
 
 def test_a_column_of_points_is_shifted_by_one_command_and_its_absence_stays(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Труд")
+    page.locator(".lesson-rare").evaluate("fields => fields.open = true")
     page.get_by_label("Максимум баллов").first.fill("25")
     type_keys(page, 24, "Delete Enter Delete Enter н Enter Delete Enter")
     settle(page)
@@ -206,7 +208,7 @@ def test_a_click_selects_the_entry_of_a_cell_to_which_the_keys_have_led(visitor:
 
 
 def test_typing_replaces_the_saved_words_for_no_homework(visitor: Any) -> None:
-    field = open_book(visitor("class-teacher"), "Труд").locator("input[name=homework]")
+    field = open_book(visitor("class-teacher"), "Труд").locator("textarea[name=homework]")
     field.evaluate("field => field.defaultValue = 'не задано'")
     field.click()
     field.page.keyboard.type("упр. 5")
@@ -219,7 +221,7 @@ def test_homework_outlives_an_ended_sign_in_and_a_closed_tab(visitor: Any, is_ke
     page = open_book(one, "Труд")
     if is_keypad:
         page.goto(page.locator("thead .open").get_attribute("data-lesson") or "")
-    field, address, cookies = page.locator("input[name=homework]"), page.url, one.context.cookies()
+    field, address, cookies = page.locator("textarea[name=homework]"), page.url, one.context.cookies()
     task = "Принести ножницы" if "клей" in field.input_value() else "Принести картон и клей"
     one.context.clear_cookies()
     field.fill(task)
@@ -231,9 +233,9 @@ def test_homework_outlives_an_ended_sign_in_and_a_closed_tab(visitor: Any, is_ke
     with page.expect_response(lambda answer: answer.request.method == "POST" and answer.url.endswith("/keypad") and answer.ok):
         page.goto(address)
     expect(page.locator(WAITING)).to_have_count(0)
-    expect(page.locator("input[name=homework]")).to_have_value(task)
+    expect(page.locator("textarea[name=homework]")).to_have_value(task)
     page.reload()
-    expect(page.locator("input[name=homework]")).to_have_value(task)
+    expect(page.locator("textarea[name=homework]")).to_have_value(task)
 
 
 def test_another_lesson_is_typed_in_place_and_its_marks_change_only_by_enter(visitor: Any) -> None:
@@ -306,3 +308,28 @@ def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: A
     settle(page)
     page.reload()
     assert values(page)[20:26] == [first, "4", before[22], "3 за доску", "3+", "4-"]
+
+
+def test_a_mark_for_a_lesson_that_is_gone_is_listed_by_name_and_put_into_another(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    earlier = page.locator("main thead th[data-id]:has(+ .open) b")
+    if not earlier.count():
+        pytest.skip("the quarter has had one lesson")
+    day = earlier.inner_text()
+    type_keys(page, 20, "Delete Enter ArrowUp ArrowLeft Delete Enter")
+    page.locator("main h1").click()
+    expect(page.locator(WAITING)).to_have_count(0)
+    name, head = page.locator(CELLS).nth(20).get_attribute("aria-label"), page.locator("main thead .open")
+    own = head.get_attribute("data-id") or ""
+    # The server finds no lesson under another identifier, as after a new timetable.
+    page.route("**/keypad", lambda route: route.continue_(post_data=route.request.post_data.replace(own, str(uuid.uuid4()))))
+    type_keys(page, 20, "б Enter")
+    page.locator("main h1").click()
+    unsaved = page.locator(".unsaved-list")
+    expect(unsaved.get_by_role("listitem")).to_have_text([f"{name}: б"])
+    page.unroute("**/keypad")
+    with page.expect_navigation():
+        unsaved.get_by_role("button", name=re.compile(rf"^{day}\s")).first.click()
+    expect(page.locator(CELLS).nth(20)).to_have_value("б")
+    expect(page.locator(WAITING)).to_have_count(0)
+    expect(head).not_to_have_attribute("data-id", own)
