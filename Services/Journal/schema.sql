@@ -104,7 +104,10 @@ create table lesson (
     needs_submission boolean not null default false,
     -- When a teacher pressed «Все были». Any entry in a lesson that has begun sets called_at, which does not outrank the gates.
     all_present_at timestamptz,
+    -- The most points that the first work can bring, if the teacher types points into its column; null if she types marks.
+    maximum_points integer,
     constraint lesson_minutes_sensible check (homework_minutes > 0),
+    constraint lesson_points_sensible check (maximum_points >= 2 and maximum_points <= 999) not valid,
     constraint lesson_tenths_sensible check (tenths >= 0 and tenths <= 100),
     constraint lesson_weight_sensible check (weight >= 1 and weight <= 10)
 );
@@ -929,9 +932,12 @@ create table further_work (
     place integer not null,
     title text not null,
     tenths integer not null,
+    -- The most points that the work can bring, if the teacher types points into its column; null if she types marks.
+    maximum_points integer,
     primary key (lesson_id, place),
     constraint further_work_has_title check (title <> ''),
     constraint further_work_place check (place >= 2 and place <= 6),
+    constraint further_work_points_sensible check (maximum_points >= 2 and maximum_points <= 999) not valid,
     constraint further_work_tenths_sensible check (tenths >= 0 and tenths <= 100)
 );
 create trigger further_work_delete_touches_archive after delete on further_work
