@@ -1,4 +1,4 @@
-"""A city of 100 schools: generated, loaded with its peaks, backed up and restored. `trial.py` has the steps.
+"""A city of 100 schools: generated, loaded with its peaks, backed up and restored. `steps.py` has the steps.
 
 The city has a date of its own, which a process gets when it starts, so the trial runs in a child process.
 """
@@ -26,7 +26,7 @@ def hundred(context: Context) -> Iterator[Row]:
         # PostgreSQL's account reads it too.
         os.chmod(clock.name, 0o644)
         with subprocess.Popen(
-                [sys.executable, "-m", "hundred.trial", pickle.dumps(context).hex()], stdout=subprocess.PIPE,
+                [sys.executable, "-m", "hundred.steps", pickle.dumps(context).hex()], stdout=subprocess.PIPE,
                 env=dict(os.environ, ZVONOK_BENCH_CLOCK=clock.name, PYTHONPATH=str(Path(__file__).parents[1]))) as trial:
             try:
                 for line in trial.stdout or ():
