@@ -182,7 +182,7 @@ struct School: Sendable {
                 school.lesson,
                 ["topic": "Листья", "weight": "1", "cell-\(school.masha.text)": "пять", "cell-\(school.egor.text)": "5"])
             #expect(again.status == .unprocessableContent)
-            #expect(again.body.contains("value=\"пять\"") && again.body.contains("value=\"Листья\""))
+            #expect(again.body.contains("value=\"пять\"") && again.body.contains(">Листья</textarea>"))
             #expect(again.body.components(separatedBy: "aria-invalid").count == 2, "one cell is wrong, not all")
             let light = try await teacher.post(school.lesson, ["weight": "40", "cell-\(school.egor.text)": "5"])
             #expect(light.status == .unprocessableContent && light.body.contains("value=\"40\""))

@@ -21,7 +21,8 @@ import Web
                 let text = String(repeating: "я", count: maximum + 1)
                 let refused = try await teacher.post(school.lesson, [field: text, "cell-\(school.masha.text)": "5"])
                 expect(refused.status == .unprocessableContent && refused.body.contains("id=\"\(field)-wrong\""), "\(field)")
-                #expect(refused.body.contains("value=\"\(text)\"") && refused.body.contains("value=\"5\""), "\(field)")
+                let kept = field.hasPrefix("work") ? "value=\"\(text)\"" : ">\(text)</textarea>"
+                #expect(refused.body.contains(kept) && refused.body.contains("value=\"5\""), "\(field)")
             }
             try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
         }

@@ -131,7 +131,7 @@ import Web
             let foreign: UUID = LessonKey(classID: colleagues, day: try #require(Day("2026-11-23")), number: 3).lessonID
             for group in [colleagues, parallel] {
                 let refused = try await teacher.post(school.lesson, ["share": "1", "share-\(group.text)": foreign.text, "topic": "Ядро"])
-                expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Ядро\""))
+                expect(refused.status == .unprocessableContent && refused.body.contains(">Ядро</textarea>"))
             }
             try await expectEqual(others(), ["23 Корень § 5, 6"])
             try await expectEqual(school.database.rows("select work from lesson where work is not null", as: String.self), ["Контрольная"])

@@ -33,12 +33,12 @@ import Web
             let masha = "cell-\(school.masha.text)"
             let egor = "cell-\(school.egor.text)"
             let wrong = try await teacher.post("\(page)/2026-11-20", [masha: "7", egor: "н", "topic": "Дебют"])
-            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"7\"") && wrong.body.contains("value=\"Дебют\""))
+            expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"7\"") && wrong.body.contains(">Дебют</textarea>"))
             for _ in 1...2 {
                 try await expectEqual(teacher.post("\(page)/2026-11-20", [masha: "5", egor: "н", "topic": "Дебют"]).status, .seeOther)
             }
             let saved = try await teacher.get("\(page)?day=2026-11-20")
-            for text in ["value=\"5\"", "value=\"Дебют\""] { #expect(saved.body.contains(text), "\(text)") }
+            for text in ["value=\"5\"", ">Дебют</textarea>"] { #expect(saved.body.contains(text), "\(text)") }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let clubs = "/journal/children/\(school.masha.text)/clubs"
             try await expect(mother.get(school.diary).body.contains(clubs))
