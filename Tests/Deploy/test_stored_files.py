@@ -1,5 +1,6 @@
 """Handed-in files beside the dumps: when they go, and what the remote gets. Tests/Operations has the tests that need a database."""
 
+import subprocess
 import uuid
 from pathlib import Path
 
@@ -7,7 +8,8 @@ import pytest
 from test_watch import InFolder
 
 # isort: split
-from zvonok_tools import encryption, file_store, off_site
+from zvonok_tools import arguments, encryption, file_store, off_site
+from zvonok_tools.installation import Installation
 from zvonok_tools.system import Failed
 
 ENDING = ".0123456789ab.age"
@@ -47,6 +49,48 @@ def test_a_file_goes_with_the_last_dump_that_names_it(tmp_path: Path) -> None:
 def test_a_damaged_line_names_no_file() -> None:
     row = str(uuid.uuid4())
     assert list(file_store.entries([f"../{KEPT} {row}", f"{KEPT[:-5]} {row}", "", f"{KEPT} {row}\r\n", KEPT])) == [(row, KEPT)]
+
+
+@pytest.mark.parametrize("size", [0, 1, 65535, 65536, 65537, 131072])
+@pytest.mark.parametrize("keys", [0, 1, 2])
+def test_a_file_of_the_wrong_size_does_not_count_as_stored(tmp_path: Path, size: int, keys: int) -> None:
+    here, plain = InFolder(tmp_path), tmp_path / "plain"
+    plain.write_bytes(bytes(size))
+    made = [subprocess.run(["age-keygen"], capture_output=True, text=True, check=True).stdout for _ in range(keys)]
+    here.public_keys.write_text("".join(text.split("public key: ")[1].splitlines(keepends=True)[0] for text in made))
+    here.folder.public_keys = here.public_keys if keys else None
+    name = file_store.name_for(bytes(size), file_store.ending_for(here.folder.public_keys))
+    assert not file_store.is_stored(here.folder.path, name, size)
+    file = here.folder.path / name
+    file.parent.mkdir(parents=True)
+    here.folder.save(plain, file)
+    assert file_store.is_stored(here.folder.path, name, size)
+    whole = file.read_bytes()
+    for damaged in {b"", whole[:40], whole[:-1], whole + b"!"} - {whole}:
+        file.write_bytes(damaged)
+        assert not file_store.is_stored(here.folder.path, name, size)
+
+
+def test_the_remote_gets_a_file_that_was_sent_truncated_and_stored_again(tmp_path: Path) -> None:
+    here = InFolder(tmp_path)
+    back_up(here, 1, KEPT)
+    (here.folder.path / KEPT).write_bytes(encryption.HEADER)
+    here.send()
+    back_up(here, 0, KEPT)
+    here.send()
+    assert contents(here.storage / "notifier")[KEPT] == encryption.HEADER + KEPT.encode()
+
+
+def test_a_backup_without_services_names_the_missing_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    here = InFolder(tmp_path)
+    monkeypatch.setattr(here, "program", lambda service: tmp_path / "bin" / service)
+    monkeypatch.setattr(here, "services", lambda: Installation.services(here))
+    here.config("ledger").touch()
+    with pytest.raises(Failed) as refusal:
+        arguments.chosen(["all"], here)
+    lines = str(refusal.value).splitlines()
+    assert f"- ledger: the program {tmp_path}/bin/ledger" in lines
+    assert f"- access: the program {tmp_path}/bin/access and the configuration {tmp_path}/access.yaml" in lines
 
 
 def test_the_remote_gets_what_it_lacks_and_loses_only_files_that_no_dump_names(tmp_path: Path) -> None:

@@ -142,6 +142,20 @@ def test_the_drill_finds_a_damaged_file_and_the_next_backup_replaces_a_missing_o
     assert ".files is missing" in site.refused("drill", "journal", "--folder", tmp_path)
 
 
+@pytest.mark.parametrize("is_encrypted", [False, True])
+def test_the_next_backup_stores_a_truncated_file_again(site: Site, tmp_path: Path, is_encrypted: bool) -> None:
+    key = tmp_path / "key"
+    if is_encrypted:
+        (site.layout.config / "backup-public-keys").write_text(new_key(key))
+    cut, whole = hand_in(site, PHOTO), hand_in(site, LOOKS_ENCRYPTED)
+    folder, names = tmp_path / "journal", file_store.listed(back_up(site, tmp_path))
+    before = stored(tmp_path)
+    (folder / names[cut]).write_bytes((folder / names[cut]).read_bytes()[:-1])
+    back_up(site, tmp_path)
+    assert file_store.read(folder, names[cut], key) == PHOTO
+    assert stored(tmp_path)[folder / names[whole]] == before[folder / names[whole]]
+
+
 def test_a_new_key_alone_restores_all_files_from_the_remote(site: Site, tmp_path: Path) -> None:
     config, root, storage = site.layout.config, tmp_path / "backups", tmp_path / "storage"
     files = {hand_in(site, content): content for content in (PHOTO, LOOKS_ENCRYPTED)}

@@ -31,7 +31,11 @@ def chosen(names: list[str], installation: Installation) -> list[str]:
     """The named services in their usual order; `all` are those of this machine."""
     here = installation.services()
     if not here:
-        raise Failed(f"{installation.configs} configures no service that is installed")
+        lines = ["no service has both its program and its configuration on this machine. These files are missing:"]
+        for service in SERVICES:
+            files = {"program": installation.program(service), "configuration": installation.config(service)}
+            lines.append(f"- {service}: " + " and ".join(f"the {kind} {file}" for kind, file in files.items() if not file.exists()))
+        raise Failed("\n".join(lines))
     for name in set(names) - {"all", *here}:
         raise Failed(f"{name} needs {installation.program(name)} and {installation.config(name)} on this machine")
     return [service for service in here if service in names or "all" in names]

@@ -128,12 +128,13 @@ class BackupFolder:
         return encryption.nameless_file(None if self.public_keys else self.path)
 
     def dump_without_files(self, schema: Schema, plain: Path) -> dict[str, str]:
-        """Stores the handed-in files that the folder lacks, and returns the dump's list."""
+        """Stores the handed-in files that the folder lacks or has with a wrong size, and returns the dump's list."""
         ending = file_store.ending_for(self.public_keys)
 
         def store(content: bytes) -> str:
             name = file_store.name_for(content, ending)
-            if not (target := self.path / name).exists():
+            if not file_store.is_stored(self.path, name, len(content)):
+                target = self.path / name
                 target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 with self.scratch_file() as scratch:
                     scratch.write_bytes(content)
@@ -141,7 +142,9 @@ class BackupFolder:
             return name
 
         earlier = file_store.listed(self.newest()) if self.backups() else {}
-        known = {file_id: name for file_id, name in earlier.items() if file_store.ending_of(name) == ending and (self.path / name).exists()}
+        known = {
+            file_id: name for file_id, size in handed_in.sizes(schema).items()
+            if (name := earlier.get(file_id)) and file_store.ending_of(name) == ending and file_store.is_stored(self.path, name, size)}
         names = handed_in.dump_apart(schema, plain, known, store)
         flush(*self.path.glob(file_store.FOLDER), *self.path.glob(f"{file_store.FOLDER}/*"))
         return names

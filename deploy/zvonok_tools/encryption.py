@@ -1,6 +1,7 @@
 """Dumps that are encrypted with `age`. The machine holds only public keys."""
 
 import contextlib
+import math
 import os
 import tempfile
 from collections.abc import Iterator
@@ -9,6 +10,8 @@ from pathlib import Path
 from .system import Failed, run, write_file
 
 HEADER = b"age-encryption.org/"
+#: After its header, a file of `age` has a nonce, and then the content in chunks, each with a tag. These are their sizes.
+NONCE_BYTES, CHUNK_BYTES, TAG_BYTES = 16, 65536, 16
 
 
 @contextlib.contextmanager
@@ -23,6 +26,16 @@ def is_encrypted(path: Path) -> bool:
         return False
     with open(path, "rb") as file:
         return file.read(len(HEADER)) == HEADER
+
+
+def has_size_for(path: Path, plain_size: int) -> bool:
+    """Returns whether an encrypted file is as long as content of that size makes it. This needs no key."""
+    chunks = max(1, math.ceil(plain_size / CHUNK_BYTES))
+    with open(path, "rb") as file:
+        # The header ends with the line of its checksum.
+        if file.read(len(HEADER)) != HEADER or not any(line.startswith(b"--- ") for line in file):
+            return False
+        return path.stat().st_size - file.tell() == NONCE_BYTES + plain_size + chunks * TAG_BYTES
 
 
 def encrypt(plain: Path, target: Path, public_keys: Path) -> None:

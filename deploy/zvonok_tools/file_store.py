@@ -66,6 +66,12 @@ def named_by(dumps: Iterable[Path]) -> set[str]:
     return {name for dump in dumps for name in listed(dump).values()}
 
 
+def is_stored(folder: Path, name: str, size: int) -> bool:
+    """Returns whether the folder has this file with the length that content of `size` bytes gives it."""
+    path = folder / name
+    return path.exists() and (encryption.has_size_for(path, size) if ending_of(name) else path.stat().st_size == size)
+
+
 def read(folder: Path, name: str, private_key: Path | None) -> bytes:
     """Returns a stored file's content. Fails unless that has the hash of its name."""
     path, ending = folder / name, ending_of(name)

@@ -14,6 +14,11 @@ CONTENTS = "submission_content"
 FILES = "submission_file"
 
 
+def sizes(schema: Schema) -> dict[str, int]:
+    """Returns the size of every file by identifier, without reading the contents."""
+    return dict(schema.query(f"select file_id::text, octet_length(content) from {schema.name}.{CONTENTS}"))
+
+
 def collect(cursor: Any, service: str, known: dict[str, str], store: Callable[[bytes], str]) -> dict[str, str]:
     """Returns the stored name of every file that the cursor sees, by identifier. Only those that are not `known` are read and stored."""
     names = {}
