@@ -17,7 +17,12 @@ final class LiveStreamLimit: Sendable {
     private let maximum: Int
     private let open: Mutex<Int> = Mutex(0)
 
-    init(maximum: Int) { self.maximum = maximum }
+    /// Reports both metrics as 0, so that they exist before the first stream.
+    init(maximum: Int) {
+        self.maximum = maximum
+        Self.report(0)
+        Self.countPolls(0)
+    }
 
     /// Returns a place for a stream; nil if its page must poll.
     func admit(canPoll: Bool) -> Place? {
@@ -28,7 +33,7 @@ final class LiveStreamLimit: Sendable {
             return true
         }
         guard isAdmitted else {
-            Counter(label: "zvonok_live_polls_total").increment()
+            Self.countPolls(1)
             return nil
         }
         return Place(in: self)
@@ -40,6 +45,8 @@ final class LiveStreamLimit: Sendable {
             Self.report(count)
         }
     }
+
+    private static func countPolls(_ count: Int) { Counter(label: "zvonok_live_polls_total").increment(by: count) }
 
     private static func report(_ count: Int) { Gauge(label: "zvonok_live_streams").record(count) }
 }

@@ -113,13 +113,29 @@ function moment(time) {
   const timeZone = document.body.dataset.zone || undefined;
   return time.toLocaleString(document.documentElement.lang, { ...day, hour: "numeric", minute: "2-digit", timeZone });
 }
+// When each part that follows the server was last heard of. One with an open stream is current, unless the device has slept.
+const heard = new Map(), loadedAt = Date.now();
+const currentAt = ({ at, isOpen }) => (isOpen && Date.now() - at < 6 * 60 * 1000 ? Date.now() : at);
+const asOf = () => copied || new Date(heard.size ? Math.min(...[...heard.values()].map(currentAt)) : loadedAt);
+function hear(what, isOpen, at = Date.now()) {
+  heard.set(what, { at, isOpen });
+  const time = asOf(), written = (parts) => time.toLocaleString(document.documentElement.lang, { ...parts, timeZone: document.body.dataset.zone || undefined });
+  if (copied || time <= loadedAt) return;
+  const clock = written({ hour: "numeric", minute: "2-digit", hourCycle: "h23" }).replace(/^0(?=\d)/, "");
+  for (const line of document.querySelectorAll("[data-as-of]")) line.textContent = `${line.dataset.asOf} ${written({ day: "numeric", month: "long" })}, ${clock}.`;
+}
+function stopHearing(what) {
+  hear(what, false, heard.has(what) ? currentAt(heard.get(what)) : loadedAt);
+}
 function lost(what, isLost) {
+  if (what === "network") heard.forEach((_, part) => isLost && stopHearing(part));
+  else if (!isLost) hear(what, false);
   const before = losses.size;
   losses[isLost ? "add" : "delete"](what);
   if (!offline || Boolean(before) === Boolean(losses.size)) return;
   offline.hidden = !losses.size;
   if (!losses.size) return say(offline.dataset.back);
-  offline.querySelector("time").textContent = moment(copied || new Date());
+  offline.querySelector("time").textContent = moment(asOf());
   say(offline.textContent.trim());
 }
 addEventListener("offline", () => lost("network", true));
@@ -201,6 +217,19 @@ function redraw(place, data) {
   for (const one of place.querySelectorAll("[data-fragment]")) fill(one);
   say(place.querySelector("[data-say]")?.textContent.trim());
 }
+// <div data-live data-refreshes="id">: the element with that id sums up the same facts, so it is read from the page again when they change.
+const summed = new WeakMap(), lettersOf = (place) => place?.textContent.replace(/\s/g, "");
+async function refreshSums(place) {
+  const id = place.dataset.refreshes, text = lettersOf(place);
+  if (!id || summed.get(place) === text) return;
+  summed.set(place, text);
+  const html = await readFragment(location.pathname + location.search).catch(() => null);
+  if (summed.get(place) !== text) return;
+  const page = new DOMParser().parseFromString(html ?? "", "text/html");
+  // A page of another moment, such as a copy kept on this device, is of no use. The next event tries again.
+  if (lettersOf(page.querySelector(`[data-refreshes="${id}"]`)) === text) patch(document.getElementById(id), page.getElementById(id));
+  else summed.delete(place);
+}
 // A hidden tab keeps no stream, and catches up when it is shown. A server with too many streams sends what is due and then the event
 // «poll», which says how long to wait before asking again.
 function follow(place) {
@@ -208,6 +237,7 @@ function follow(place) {
   function close() {
     source?.close();
     source = undefined;
+    stopHearing(place);
     clearTimeout(again);
   }
   function openIn(pause) {
@@ -218,7 +248,7 @@ function follow(place) {
     const address = place.dataset.live;
     const after = cursor ? `${address.includes("?") ? "&" : "?"}after=${encodeURIComponent(cursor)}` : "";
     const own = source = new EventSource(address + after);
-    own.addEventListener("open", () => { mayRenew = true; clearTimeout(silence); silence = undefined; lost(place, false); });
+    own.addEventListener("open", () => { mayRenew = true; clearTimeout(silence); silence = undefined; lost(place, false); hear(place, true); });
     own.addEventListener("poll", (event) => {
       // The cursor 0 asks for everything. Like a stream that outlives its token, that refreshes what depends on the time of day.
       pollingSince ??= Date.now();
@@ -227,8 +257,13 @@ function follow(place) {
       openIn(Number(event.data));
     });
     own.addEventListener("error", async () => {
-      // A stream ends with its token and is opened again at once; only a longer silence is worth a word.
-      silence ??= setTimeout(() => lost(place, true), 8000);
+      stopHearing(place);
+      // A stream ends with its token and is opened again at once; only a longer silence is worth a word, and asking for everything.
+      silence ??= setTimeout(() => {
+        lost(place, true);
+        if (cursor !== "0" && source?.readyState === EventSource.CONNECTING) openIn(0);
+        cursor = "0";
+      }, 8000);
       // One that was refused needs a new token first, and the browser gives up on it: it is tried again calmly.
       if (own.readyState !== EventSource.CLOSED) return;
       const isRenewed = mayRenew && await renew();
@@ -236,8 +271,13 @@ function follow(place) {
       mayRenew = !isRenewed;
       openIn(isRenewed ? 0 : 10000 + Math.random() * 10000);
     });
-    own.addEventListener(place.dataset.event || "change", ({ data }) => {
-      if (data) return redraw(place, data);
+    for (const name of [place.dataset.event || "change", "unread"]) own.addEventListener(name, ({ data }) => {
+      if (data && name === "unread") return recount?.(JSON.parse(data));
+      if (data) {
+        redraw(place, data);
+        hear(place, true);
+        return refreshSums(place);
+      }
       // An open stream would come again, and break off the reload of a slow page.
       close();
       location.reload();
@@ -254,12 +294,14 @@ function follow(place) {
     mayRenew = true;
     cursor = "0";
   }
+  stopHearing(place);
   document.addEventListener("visibilitychange", followIfShown);
   followIfShown();
 }
 for (const place of document.querySelectorAll("[data-live]")) {
   // A sentence instead of everything that was drawn anew.
   if (place.querySelector("[data-say]")) place.removeAttribute("aria-live");
+  if (place.dataset.refreshes) summed.set(place, lettersOf(place));
   follow(place);
 }
 
@@ -318,6 +360,8 @@ for (const place of document.querySelectorAll("[data-fragment]")) fill(place);
 // <span data-unread="messages">: how much of a section is not read, as Notifier counts it; with no name all of it. Its own pages ask
 // each time, because they change it, unless they bring the counts in [data-counted] and come fresh from the server.
 const counters = [...document.querySelectorAll("[data-unread]")];
+// Takes one section's count from a stream.
+let recount;
 if (counters.length) {
   const kept = (value) => { try { return value ? sessionStorage.setItem("unread", JSON.stringify(value)) : JSON.parse(sessionStorage.getItem("unread")); } catch { return null; } };
   const show = (counts) => {
@@ -328,11 +372,17 @@ if (counters.length) {
       place.replaceChildren(String(own.reduce((sum, one) => sum + one.count, 0)), words);
     }
   };
+  recount = (one) => {
+    const counts = [...(kept()?.counts ?? drawnCounts).filter(({ section }) => section !== one.section), one];
+    show(counts);
+    kept({ at: Date.now(), counts });
+  };
+  const drawnCounts = counters.filter((place) => place.dataset.words)
+    .map(({ dataset, textContent }) => ({ section: dataset.unread, count: parseInt(textContent), words: dataset.words }));
   const known = kept();
   const isFresh = !copied && performance.getEntriesByType("navigation")[0]?.type !== "back_forward";
   if (isFresh && document.querySelector("[data-counted]")) {
-    const drawn = counters.filter((place) => place.dataset.words);
-    kept({ at: Date.now(), counts: drawn.map(({ dataset, textContent }) => ({ section: dataset.unread, count: parseInt(textContent), words: dataset.words })) });
+    kept({ at: Date.now(), counts: drawnCounts });
   } else if (known && Date.now() - known.at < 60000 && !location.pathname.startsWith("/notifier/") && location.pathname !== "/") show(known.counts);
   else {
     fetch("/notifier/unread", { headers: { accept: "application/json" }, redirect: "manual" })

@@ -23,7 +23,7 @@ struct LiveThreads: Sendable {
     }
 
     /// A pupil's own identifier would also wake his parents' home page.
-    private static func mailbox(of person: UUID) -> UUID { .derived(from: person, "mailbox") }
+    static func mailbox(of person: UUID) -> UUID { .derived(from: person, "mailbox") }
 
     /// The part of an open page that follows the reader's mailbox.
     struct Part: Sendable {

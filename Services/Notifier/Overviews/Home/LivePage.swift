@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Keeps the children's articles on an open home page up to date. What the reader may see is decided anew for every event.
+/// Keeps an open home page's articles and its count of messages up to date. What the reader may see is decided anew for every event.
 struct LivePage: Sendable {
     /// What an open page says of itself.
     struct Shown: Inputs {
@@ -29,10 +29,10 @@ struct LivePage: Sendable {
 
     /// Returns the stream of one child, which begins with his article unless a poll has brought it.
     func events(of child: UUID, for visit: Visit) -> AsyncStream<ServerEvent> {
-        events(of: [child], since: visit.liveCursor, template: "home/live", for: visit)
+        events(of: [child], countsMessages: false, since: visit.liveCursor, template: "home/live", for: visit)
     }
 
-    /// Returns the stream of a family, with an event for each child who has changed since the page was read.
+    /// Returns the stream of a family, with an event for each child who has changed since the page was read, and one for the mailbox.
     func events(ofFamily visit: Visit) async throws -> AsyncStream<ServerEvent> {
         guard let children: Set<UUID> = try await namedChildren(of: visit) else {
             return AsyncStream { continuation in
@@ -40,18 +40,18 @@ struct LivePage: Sendable {
                 continuation.finish()
             }
         }
-        return events(of: children, since: Self.version(of: visit), template: "home/live-family", for: visit)
+        return events(of: children, countsMessages: true, since: Self.version(of: visit), template: "home/live-family", for: visit)
     }
 
     /// Returns the events with which the stream of one child would begin.
     func poll(of child: UUID, for visit: Visit) async throws -> LivePoll {
-        try await poll(of: [child], since: visit.liveCursor, template: "home/live", for: visit)
+        try await poll(of: [child], countsMessages: false, since: visit.liveCursor, template: "home/live", for: visit)
     }
 
     /// Returns the events with which the stream of a family would begin.
     func poll(ofFamily visit: Visit) async throws -> LivePoll {
         guard let children: Set<UUID> = try await namedChildren(of: visit) else { return LivePoll([Self.reload], cursor: "0") }
-        return try await poll(of: children, since: Self.version(of: visit), template: "home/live-family", for: visit)
+        return try await poll(of: children, countsMessages: true, since: Self.version(of: visit), template: "home/live-family", for: visit)
     }
 
     private static func version(of visit: Visit) -> String? { visit.liveCursor ?? visit.query(Shown().version) }
@@ -64,11 +64,16 @@ struct LivePage: Sendable {
         return children.isSubset(of: own.map(\.id)) ? children : nil
     }
 
-    private func poll(of children: Set<UUID>, since version: String?, template: String, for visit: Visit) async throws -> LivePoll {
+    private func poll(
+        of children: Set<UUID>, countsMessages: Bool, since version: String?, template: String, for visit: Visit
+    ) async throws -> LivePoll {
         let cursor: String = feed.version(after: version)
         var due: [ServerEvent] = []
         for child in children where feed.mayHaveChanged(LiveFeed.keys(of: child, for: visit.viewer.personID), since: version) {
             if let event = try await event(about: child, template: template, for: visit) { due.append(event) }
+        }
+        if countsMessages, feed.mayHaveChanged([LiveThreads.mailbox(of: visit.viewer.personID)], since: version) {
+            due.append(try await unreadMessages(for: visit))
         }
         return LivePoll(due, cursor: cursor)
     }
@@ -80,9 +85,11 @@ struct LivePage: Sendable {
         return try reader.isPupil ? Directory.children([reader.personID], in: tx) : children
     }
 
-    private func events(of children: Set<UUID>, since version: String?, template: String, for visit: Visit) -> AsyncStream<ServerEvent> {
+    private func events(
+        of children: Set<UUID>, countsMessages: Bool, since version: String?, template: String, for visit: Visit
+    ) -> AsyncStream<ServerEvent> {
         let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self)
-        let tasks: [Task<Void, Never>] = children.map { child in
+        var tasks: [Task<Void, Never>] = children.map { child in
             let changes: AsyncStream<Void> = feed.changes(ofAny: LiveFeed.keys(of: child, for: visit.viewer.personID), since: version)
             return Task {
                 for await _ in changes {
@@ -93,11 +100,28 @@ struct LivePage: Sendable {
                 continuation.finish()
             }
         }
-        continuation.onTermination = { _ in
+        if countsMessages, !tasks.isEmpty {
+            let changes: AsyncStream<Void> = feed.changes(ofAny: [LiveThreads.mailbox(of: visit.viewer.personID)], since: version)
+            tasks.append(
+                Task {
+                    for await _ in changes {
+                        guard let event = try? await unreadMessages(for: visit) else { break }
+                        continuation.yield(event)
+                    }
+                    continuation.finish()
+                })
+        }
+        continuation.onTermination = { [tasks] _ in
             for task in tasks { task.cancel() }
         }
         if tasks.isEmpty { continuation.finish() }
         return stream
+    }
+
+    /// Returns the event that sets the count beside «Сообщения».
+    private func unreadMessages(for visit: Visit) async throws -> ServerEvent {
+        let count: UnreadCount = try await database.read(keepingPlans: true) { try UnreadCounts.messages(for: visit, in: $0) }
+        return ServerEvent("unread", String(decoding: try JSONEncoder().encode(count), as: UTF8.self))
     }
 
     /// Returns the inside of the article as it is now, with the child's homework and figures, or `reload` if the reader has lost him.

@@ -22,9 +22,17 @@ struct UnreadCounts: Encodable, Sendable {
             announcements = try Announcement.countOpen(for: audiences, by: reader, of: family, on: visit.today, in: tx)
         }
         announcements += try StaffErrand.open(for: visit.viewer, on: visit.today, in: tx).count
-        let messages: Int = try UnreadPost(of: reader, in: tx).messages + Appeal.waiting(for: reader, in: tx)
-        counts = [("announcements", announcements), ("messages", messages)].map {
-            UnreadCount(section: $0, count: $1, words: visit.trn($1, "%d not read", "%d not read"))
-        }
+        counts = try [Self.count(announcements, of: "announcements", for: visit), Self.messages(for: visit, in: tx)]
+    }
+
+    /// Returns the count beside «Сообщения».
+    static func messages(for visit: Visit, in tx: borrowing Transaction) throws -> UnreadCount {
+        let reader: UUID = visit.viewer.personID
+        let unread: Int = try UnreadPost(of: reader, in: tx).messages + Appeal.waiting(for: reader, in: tx)
+        return count(unread, of: "messages", for: visit)
+    }
+
+    private static func count(_ count: Int, of section: String, for visit: Visit) -> UnreadCount {
+        UnreadCount(section: section, count: count, words: visit.trn(count, "%d not read", "%d not read"))
     }
 }

@@ -68,6 +68,18 @@ struct FamilyStreamTests {
         #expect(narrowed != nil && reload != nil)
     }
 
+    @Test("a change of the reader's mailbox brings the count of messages") func unread() async throws {
+        try await school.open()
+        let feed: CommittedChanges = CommittedChanges(channel: "test")
+        let stream: Stream = try await open("children=\(school.masha.text)&version=\(feed.version())", by: school.mother, on: feed)
+        feed.note([LiveThreads.mailbox(of: school.mother)])
+        await feed.tell(school.database)
+        var events: Stream.Iterator = stream.makeAsyncIterator()
+        let event: ServerEvent? = await events.next()
+        expectEqual(event?.name, "unread")
+        expectEqual(event?.data.contains(#""section":"messages""#), true)
+    }
+
     @Test("JR-15: a remark wakes the mother's page and not the pupil's") func remarkWakesAdults() {
         let remark: RemarkChanged = RemarkChanged(
             remarkID: .v7(), version: 1, personID: school.masha, day: SchoolZone.moscow.day(of: now), text: "тайное", by: "А. М. Ветрова",

@@ -50,6 +50,18 @@ struct PollingTests {
         }
     }
 
+    @Test("a family's poll brings the count of messages only after the reader's own mailbox has changed") func unread() async throws {
+        try await withFullReplica { client in
+            let address: String = "/notifier/live?children=\(school.masha.text)&version=\(LiveFeed.changes.version())"
+            await LiveThreads.wake([school.masha], school.database)
+            try await expectEqual(poll(address, by: school.mother, client).events, "")
+            await LiveThreads.wake([school.mother], school.database)
+            let events: String = try await poll(address, by: school.mother, client).events
+            expect(events.hasPrefix("event: unread\n"))
+            expectEqual([#""section":"messages""#, #""count":0"#, "event: kid"].map { events.contains($0) }, [true, true, false])
+        }
+    }
+
     @Test("a poll about somebody else's child only reloads the page") func stranger() async throws {
         try await withFullReplica { client in
             let address: String = "/notifier/live?children=\(school.egor.text)&version=\(LiveFeed.changes.version())"
@@ -95,7 +107,7 @@ struct PollingTests {
             let places: [LiveStreamLimit.Place?] = [limit.admit(canPoll: true), limit.admit(canPoll: true), limit.admit(canPoll: false)]
             for place in places + places { place?.release() }
         }
-        expectEqual(noted.values("zvonok_live_streams"), [1, 2, 1, 0])
-        expectEqual(noted.sum("zvonok_live_polls_total"), 1)
+        expectEqual(noted.values("zvonok_live_streams"), [0, 1, 2, 1, 0])
+        expectEqual(noted.values("zvonok_live_polls_total"), [0, 1])
     }
 }
