@@ -16,7 +16,7 @@ extension JournalService {
         lesson mark remark comment lesson_change absent_teacher timetable_file control_work result result_change mark_change closed_period
         period_opening lesson_release owed_mark debt_attempt homework_task earlier_mark quiz assigned_quiz quiz_answer quiz_extra_attempt
         quiz_mark course_offer control_work_request lesson_press lesson_plan report_copy gradebook_reminder archive_terms archive_year
-        archive_removal school_export load_handover home_period course_pass curriculum_entry submission_review
+        archive_removal school_export load_handover home_period course_pass curriculum_entry submission_review cleared_owed_mark
         """: .isSchools,
     ])
 }

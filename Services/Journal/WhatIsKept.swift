@@ -32,6 +32,7 @@ enum WhatIsKept {
         KeptTable(
             "mark", about: ["person_id"], signed: ["given_by"], hides: copiedFromLesson + ["entered_at"],
             where: { MarkSlips.isShownMark(of: $0) }, .blanked("comment = null")),
+        KeptTable("cleared_owed_mark", about: ["person_id"], signed: ["noted_by"], .deleted),
         KeptTable("owed_mark", about: ["person_id"], signed: ["noted_by"], hides: copiedFromLesson + ["lesson_school_id"], .kept(classJournal)),
         KeptTable("earlier_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
         KeptTable("homework_task", about: [], signed: ["set_by"], .kept(classJournal)),

@@ -171,7 +171,7 @@ import Testing
             try await expect(teacher.get("/journal/gradebook").body.contains("Биология: Клетка"))
             let offer: String = try await teacher.get(book + "/control-works" + School.biology).body
             expect(offer.contains("id=\"lost\"") && offer.contains("value=\"Клетка\""))
-            expect(offer.contains("value=\"2026-12-04/4\" selected"))
+            expect(offer.contains("value=\"2026-12-11/4\" selected"))
 
             try await bring(["wed,2,Биология,S1", "fri,3,Биология,S1", "fri,4,История,S2"])
             try await expectEqual(tests() + topics(), ["12-02/2 Клетка", "12-04/4 Рим", "11-25/2 Корни", "11-27/4 Греция"])
@@ -196,7 +196,7 @@ import Testing
             try await send(head, line(), edit)
             try await expectEqual(tests() + topics(), ["12-02/4 Клетка", "11-25/4 Корни", "12-02/4 Проверка"])
             try await send(head, line() + "/end", ["last": "2026-11-24"])
-            try await expectEqual(tests() + opened("Биология"), ["Корни"])
+            try await expectEqual(tests() + opened("Биология"), ["Корни", "Проверка"])
         }
     }
 

@@ -23,10 +23,14 @@ struct ChangeLessons {
             let old = try LessonChange.find(lesson: change.lesson, in: transaction)
             let before = old?.heldID ?? change.lesson
             let place = old?.held ?? change.home
-            if change.isCancelled || change.heldID != before || change.held != place {
+            let isElsewhere: Bool = change.heldID != before || change.held != place
+            if change.isCancelled || isElsewhere {
                 try leave(before, change, at: now, in: transaction, outbox: outbox)
             }
             try settle(change, in: transaction, outbox: outbox)
+            if !change.isCancelled, isElsewhere || old?.isCancelled == true {
+                try arrive(change.heldID, at: now, in: transaction, outbox: outbox)
+            }
             try change.save(school: school, by: person, at: now, in: transaction)
         }
         try following.run(for: changes.map(\.group), at: now, in: transaction, outbox: outbox)
@@ -41,23 +45,29 @@ struct ChangeLessons {
     private func leave(
         _ lesson: UUID, _ change: LessonChange, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
-        let written = try transaction.record(
+        guard let facts = try facts(of: lesson, in: transaction) else { return }
+        let hasMarks = try transaction.first("select exists (select from mark where lesson_id = \(lesson) and not ended)", as: Bool.self)
+        if hasMarks == true { throw Refused.hasMarks(lesson: change.lesson) }
+        let entries: ClearedEntries = ClearedEntries(lesson: facts.key)
+        if change.isCancelled { try entries.clearOwedMarks(in: transaction) }
+        try outbox.publish(try entries.clearAbsences(at: now, in: transaction).map { facts.changed($0) }, in: transaction)
+    }
+
+    /// Gives a lesson that returns to an hour what was cleared when it left.
+    private func arrive(_ lesson: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        guard let facts = try facts(of: lesson, in: transaction) else { return }
+        let restored: [NotedAttendance] = try ClearedEntries(lesson: facts.key).restore(at: now, in: transaction)
+        try outbox.publish(restored.map { facts.changed($0) }, in: transaction)
+    }
+
+    private func facts(of lesson: UUID, in transaction: borrowing Transaction) throws -> LessonFacts? {
+        try transaction.record(
             "select class_id, group_id, day, number, subject, topic from lesson where id = \(lesson)"
         ) { row in
             let key = try LessonKey(
                 classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"], ownID: lesson)
             return try LessonFacts(key: key, id: lesson, subject: row["subject"], topic: row["topic"])
         }
-        guard let facts = written else { return }
-        let hasMarks = try transaction.first("select exists (select from mark where lesson_id = \(lesson) and not ended)", as: Bool.self)
-        if hasMarks == true { throw Refused.hasMarks(lesson: change.lesson) }
-        if change.isCancelled { try transaction.execute("delete from owed_mark where lesson_id = \(lesson)") }
-        let there = try NotedAttendance.rows(
-            """
-            update attendance set state = 'present', late_minutes = null, noted_at = \(now), version = version + 1
-            where lesson_id = \(lesson) and state <> 'present'
-            """, in: transaction)
-        try outbox.publish(there.map { facts.changed($0) }, in: transaction)
     }
 
     /// Moves the recorded lesson and its extra homework to the new day and number.

@@ -29,6 +29,10 @@ struct LessonChangePage: Page {
     let isSwap: Bool
     /// What a cancellation would move, or for a cancelled lesson its return.
     let displaced: DisplacementView?
+    /// The sentence that says what the lesson's marks forbid.
+    let marked: String?
+    /// The sentence that says how many absences a move would clear.
+    let absences: String?
     let cancelling: Confirmation?
     let restoring: Confirmation?
 }
@@ -39,10 +43,14 @@ extension LessonChangePage {
         let lesson = try visit.uuid("lesson")
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (planner, present, displaced) = try await database.read { tx in
+        let (planner, present, cells, displaced) = try await database.read { tx in
             let planner = try Planner.namingPupils(school, in: tx)
             let present: SchoolDay = try planner.day(day, in: tx)
-            return (planner, present, try Self.displaced(by: present.meeting(lesson), on: day, at: school, visit, in: tx))
+            guard let meeting = present.meeting(lesson) else { throw Problem.notFound }
+            let cells: EnteredCells = try EnteredCells(of: meeting, on: present, in: tx)
+            let displaced: DisplacementView? =
+                cells.hasMarks(meeting) ? nil : try Self.displaced(by: meeting, on: day, at: school, visit, in: tx)
+            return (planner, present, cells, displaced)
         }
         self.displaced = displaced
         guard let meeting = present.meeting(lesson) else { throw Problem.notFound }
@@ -57,7 +65,9 @@ extension LessonChangePage {
         fields = LessonFieldsOfDay(planner, present, meeting, form).all
         subjects = planner.subjects(inYearWith: day)
         let isCancelled = slot.change?.isCancelled ?? false
-        let hours = isCancelled || meeting.isOfClub ? (free: [], swaps: []) : present.otherHours(for: meeting)
+        let hasMarks: Bool = cells.hasMarks(meeting)
+        var hours = isCancelled || hasMarks || meeting.isOfClub ? (free: [], swaps: []) : present.otherHours(for: meeting)
+        hours.swaps.removeAll { $0.1.contains(where: cells.hasMarks) }
         func link(_ number: Int, _ title: String, swap: String? = nil) -> LinkRow.Link {
             let address = Routes.address(
                 "/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson, query: ["number": number, "swap": swap],
@@ -80,30 +90,64 @@ extension LessonChangePage {
         let isAsked = (form.reader ?? visit.queryReader).has(inputs.swap)
         let isElsewhere = form.reader.map { $0[inputs.edit.day] != day || $0[inputs.edit.number] != slot.number } ?? false
         (mayPass, isSwap) = (isClash, isAsked)
-        maySwap = !meeting.isOfClub && (isAsked || isClash && isElsewhere)
-        cancelling =
-            isCancelled
-            ? nil
-            : Confirmation(
-                id: "cancel", button: visit.tr("Cancel the lesson"), heading: title,
-                sentence: visit.tr("It is not held. Homework that was due in it is due in the next one."),
-                action: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}/cancellation", school, day, lesson),
-                decision: visit.tr("Cancel the lesson"))
-        restoring =
-            slot.change == nil
-            ? nil
-            : Confirmation(
-                id: "restore", button: visit.tr("As in the timetable"), heading: title,
-                sentence: slot.change?.home == nil
-                    ? visit.tr("The additional lesson is taken away.") : visit.tr("Everything that was changed about it is taken back."),
-                action: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}/return", school, day, lesson),
-                decision: visit.tr("Take the change back"))
+        maySwap = !meeting.isOfClub && !hasMarks && (isAsked || isClash && isElsewhere)
+        marked = hasMarks ? visit.tr("This lesson has marks, so it cannot be cancelled, moved, swapped or given another subject.") : nil
+        absences =
+            hasMarks || cells.absences == 0
+            ? nil : visit.tr("Moving the lesson or changing its subject clears its absences and late arrivals (%@).", cells.absences)
+        let target: Target = Target(title: title, school: school, day: day, lesson: lesson)
+        cancelling = isCancelled || hasMarks ? nil : Self.cancelling(target, cells, visit)
+        restoring = slot.change.flatMap { Self.restoring($0, target, cells, hasMarks: hasMarks, visit) }
+    }
+
+    /// The lesson that a confirmation is about.
+    private struct Target {
+        let title: String
+        let school: UUID
+        let day: Day
+        let lesson: UUID
+    }
+
+    /// Returns the sentences that name what a change clears.
+    private static func cleared(_ cells: EnteredCells, isCancelled: Bool, _ visit: Visit) -> [String] {
+        var sentences: [String] = []
+        if cells.absences > 0 { sentences.append(visit.tr("Its absences and late arrivals (%@) are cleared.", cells.absences)) }
+        if isCancelled, cells.owedMarks > 0 { sentences.append(visit.tr("The marks that pupils owe (%@) are cleared.", cells.owedMarks)) }
+        return sentences
+    }
+
+    private static func cancelling(_ target: Target, _ cells: EnteredCells, _ visit: Visit) -> Confirmation {
+        var sentences: [String] = cleared(cells, isCancelled: true, visit)
+        if !sentences.isEmpty { sentences.append(visit.tr("They return if the lesson returns to this hour.")) }
+        sentences.insert(visit.tr("It is not held. Homework that was due in it is due in the next one."), at: 0)
+        return Confirmation(
+            id: "cancel", button: visit.tr("Cancel the lesson"), heading: target.title, sentence: sentences.joined(separator: " "),
+            action: Routes.address(
+                "/journal/schools/{school}/substitutions/{day}/{lesson}/cancellation", target.school, target.day, target.lesson),
+            decision: visit.tr("Cancel the lesson"))
+    }
+
+    /// Returns nil if the withdrawal would take a lesson with marks from its hour.
+    private static func restoring(
+        _ change: LessonChange, _ target: Target, _ cells: EnteredCells, hasMarks: Bool, _ visit: Visit
+    ) -> Confirmation? {
+        let isAdded: Bool = change.home == nil
+        let isLeaving: Bool = change.held != change.home || change.heldID != change.lesson
+        guard !(isLeaving && hasMarks) else { return nil }
+        let first: String =
+            isAdded ? visit.tr("The additional lesson is taken away.") : visit.tr("Everything that was changed about it is taken back.")
+        let sentences: [String] = [first] + (isLeaving ? cleared(cells, isCancelled: isAdded, visit) : [])
+        return Confirmation(
+            id: "restore", button: visit.tr("As in the timetable"), heading: target.title, sentence: sentences.joined(separator: " "),
+            action: Routes.address(
+                "/journal/schools/{school}/substitutions/{day}/{lesson}/return", target.school, target.day, target.lesson),
+            decision: visit.tr("Take the change back"))
     }
 
     private static func displaced(
-        by meeting: SchoolTimetable.Meeting?, on day: Day, at school: UUID, _ visit: Visit, in tx: borrowing Transaction
+        by meeting: SchoolTimetable.Meeting, on day: Day, at school: UUID, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> DisplacementView? {
-        guard let meeting, !meeting.isOfClub else { return nil }
+        guard !meeting.isOfClub else { return nil }
         let isCancelled: Bool = meeting.slot.change?.isCancelled == true
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
         let before: SchoolTimetable = snapshot.timetable()

@@ -49,6 +49,18 @@ extension Displacement {
                 : visit.tr("The test «%@» returns to the schedule: %@.", title, hour(target))
             found.append((test.record.book, text))
         }
+        for warning in warnings {
+            guard let title = warning.record.title else { continue }
+            let text: String =
+                warning.passed.map { visit.tr("Note that «%@» will come after the test «%@», not before it.", title, $0.title) }
+                ?? visit.tr("The topic «%@» leaves the diary together with its test.", title)
+            found.append((warning.record.book, text))
+        }
+        for due in nextDues {
+            let from: String = visit.format.date(due.former)
+            found.append(
+                (due.record.book, visit.tr("The due day of «%@» moves: %@ → %@.", due.record.text, from, visit.format.date(due.day))))
+        }
         for due in dues {
             let from: String = visit.format.date(due.record.due)
             found.append(

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -35,9 +36,26 @@ struct Displacement: Sendable {
         let lesson: UUID
     }
 
+    /// A preparation that a preview must point out, whether it moves or not.
+    struct Warning: Sendable {
+        let record: PlannedRecords.Lesson
+        /// The test that it came before and comes after; nil if it leaves the diary together with its own test.
+        let passed: PlannedRecords.Test?
+    }
+
+    /// Homework without a named day whose next lesson is on another day after the change.
+    struct NextDue: Sendable {
+        let record: PlannedRecords.UndatedHomework
+        let former: Day
+        let day: Day
+    }
+
     private(set) var preparations: [Preparation] = []
     private(set) var dues: [Due] = []
     private(set) var tests: [Test] = []
+    private(set) var warnings: [Warning] = []
+    /// Empty unless it is a preview.
+    private(set) var nextDues: [NextDue] = []
 
     /// For how many days back a lesson can still be called off.
     static let reach: Int = 14
@@ -57,11 +75,15 @@ struct Displacement: Sendable {
         let year: Int = today.month >= 7 ? today.year : today.year - 1
         guard let july = Day(year: year, month: 7, day: 1), let june = Day(year: year + 1, month: 6, day: 30) else { return }
         let days: ClosedRange<Day> = max(july, today - Self.reach)...june
-        let records: PlannedRecords = try PlannedRecords(of: classes ?? after.grades.keys.sorted(), within: days, in: tx)
+        let journals: [UUID] = classes ?? after.grades.keys.sorted()
+        let records: PlannedRecords = try PlannedRecords(of: journals, within: days, in: tx)
+        let undated: [PlannedRecords.UndatedHomework] =
+            isPreview ? try PlannedRecords.undatedHomework(of: journals, within: days, in: tx) : []
         var comparison: TimetableComparison = TimetableComparison(
             before, after, within: days, held: Set(records.lessons.filter(\.isHeld).map(\.id)), now: now, zone: zone)
         var changed: [Book: BookLessons] = [:]
-        for book in Set(records.lessons.filter { !$0.isHeld }.map(\.book) + records.homework.map(\.book) + records.tests.map(\.book)) {
+        let planned: [Book] = records.lessons.filter { !$0.isHeld }.map(\.book) + records.tests.map(\.book)
+        for book in Set(planned).union(records.homework.map(\.book)).union(undated.map(\.book)) {
             changed[book] = comparison.lessons(of: book)
         }
         let placed: [Test] = Self.placing(records.tests, changed, today: today)
@@ -78,13 +100,28 @@ struct Displacement: Sendable {
             let usable: [LessonKey] = lessons.new.filter {
                 $0.classID == book.classID && $0.groupID == book.groupID && owners[$0.lessonID] ?? book == book
             }
-            preparations += PreparationOrder(records: byBook[book] ?? [], lessons: lessons, usable: usable, tests: own).moves
+            let order: PreparationOrder = PreparationOrder(records: byBook[book] ?? [], lessons: lessons, usable: usable, tests: own)
+            let moves: [Preparation] = order.moves
+            preparations += moves
+            warnings += order.warnings(after: moves)
         }
+        warnings.sort { ($0.record.place.day, $0.record.id) < ($1.record.place.day, $1.record.id) }
         preparations.sort {
             ($0.record.place.day, $0.record.place.number, $0.record.id) < ($1.record.place.day, $1.record.place.number, $1.record.id)
         }
         let moved: [UUID: Preparation] = Dictionary(preparations.map { ($0.record.id, $0) }) { $1 }
         dues = records.homework.compactMap { task in changed[task.book].flatMap { Self.due(of: task, moved[task.lessonID], $0) } }
+        nextDues = undated.compactMap { task in changed[task.book].flatMap { Self.nextDue(of: task, moved[task.lessonID], $0) } }
+    }
+
+    /// Returns nil if the homework keeps its day, or has no next lesson before or after the change.
+    private static func nextDue(of task: PlannedRecords.UndatedHomework, _ move: Preparation?, _ lessons: BookLessons) -> NextDue? {
+        guard move?.isWaiting != true, HomeworkText.isTask(task.text), let old = lessons.oldByID[task.lessonID] else { return nil }
+        let new: LessonKey = move?.target ?? lessons.newByID[task.lessonID] ?? old
+        guard let former = lessons.old.first(where: { old.dayAndNumber.precedes($0.dayAndNumber) })?.day,
+            let day = lessons.new.first(where: { new.dayAndNumber.precedes($0.dayAndNumber) })?.day, day != former
+        else { return nil }
+        return NextDue(record: task, former: former, day: day)
     }
 
     /// Returns every test with its place after the change.

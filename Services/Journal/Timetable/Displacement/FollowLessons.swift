@@ -54,6 +54,7 @@ package struct FollowLessons {
             displacement = try Displacement(from: old, to: new, classes: classes, now: now, zone: zone, in: tx)
         }
         try store(displacement.tests, in: tx)
+        try outbox.publish(try ControlWorkRequestChanged.endingPermissions(of: displacement.tests.map(\.record.id), in: tx), in: tx)
         try store(displacement.dues, in: tx)
         let moves: [Displacement.Preparation] = displacement.preparations.filter { $0.record.id != $0.target.lessonID }
         for move in displacement.preparations { try note(move.origin, "preparation", move.record.id, move.record.book, in: tx) }

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -27,6 +28,8 @@ struct PlannedRecords: Sendable {
         let title: String?
         /// Whether it has anything of its pupils: a roll call, a mark, an absence or work that was handed in.
         let isHeld: Bool
+        /// Whether its columns are those of a test, so that it would announce one wherever it went.
+        let hasMajorWork: Bool
         let origin: Origin?
     }
 
@@ -39,6 +42,13 @@ struct PlannedRecords: Sendable {
         let text: String
         let due: Day
         let origin: Origin?
+    }
+
+    /// Homework that is due in the lesson after the one that sets it.
+    struct UndatedHomework: Sendable {
+        let lessonID: UUID
+        let book: Book
+        let text: String
     }
 
     struct Test: Sendable {
@@ -81,7 +91,7 @@ struct PlannedRecords: Sendable {
         lessons = try tx.records(ofLessons) { row in
             try Lesson(
                 id: row["id"], book: Book(row: row), place: LessonChange.Place(day: row["day"], number: row["number"]),
-                title: row["title"], isHeld: row["is_held"], origin: Self.origin(row))
+                title: row["title"], isHeld: row["is_held"], hasMajorWork: row["has_major_work"], origin: Self.origin(row))
         }
         homework = try tx.records(ofHomework) { row in
             try Homework(
@@ -95,13 +105,32 @@ struct PlannedRecords: Sendable {
         }
     }
 
+    /// Reads the homework without a named day. Its due day is not stored with it, so only previews need it.
+    static func undatedHomework(of classes: [UUID], within days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [UndatedHomework]
+    {
+        let isUndated: SQL = "class_id = any(\(classes)) and day between \(days.lowerBound) and \(days.upperBound) and due_on is null"
+        return try tx.records(
+            """
+            select id as lesson_id, class_id, group_id, subject, day, number, homework as body from lesson
+            where \(isUndated) and homework is not null
+            union all
+            select lesson_id, class_id, group_id, subject, day, number, body from homework_task where \(isUndated)
+            order by day, number, lesson_id, body
+            """
+        ) { row in try UndatedHomework(lessonID: row["lesson_id"], book: Book(row: row), text: row["body"]) }
+    }
+
     private static func lessonsQuery(_ classes: [UUID], _ between: SQL) -> SQL {
         """
         select l.id, l.class_id, l.group_id, l.subject, l.day, l.number, l.title,
+            l.is_major or exists (
+                select from further_work where lesson_id = l.id and tenths >= \(HomeworkExpectation.majorWorkTenths) offset 0
+            ) as has_major_work,
             l.is_called or exists (
                 select from mark where lesson_id = l.id
                 union all select from attendance where lesson_id = l.id
                 union all select from owed_mark where lesson_id = l.id
+                union all select from cleared_owed_mark where lesson_id = l.id
                 union all select from submission where task_id = l.id
                 union all select from submission where task_id = any(array(select id from homework_task where lesson_id = l.id))
                 offset 0) as is_held,
@@ -109,10 +138,10 @@ struct PlannedRecords: Sendable {
         from (
             select distinct on (id) * from (
                 select id, class_id, group_id, subject, day, number, coalesce(topic, homework, work) as title,
-                    called_at is not null as is_called, 0 as rank
+                    called_at is not null as is_called, \(LessonRecorded.majorWorkCondition) as is_major, 0 as rank
                 from lesson where class_id = any(\(classes)) and day \(between)
                 union all
-                select lesson_id, class_id, group_id, subject, day, number, body, false, 1
+                select lesson_id, class_id, group_id, subject, day, number, body, false, false, 1
                 from homework_task where class_id = any(\(classes)) and day \(between)) written
             order by id, rank, title) l
         left join lateral (select * from displaced_record where kind = 'preparation' and id = l.id offset 0) d on true

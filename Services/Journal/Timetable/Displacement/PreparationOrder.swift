@@ -22,10 +22,13 @@ struct PreparationOrder {
         var moves: [Move] = []
         // Families were told a test's day, so its lesson keeps its preparation and takes no other.
         for record in movable {
-            guard let place = test(of: record)?.target, lessons.newByID[record.id]?.dayAndNumber != place,
-                let target = usable.first(where: { $0.dayAndNumber == place }), taken.insert(target.lessonID).inserted
-            else { continue }
-            moves.append(Move(record: record, target: target, origin: nil))
+            guard let test = test(of: record), let place = test.target else { continue }
+            if let own = lessons.newByID[record.id], own.dayAndNumber == place {
+                if test.record.lostLesson != nil { moves.append(Move(record: record, target: own, origin: nil)) }
+            } else if let target = usable.first(where: { $0.dayAndNumber == place }), taken.insert(target.lessonID).inserted {
+                taken.remove(record.id)
+                moves.append(Move(record: record, target: target, origin: nil))
+            }
         }
         let tested: Set<LessonChange.Place> = Set(tests.filter { !$0.record.isSettled }.compactMap(\.target))
         let open: [LessonKey] = usable.filter { !taken.contains($0.lessonID) && !tested.contains($0.dayAndNumber) }
@@ -37,6 +40,22 @@ struct PreparationOrder {
             var dated: Move = move
             dated.next = usable.first { move.target.dayAndNumber.precedes($0.dayAndNumber) }?.day
             return dated
+        }
+    }
+
+    /// Returns what the moves do not show: the preparations that stay with a lost test, and those that come to stand after a test.
+    func warnings(after moves: [Displacement.Preparation]) -> [Displacement.Warning] {
+        let moved: [UUID: Move] = Dictionary(moves.map { ($0.record.id, $0) }) { $1 }
+        return records.filter(isMovable).compactMap { record -> Displacement.Warning? in
+            if let own = test(of: record) {
+                return own.target == nil && own.record.lostLesson == nil ? Displacement.Warning(record: record, passed: nil) : nil
+            }
+            let move: Move? = moved[record.id]
+            guard move?.isWaiting != true, let place = (move?.target ?? lessons.newByID[record.id])?.dayAndNumber else { return nil }
+            let passed: Displacement.Test? = tests.first { test in
+                !test.record.isSettled && formerPlace(of: record).precedes(test.record.place) && test.target?.precedes(place) == true
+            }
+            return passed.map { Displacement.Warning(record: record, passed: $0.record) }
         }
     }
 
@@ -52,10 +71,13 @@ struct PreparationOrder {
         lessons.oldByID[record.id]?.dayAndNumber ?? record.place
     }
 
+    /// Returns the test that a preparation stays with. One that is only a topic leaves a lost test, and rejoins it when it returns.
     private func test(of record: PlannedRecords.Lesson) -> Displacement.Test? {
         tests.first { test in
+            guard test.target != nil || record.hasMajorWork else { return false }
             guard let lost = test.record.lostLesson else { return test.record.place == formerPlace(of: record) }
-            return lost == record.id && !(test.record.isSettled && test.target != nil)
+            let written: UUID? = record.hasMajorWork ? record.id : origin(of: record).lesson
+            return lost == written && !(test.record.isSettled && test.target != nil)
         }
     }
 

@@ -63,3 +63,31 @@ extension HomeworkChanged {
         }
     }
 }
+
+extension ControlWorkRequestChanged {
+    /// Ends the permissions of tests that leave their hours, and returns the events that take the teachers' notices away.
+    static func endingPermissions(of tests: [UUID], in tx: borrowing Transaction) throws -> [ControlWorkRequestChanged] {
+        guard !tests.isEmpty else { return [] }
+        let ended: [UUID] = try tx.rows(
+            """
+            update control_work_request set ended = true, version = version + 1
+            where id = any(\(tests)) and is_allowed and not ended returning id
+            """, as: UUID.self)
+        return ended.isEmpty ? [] : try all(where: "id = any(\(ended))", in: tx)
+    }
+
+    /// Returns the present states of the requests that match a condition.
+    static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [ControlWorkRequestChanged] {
+        try tx.records(
+            """
+            select id, version, school_id, class_id, group_id, asked_by, subject, day, is_allowed, answered_on, ended
+            from control_work_request where \(condition)
+            """
+        ) { row in
+            try ControlWorkRequestChanged(
+                requestID: row["id"], version: row["version"], schoolID: row["school_id"], classID: row["class_id"],
+                groupID: row["group_id"], teacherID: row["asked_by"], subject: row["subject"], day: row["day"],
+                isAllowed: row["is_allowed"], answeredOn: row["answered_on"], ended: row["ended"])
+        }
+    }
+}

@@ -27,11 +27,10 @@ struct ImportTimetablePage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (calendar, unplaced) = try await database.read { tx in
+        let (first, unplaced) = try await database.read { tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
-            return (timetable.calendar, try UnplacedPupils(timetable, today: visit.today, in: tx))
+            return (timetable.firstUntouchedDay(at: visit.now, in: visit.zone), try UnplacedPupils(timetable, today: visit.today, in: tx))
         }
-        let first = max(visit.today, calendar.firstDay(ofYearWith: visit.today))
         title = visit.tr("Bring in a timetable")
         file = form.field(TimetableImporter.file)
         from = form.field(TimetableImporter.from, first)

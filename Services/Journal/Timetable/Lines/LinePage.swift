@@ -18,7 +18,7 @@ struct LinePage: Page {
     /// The other hours at which the lesson would clash with nothing.
     let free: [FreeHours]
     let hasFree: Bool
-    /// What would move if the lesson left its weekday from today on.
+    /// What would move if the lesson left its weekday from the day that the form offers.
     let displaced: DisplacementView?
     let last: Field
     let back: String
@@ -33,18 +33,18 @@ extension LinePage {
         let (planner, line, clashes, displaced) = try await database.read { tx in
             guard let line = try TimetableLine.find(id, school: school, in: tx) else { throw Problem.notFound }
             let planner = try Planner(school, in: tx)
+            let first: Day = Self.offeredDay(for: line, planner, visit)
             let displaced: DisplacementView? = try OutdatedChanges(school: school, today: today, in: tx).displaced(
-                by: ReplaceLines.Difference(ended: [(line, today)]),
-                heading: visit.tr("What moves if the lesson leaves its day from today on"),
+                by: ReplaceLines.Difference(ended: [(line, first)]),
+                heading: visit.tr("What moves if the lesson leaves its day from %@ on", visit.format.date(first)),
                 visit, in: tx)
             return (planner, line, try LineClashes(planner.timetable, from: today, in: tx), displaced)
         }
         self.displaced = displaced
         let classes = planner.timetable.classes(of: line.group)
-        let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
         title = "\(planner.who(line.group)) \(line.subject)"
         when = "\(visit.format.weekday(number: line.weekday)), \(visit.tr("lesson %@", line.number))"
-        fields = LineFields(planner, clashes, line, of: classes, from: max(today, begin, line.from ?? today), form).all
+        fields = LineFields(planner, clashes, line, of: classes, from: Self.offeredDay(for: line, planner, visit), form).all
         clash = errors?["clash"]
         address = Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, id)
         subjects = planner.subjects(inYearWith: today)
@@ -63,5 +63,12 @@ extension LinePage {
         hasFree = !free.isEmpty
         last = form.field(LineForms.last, line.until)
         back = Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": classes.first])
+    }
+
+    /// Returns the first day that the form offers, which is one of the line's own.
+    private static func offeredDay(for line: TimetableLine, _ planner: Planner, _ visit: Visit) -> Day {
+        let untouched: Day = planner.timetable.firstUntouchedDay(at: visit.now, in: visit.zone)
+        let isEnding: Bool = line.until == visit.today
+        return max(isEnding ? visit.today : untouched, line.from ?? visit.today)
     }
 }

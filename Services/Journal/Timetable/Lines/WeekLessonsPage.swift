@@ -160,9 +160,10 @@ extension WeekLessonsPage {
         let learners =
             [(chosen.id, chosen.name.text)]
             + read.groups.map { ($0.id, $0.kind.takesWholeClasses ? $0.title : "\(chosen.name.text), \($0.subject ?? ""): \($0.title)") }
+        let first: Day = planner.timetable.firstUntouchedDay(at: visit.now, in: visit.zone)
         adding =
             [form.field(LineForms.added.group, chosen.id, among: learners)]
-            + LineFields(planner, read.clashes, nil, of: [chosen.id], from: max(today, begin), form).all
+            + LineFields(planner, read.clashes, nil, of: [chosen.id], from: first, form).all
         subjects = planner.subjects(inYearWith: today)
         address = link(chosen.id)
         formID = form.text(LineForms.added.token, UUID.v7(at: visit.now))

@@ -72,16 +72,6 @@ package struct ControlWorkRequest: Sendable {
     }
 
     package static func events(_ condition: SQL, in tx: borrowing Transaction) throws -> [ControlWorkRequestChanged] {
-        try tx.records(
-            """
-            select id, version, school_id, class_id, group_id, asked_by, subject, day, is_allowed, answered_on, ended
-            from control_work_request where \(condition)
-            """
-        ) { row in
-            try ControlWorkRequestChanged(
-                requestID: row["id"], version: row["version"], schoolID: row["school_id"], classID: row["class_id"],
-                groupID: row["group_id"], teacherID: row["asked_by"], subject: row["subject"], day: row["day"],
-                isAllowed: row["is_allowed"], answeredOn: row["answered_on"], ended: row["ended"])
-        }
+        try ControlWorkRequestChanged.all(where: condition, in: tx)
     }
 }

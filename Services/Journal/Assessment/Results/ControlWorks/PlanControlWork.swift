@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -33,7 +34,8 @@ struct ControlWorkPlan: Sendable {
     ///
     /// - Parameters:
     ///   - key: the key of the period to show.
-    ///   - day: the chosen lesson's day, which selects the period if `key` names none; nil for that of a lost test, or today.
+    ///   - day: the chosen lesson's day, which selects the period if `key` names none; nil for the first that a lost test may take, or
+    ///     today.
     init(
         subject: String?, period key: String? = nil, on day: Day? = nil, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
@@ -55,16 +57,24 @@ struct ControlWorkPlan: Sendable {
         let book: PlannedRecords.Book = PlannedRecords.Book(classID: schoolClass, groupID: part, subject: chosen)
         let lost: [LostControlWork] = try LostControlWork.of([schoolClass], today: visit.today, in: tx).filter { $0.book == book }
         self.lost = lost
-        let period = periods.period(key) ?? periods.period(on: day ?? max(visit.today, lost.first?.day ?? visit.today))
-        self.period = period
+        var period = periods.period(key) ?? periods.period(on: day ?? max(visit.today, lost.first?.day ?? visit.today))
         let year = periods.year(of: period)
-        works = try ControlWork.of(
+        let works: [ControlWork] = try ControlWork.of(
             schoolClass, plan.timetable, from: year.starts, to: year.ends, today: visit.today, in: tx
         )
         // What other groups of his subject write is not his.
         .filter { work in
             part == nil || work.key.groupID == nil || work.key.groupID == part || !own.contains(work.subject)
         }
+        self.works = works
+        if key == nil, day == nil, let first = lost.first.map({ max($0.day, visit.today + 1) }), first <= year.ends {
+            let rules: ControlWorkNorms = Self.norms(of: chosen, to: part, works, plan, today: visit.today)
+            let permitted: Day? = (first...year.ends).first { later in
+                plan.lessons(of: chosen, to: part, on: later).contains { rules.objections(to: chosen, $0).isEmpty }
+            }
+            if let permitted { period = periods.period(on: permitted) }
+        }
+        self.period = period
         let days = max(visit.today, period.starts)
         open =
             days > period.ends
@@ -81,17 +91,21 @@ struct ControlWorkPlan: Sendable {
     /// The title of the lesson's group; nil for the whole class.
     func group(of key: LessonKey) -> String? { key.groupID.flatMap { plan.timetable.part($0)?.title } }
 
-    /// The lesson that is offered for the first lost test: the next one after its day that breaks no norm, or else simply the next one.
+    /// The lesson that is offered for the first lost test: the first from its day on that breaks no norm, or else the fewest.
     var offered: LessonKey? {
         guard let day = lost.first?.day else { return nil }
         let rules: ControlWorkNorms = norms
         let later: [LessonKey] = open.filter { day <= $0.day && today < $0.day }
-        return later.first { rules.objections(to: subject, $0).isEmpty } ?? later.first
+        return later.map { (lesson: $0, count: rules.objections(to: subject, $0).count) }.min { $0.count < $1.count }?.lesson
     }
 
     var norms: ControlWorkNorms { norms(of: subject, to: learners.part) }
 
-    func norms(of subject: String, to group: UUID?) -> ControlWorkNorms {
+    func norms(of subject: String, to group: UUID?) -> ControlWorkNorms { Self.norms(of: subject, to: group, works, plan, today: today) }
+
+    private static func norms(of subject: String, to group: UUID?, _ works: [ControlWork], _ plan: ClassPlan, today: Day)
+        -> ControlWorkNorms
+    {
         // What a lesson plan foresaw and nobody wrote has burdened no pupil.
         ControlWorkNorms(
             works: works.filter { !($0.isOfLessonPlan && $0.day < today) }, lessons: { plan.numbers(on: $0) },
@@ -180,6 +194,7 @@ struct ControlWorkForms {
             }
             try tx.execute("update control_work set ended = true where id = \(work)")
             try LostControlWork.settle(work, in: tx)
+            try outbox.publish(try ControlWorkRequestChanged.endingPermissions(of: [work], in: tx), in: tx)
             try AnnounceClassDays(school: learners.school).run(at: visit.now, in: tx, outbox: outbox)
             return subject
         }

@@ -137,6 +137,7 @@ struct DraftForms: Sendable {
         var draft: TimetableDraft =
             try TimetableDraft.locked(school: school, PlanningYear(of: from), in: tx) ?? TimetableDraft(school: school, from: from)
         draft.from = from
+        draft.namedOn = visit.today
         draft.keepsPresent = keepsPresent
         let sheet: DraftWeek = try DraftWeek(draft, in: tx)
         guard !sheet.curriculum.isEmpty else {
@@ -150,7 +151,8 @@ struct DraftForms: Sendable {
         let version: UUID? = try reader.read(DraftInputs.version)
         let stored: TimetableDraft? = try TimetableDraft.locked(school: visit.uuid("school"), DraftInputs.year(reader, visit), in: tx)
         try refuseDuringRun(visit, in: tx)
-        guard let draft = stored?.current(on: visit.today), !draft.places.isEmpty, version == nil || version == draft.version else {
+        let current: TimetableDraft? = try stored?.current(at: visit.now, in: visit.zone, tx)
+        guard let draft = current, !draft.places.isEmpty, version == nil || version == draft.version else {
             throw Self.outdated(visit)
         }
         return try DraftWeek(draft, in: tx)

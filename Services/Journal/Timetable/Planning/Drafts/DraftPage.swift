@@ -157,7 +157,7 @@ struct DraftPage: Page {
         let stored: TimetableDraft =
             try TimetableDraft.of(school: school, year, in: tx)
             ?? TimetableDraft(school: school, from: SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: year.first))
-        var draft: TimetableDraft = stored.current(on: visit.today)
+        var draft: TimetableDraft = try stored.current(at: visit.now, in: visit.zone, tx)
         // Lessons have begun, and families have their week.
         if stored.from < visit.today { draft.keepsPresent = true }
         draft.from = typed ?? draft.from

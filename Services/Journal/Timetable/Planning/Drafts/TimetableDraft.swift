@@ -13,20 +13,22 @@ struct TimetableDraft: Sendable {
     /// The places before the last change.
     var earlierPlaces: DraftPlaces?
     var version: UUID = UUID()
+    /// The day on which a form last named the first day.
+    var namedOn: Day?
 
     var year: PlanningYear { PlanningYear(of: from) }
 
     static func of(school: UUID, _ year: PlanningYear, in tx: borrowing Transaction) throws -> TimetableDraft? {
         try tx.record(
             """
-            select from_on, keeps_present, places, earlier_places, version from timetable_draft
+            select from_on, keeps_present, places, earlier_places, version, named_on from timetable_draft
             where school_id = \(school) and year = \(year.number)
             """
         ) { row in
             try TimetableDraft(
                 school: school, from: row["from_on"], keepsPresent: row["keeps_present"],
                 places: row["places", as: JSON<DraftPlaces>.self].value,
-                earlierPlaces: row["earlier_places", as: JSON<DraftPlaces>?.self]?.value, version: row["version"])
+                earlierPlaces: row["earlier_places", as: JSON<DraftPlaces>?.self]?.value, version: row["version"], namedOn: row["named_on"])
         }
     }
 
@@ -36,10 +38,16 @@ struct TimetableDraft: Sendable {
         return try of(school: school, year, in: tx)
     }
 
-    /// Returns the draft as it stands on a day. Once its first day has passed, it is for the next Monday.
-    func current(on today: Day) -> TimetableDraft {
+    /// Returns the draft as it stands at a moment. Once its first day has passed, it is for the next Monday.
+    ///
+    /// Once that day's lessons have begun, it is for the next day, unless the day was named today.
+    func current(at now: Date, in zone: SchoolZone, _ tx: borrowing Transaction) throws -> TimetableDraft {
+        let today: Day = zone.day(of: now)
         var moved: TimetableDraft = self
         if from < today { moved.from = min(today + (8 - today.weekday), year.last) }
+        if from == today, namedOn != today {
+            moved.from = min(try SchoolTimetable.of(school: school, in: tx).firstUntouchedDay(at: now, in: zone), today + 1, year.last)
+        }
         return moved
     }
 
@@ -53,10 +61,11 @@ struct TimetableDraft: Sendable {
     func save(in tx: borrowing Transaction) throws {
         try tx.execute(
             """
-            insert into timetable_draft (school_id, year, from_on, keeps_present, places, earlier_places, version)
-            values (\(school), \(year.number), \(from), \(keepsPresent), \(JSON(places)), \(earlierPlaces.map { JSON($0) }), \(version))
+            insert into timetable_draft (school_id, year, from_on, keeps_present, places, earlier_places, version, named_on)
+            values (\(school), \(year.number), \(from), \(keepsPresent), \(JSON(places)), \(earlierPlaces.map { JSON($0) }), \(version),
+                \(namedOn))
             on conflict (school_id, year) do update set from_on = excluded.from_on, keeps_present = excluded.keeps_present,
-                places = excluded.places, earlier_places = excluded.earlier_places, version = excluded.version
+                places = excluded.places, earlier_places = excluded.earlier_places, version = excluded.version, named_on = excluded.named_on
             """)
     }
 }
