@@ -188,23 +188,6 @@ import Web
         }
     }
 
-    @Test("a new timetable that names no teachers keeps the successor until the return") func imported() async throws {
-        try await open()
-        let first: Day = try day("2026-11-30")
-        try await school.serve { [self] client in
-            let deputy: Browser = try await school.reader(school.director, client)
-            try await expectEqual(deputy.post(form, fields(from: "2026-11-23", ["return": "2026-12-07"])).status, .seeOther)
-            // Such a file takes its teachers from the lines without an end, which are hers.
-            try await divided.plan(from: first)
-            try await school.database.transaction { [school] tx in
-                try HandOverLoad.repeatUntilReturn(at: school.school, from: first, today: first - 10, in: tx)
-            }
-            for (week, date, name) in [("2026-11-30", "2", "И. П. Чужих"), ("2026-12-07", "9", "А. П. Ветрова")] {
-                try await expectEqual(ShownTimetable.read(deputy, "?week=\(week)").lessons(on: date), ["2 Биология \(name) · 12"])
-            }
-        }
-    }
-
     @Test("after a handover dated back each lesson counts for one teacher, and the former finishes her own")
     func back() async throws {
         try await open()
@@ -289,6 +272,8 @@ import Web
             let onward: [String: String] = clashing.merging(["teacher": school.stranger.text, "anyway": "yes"]) { $1 }
             try await expectEqual(deputy.post(form, onward).status, .seeOther)
             try await expectEqual(deputy.post(first, [:]).status, .unprocessableContent)
+            let shortened: Browser.Seen = try await deputy.post(first.replacing("/undo", with: "/last-day"), ["last": "2026-11-29"])
+            expectEqual(shortened.status, .unprocessableContent, "it was passed on")
             let second: String = try #require(try await undoAddresses(deputy).first { $0 != first })
             let undone: String = try #require(try await deputy.post(second, [:]).location)
             try await expect(deputy.get(undone).body.contains("Передача отменена"))
@@ -374,7 +359,8 @@ import Web
             try await expectEqual(deputy.post(form, fields(from: "2026-12-07", back)).status, .seeOther)
             try await expectEqual(lines("Биология", weekday: 3), ["teacher 2026-11-22", "successor 2026-12-06", "teacher"])
             try await expectEqual(lines("Информатика", weekday: 2), ["successor"])
-            try await expectEqual(deputy.post(first, ["last": "2026-11-29"]).status, .unprocessableContent, "it was passed on")
+            try await expectEqual(lines(DividedClass.english, weekday: 2), ["teacher 2026-11-22", "successor"])
+            try await expect(deputy.get(form).body.contains(first))
         }
     }
 

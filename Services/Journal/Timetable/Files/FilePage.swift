@@ -35,6 +35,8 @@ struct FilePage: Page {
     let outdatedCount: Int
     /// The substitutions that stay although their teacher gets another lesson at that time.
     let busySubstitutes: [String]
+    /// What becomes of the handovers of loads.
+    let handovers: [String]
     let displaced: DisplacementView?
     /// What the check finds in the weeks of the file's classes.
     let topics: [CheckReport.Topic]
@@ -70,25 +72,23 @@ extension FilePage {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
         let from = file.settings.from
-        let (names, matched, difference, checked, changes, displaced) = try await database.read { tx in
+        let (names, matched, difference, checked, changes, displaced, handed) = try await database.read { tx in
             try tx.allowTime(for: visit)
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
-            let difference = try TakeTimetable(school: school, matched: matched, from: from).replacement(in: tx)
-                .difference(at: visit.today, in: tx)
+            let taking: TakeTimetable = TakeTimetable(school: school, matched: matched, from: from)
+            let difference = try taking.replacement(in: tx).difference(at: visit.today, in: tx)
             let changes: OutdatedChanges = try OutdatedChanges(school: school, today: visit.today, in: tx)
             let heading: String = visit.tr("Tests, homework and topics that move")
             let displaced: DisplacementView? = try changes.displaced(by: difference, homes: matched.homes, heading: heading, visit, in: tx)
             let checked: CheckedTimetable = try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx)
-            return (names, matched, difference, checked, changes, displaced)
+            return (names, matched, difference, checked, changes, displaced, try taking.handovers(in: tx))
         }
         try NameFields.checkCount(matched, visit)
         title = visit.tr("New timetable")
         let count: Int = file.timetable.composed?.lines.count ?? file.timetable.lessons.count
         detail = "\(file.upload.fileName), \(visit.trn(count, "%d lesson", "%d lessons"))"
-        func field(_ name: NameIndex.Name, _ count: Int?) -> Field {
-            NameFields.field(name, count, names, matched, form)
-        }
+        func field(_ name: NameIndex.Name, _ count: Int?) -> Field { NameFields.field(name, count, names, matched, form) }
         let order = { (name: NameIndex.Name) in (NameIndex.Kind.allCases.firstIndex(of: name.kind) ?? 0, name.text) }
         self.names = matched.unknown.sorted { order($0.key) < order($1.key) }.map { field($0.key, $0.value) }
         hasNames = !self.names.isEmpty
@@ -106,6 +106,7 @@ extension FilePage {
         outdated = changes.caused(by: difference).map(words.lesson)
         outdatedCount = outdated.count
         self.displaced = displaced
+        handovers = words.handovers(handed)
         busySubstitutes = changes.busySubstitutes(after: difference, homes: matched.homes).map(words.clash)
         topics = checked.topics(of: matched, difference, visit)
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in

@@ -55,6 +55,26 @@ struct LineWords {
             + visit.tr("%@ teaches %@ then: %@", planner.name(busy.teacher), who(busy.line.group), busy.line.subject)
     }
 
+    /// Returns a sentence for each handover that stays or ends, with its gradebooks.
+    func handovers(_ all: HandoversInImport?) -> [String] {
+        guard let all else { return [] }
+        return all.outcomes.flatMap { outcome -> [String] in
+            let handover: LoadHandover = outcome.handover
+            let days: String =
+                handover.until.map { visit.format.days(handover.from, $0) } ?? visit.tr("since %@", visit.format.date(handover.from))
+            let end: String =
+                handover.from < all.from
+                ? visit.tr("The file names another teacher, so its last day becomes %@.", visit.format.date(all.from - 1))
+                : visit.tr("The file names another teacher, so it is undone.")
+            let fates: [(Set<HandedGradebook>, String)] = [(outcome.kept, visit.tr("It stays in force.")), (outcome.ended, end)]
+            return fates.filter { !$0.0.isEmpty }.map { books, fate in
+                let titles: [String] = books.map { "\(classes(of: $0.group).map(className).joined(separator: ", ")) \($0.subject)" }
+                let what: String = Set(titles).sorted().joined(separator: "; ")
+                return "\(planner.name(handover.teacher)) → \(planner.name(handover.successor)), \(days): \(what). \(fate)"
+            }
+        }
+    }
+
     /// Returns the added and ended lessons in words, class by class; unchanged classes are left out.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
         var added: [UUID: [String]] = [:]
@@ -76,7 +96,7 @@ struct LineWords {
         }
         return planner.classes.compactMap { schoolClass in
             let more = added[schoolClass.id] ?? []
-            let less = ended[schoolClass.id] ?? []
+            let less = (ended[schoolClass.id] ?? []).withoutRepeats
             guard !more.isEmpty || !less.isEmpty else { return nil }
             let counts = [
                 more.isEmpty ? nil : visit.trn(more.count, "%d new", "%d new"),

@@ -129,22 +129,32 @@ struct TakeTimetable {
     let matched: MatchedTimetable
     let from: Day
 
-    /// Returns the replacement of lines. Handovers outlast a draft.
+    /// Returns the replacement of lines. The lines into which handovers have cut a lesson count as one.
     func replacement(in tx: borrowing Transaction) throws -> ReplaceLines {
         var replacement: ReplaceLines = ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from)
         replacement.keepsRooms = matched.namesNoRooms
-        if let day = matched.composedFor {
-            replacement.handovers = try LoadHandover.standing(at: school, since: PlanningYear(of: day).first, in: tx)
-        }
+        replacement.handovers = try standingHandovers(in: tx)
         return replacement
+    }
+
+    private func standingHandovers(in tx: borrowing Transaction) throws -> [LoadHandover] {
+        try LoadHandover.standing(at: school, since: PlanningYear(of: matched.composedFor ?? from).first, in: tx)
+    }
+
+    /// Returns what becomes of the handovers; nil for a draft, which all of them outlast.
+    func handovers(in tx: borrowing Transaction) throws -> HandoversInImport? {
+        guard matched.composedFor == nil else { return nil }
+        return try HandoversInImport(
+            standingHandovers(in: tx), earlier: TimetableLine.of(school: school, in: tx), newLines: matched.newLines, from: from)
     }
 
     func run(at now: Date, in transaction: borrowing Transaction) throws {
         try matched.groups.make(school: school, from: from, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let earlier: [TimetableLine] = try TimetableLine.of(school: school, in: transaction)
+        let handovers: HandoversInImport? = try self.handovers(in: transaction)
         try replacement(in: transaction).run(at: today, in: transaction)
-        if matched.namesNoTeachers { try HandOverLoad.repeatUntilReturn(at: school, from: from, today: today, in: transaction) }
+        try handovers?.run(at: now, in: transaction)
         if let day = matched.composedFor {
             try HandOverLoad.repeatChanges(after: day, at: school, replacing: earlier, from: from, in: transaction)
         }

@@ -24,19 +24,6 @@ struct HandOverLoad {
         for change in plan.changes { try change.rename(handover.teacher, to: handover.successor, in: tx) }
     }
 
-    /// Lets handovers that wait for a return hold again after an import that has named the returning teachers.
-    static func repeatUntilReturn(at school: UUID, from day: Day, today: Day, in tx: borrowing Transaction) throws {
-        let year: LoadYear = LoadYear(try SchoolCalendar.of(school: school, in: tx), today: today)
-        for handover in try LoadHandover.standing(at: school, since: year.days.lowerBound, in: tx) {
-            guard let until = handover.until, day <= until else { continue }
-            let lines: [TimetableLine] = try TimetableLine.of(school: school, in: tx).filter {
-                handover.gradebooks.contains($0.handedGradebook) && $0.teachers.contains(handover.teacher)
-                    && $0.holds(within: max(day, handover.from)..<(until + 1))
-            }
-            try split(lines, by: handover, in: tx)
-        }
-    }
-
     /// Repeats the handovers and returns that come after a day, in new lines that name the teachers of that day.
     ///
     /// - Parameters:
@@ -49,9 +36,7 @@ struct HandOverLoad {
             var change: LoadHandover = handover
             if handover.from <= day {
                 guard let until = handover.until, day <= until else { continue }
-                change = LoadHandover(
-                    id: handover.id, school: school, teacher: handover.successor, successor: handover.teacher, from: until + 1,
-                    until: nil, groups: handover.groups, offers: [])
+                change = handover.reversed(from: until + 1)
             }
             let first: Day = max(from, change.from)
             guard change.includes(first) else { continue }
@@ -65,7 +50,7 @@ struct HandOverLoad {
     }
 
     /// Cuts each line into the teacher's days before, the successor's days and the teacher's days after the return.
-    private static func split(_ lines: [TimetableLine], by handover: LoadHandover, in tx: borrowing Transaction) throws {
+    static func split(_ lines: [TimetableLine], by handover: LoadHandover, in tx: borrowing Transaction) throws {
         let ids: [UUID] = lines.map(\.id)
         let returning: [UUID] = lines.filter { line in handover.until.map { $0 < line.until ?? $0 + 1 } ?? false }.map(\.id)
         try tx.execute(

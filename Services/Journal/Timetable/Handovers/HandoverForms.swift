@@ -31,7 +31,9 @@ struct HandoverForms {
                 throw FieldErrors([Self.refusal: visit.tr("This handover was undone. Send the form again to repeat it.")])
             }
             let planner: Planner = try Planner(school, in: tx)
-            let plan: HandoverPlan = try HandoverPlan(request, planner, visit, in: tx)
+            let giving: LoadReturn? = try LoadReturn(request, planner, today: visit.today, in: tx)
+            if giving?.isDone == true { return }
+            let plan: HandoverPlan = try HandoverPlan(giving?.request ?? request, planner, visit, in: tx)
             guard !plan.isEmpty else {
                 if try Self.isRepeat(plan.handover, in: tx) { return }
                 throw Self.nothingToMove(visit)
@@ -40,6 +42,7 @@ struct HandoverForms {
                 let clashes: [String] = try HandoverClashes(plan: plan, planner: planner, visit: visit).sentences(in: tx)
                 if !clashes.isEmpty { throw FieldErrors(["clash": clashes.joined(separator: " ")]) }
             }
+            if let giving, giving.endsHandovers { return try giving.run(visit, in: tx, outbox: outbox) }
             try HandOverLoad(plan: plan).run(by: visit.viewer.personID, at: visit.now, in: tx)
             try FollowHandover(handover: plan.handover).run(at: visit.now, today: visit.today, in: tx, outbox: outbox)
         }
@@ -79,11 +82,8 @@ struct HandoverForms {
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
             let isOfThisYear: Bool = LoadYear(timetable.calendar, today: visit.today).days.contains(handover.from)
             let subjects: Set<String> = try HandoverRows.subjects(of: handover, in: tx)
-            guard isOfThisYear, try UndoHandover(handover: handover).run(at: visit.now, in: tx) else {
-                let words: String = visit.tr(
-                    "These lessons or groups have been changed since. Undo the later handover first, or change the last day.")
-                throw FieldErrors([Self.undoRefusal: words])
-            }
+            guard isOfThisYear else { throw FieldErrors([Self.undoRefusal: visit.tr("This handover belongs to another school year.")]) }
+            try UndoHandover(handover: handover).run(visit, in: tx)
             if !isInsisting,
                 let held = try handover.lessons(recordedBy: handover.successor, in: subjects, timetable, today: visit.today, in: tx)
             {

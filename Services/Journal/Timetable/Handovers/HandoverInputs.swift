@@ -10,10 +10,13 @@ struct HandoverInputs: Inputs {
     let successor: Input<UUID> = Input.identifier("successor", .tr("Who takes it over")).explained(.tr("Choose the teacher."))
     let from: Input<Day> = Input.nearDay(
         "from", .tr("First day of the new teacher"), hint: .tr("The days before this one stay as they are."))
-    /// The teacher's first day back.
+    let last: Input<Day?> = HandoverLastDayInputs().last
+    /// The teacher's first day back, which a program may send in place of ``last``.
     let back: Input<Day?> = Input.nearDay("return", .tr("Day of return"), hint: .tr("Leave it empty if it is not known.")).optional
-    /// The classes, gradebooks, groups and courses to hand over; none means all.
+    /// The classes, gradebooks, groups and courses to hand over; none means all, unless the form is a ``LoadReturn``.
     let only: Input<[UUID]> = Input.identifier("only").many
+    /// Makes a handover of its own out of what would be a ``LoadReturn``.
+    let whole: Input<Bool> = Input.tick("whole")
     /// Shows what would move, and saves nothing.
     let preview: Input<Bool> = Input.tick("preview")
     let anyway: Input<Bool> = Input.anyway

@@ -13,6 +13,11 @@ struct HandoverPage: Page {
         let isChosen: Bool
     }
 
+    /// The choice between a return and the whole load.
+    struct Whole: Encodable, Sendable, Equatable {
+        let isChosen: Bool
+    }
+
     /// What the form would do.
     struct Preview: Encodable, Sendable, Equatable {
         let heading: String
@@ -53,6 +58,8 @@ struct HandoverPage: Page {
     let name: String?
     let fields: [Field]
     let parts: [Part]
+    /// Nil unless the teacher has taken over somebody's load this year.
+    let whole: Whole?
     let formID: UUID
     let preview: Preview?
     let refusal: String?
@@ -106,13 +113,15 @@ extension HandoverPage {
                 preview = nil
                 return
             }
-            let plan: HandoverPlan = try HandoverPlan(HandoverPlan.Request(reader, school: school), planner, visit, in: tx)
+            let request: HandoverPlan.Request = try HandoverPlan.Request(reader, school: school)
+            let giving: LoadReturn? = try LoadReturn(request, planner, today: today, in: tx)
+            let plan: HandoverPlan = try HandoverPlan(giving?.request ?? request, planner, visit, in: tx)
             if plan.isEmpty, isPreview { throw HandoverForms.nothingToMove(visit) }
             preview = Preview(
                 heading: HandoverPage.words(plan.handover, people[plan.handover.teacher], to: planner.name(plan.handover.successor), visit),
                 moved: HandoverPage.moved(by: plan, visit),
                 clashes: try HandoverClashes(plan: plan, planner: planner, visit: visit).sentences(in: tx),
-                notes: HandoverPage.notes(on: plan, visit))
+                notes: HandoverPage.notes(on: giving, visit) + HandoverPage.notes(on: plan, visit))
         }
     }
 
@@ -134,14 +143,16 @@ extension HandoverPage {
         let hasLeft: Bool = read.unstaffed.contains { $0.teacher == chosen }
         fields = [
             form.field(inputs.successor, among: others, blank: visit.tr("choose")),
-            form.field(inputs.from, hasLeft ? visit.today : visit.today + 1), form.field(inputs.back),
+            form.field(inputs.from, hasLeft ? visit.today : visit.today + 1), form.field(inputs.last),
         ]
         let ticked: [UUID] = form.reader?[inputs.only] ?? []
         parts = (read.load?.parts ?? []).map { Part(id: $0.id, title: $0.title, isChosen: ticked.contains($0.id)) }
+        whole = read.handovers.contains { $0.successor == chosen } ? Whole(isChosen: form.reader?[inputs.whole] == true) : nil
         formID = .v7(at: visit.now)
         preview = read.preview
         let general: [String] = [
             HandoverForms.refusal, HandoverForms.undoRefusal, HandoverForms.undoQuestion, HandoverForms.lastDayQuestion, inputs.only.name,
+            inputs.back.name,
         ]
         refusal = general.compactMap { errors?[$0] }.first
         insisting = errors?[HandoverForms.undoQuestion] == nil ? nil : visit.path
@@ -176,6 +187,13 @@ extension HandoverPage {
         let days: String =
             handover.until.map { visit.format.days(handover.from, $0) } ?? visit.tr("since %@", visit.format.date(handover.from))
         return "\(teacher?.name.initials ?? "…") → \(successor), \(days)"
+    }
+
+    private static func notes(on giving: LoadReturn?, _ visit: Visit) -> [String] {
+        guard let giving else { return [] }
+        let what: String = visit.tr("Only what was taken over from this teacher goes back.")
+        guard giving.endsHandovers else { return [what] }
+        return [what, visit.tr("The earlier handover gets %@ as its last day.", visit.format.date(giving.request.from - 1))]
     }
 
     /// Returns what one may not expect of a handover.

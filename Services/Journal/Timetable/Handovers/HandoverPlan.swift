@@ -12,7 +12,10 @@ struct HandoverPlan: Sendable {
         let successor: UUID
         let from: Day
         let back: Day?
-        let only: Set<UUID>
+        var only: Set<UUID>
+        var isWhole: Bool = false
+        /// Whether ``back`` was sent as the day before it.
+        var namesLastDay: Bool = false
 
         init(id: UUID, teacher: UUID, successor: UUID, from: Day, back: Day?, only: Set<UUID>) {
             self.id = id
@@ -26,8 +29,16 @@ struct HandoverPlan: Sendable {
         init(_ reader: FormReader, school: UUID) throws {
             let inputs: HandoverInputs = HandoverForms.inputs
             let parts: [UUID]
-            (teacher, successor, from, back, parts) = try reader.read(
+            let returnDay: Day?
+            (teacher, successor, from, returnDay, parts) = try reader.read(
                 inputs.teacher, inputs.successor, inputs.from, inputs.back, inputs.only)
+            let last: Day? = try reader.read(inputs.last)
+            if let last, let returnDay, returnDay != last + 1 {
+                throw FieldErrors([inputs.last.name: reader.visit.tr("The day of return must be the day after the last day.")])
+            }
+            back = returnDay ?? last.map { $0 + 1 }
+            namesLastDay = last != nil
+            isWhole = try reader.read(inputs.whole)
             only = Set(parts)
             // A form that the browser has kept may be filled in anew, and is another handover then.
             let values: [String] = [teacher.text, successor.text, from.iso, back?.iso ?? ""] + only.sorted().map(\.text)
@@ -83,10 +94,13 @@ struct HandoverPlan: Sendable {
         if !year.days.contains(request.from) {
             errors[inputs.from] = visit.tr("A day of this school year.")
         }
+        let end: Input<Day?> = request.namesLastDay ? inputs.last : inputs.back
         if let back = request.back, back <= request.from {
-            errors[inputs.back] = visit.tr("After the first day of the new teacher.")
+            errors[end] =
+                request.namesLastDay
+                ? RedateHandover.tooEarly(first: request.from, visit) : visit.tr("The day of return must be later than the first day.")
         } else if let back = request.back, back > year.days.upperBound {
-            errors[inputs.back] = visit.tr("Leave it empty: the teachers of the next school year are chosen anew.")
+            errors[end] = visit.tr("Leave it empty: the teachers of the next school year are chosen anew.")
         }
         try errors.throwIfAny()
     }

@@ -61,10 +61,22 @@ enum HandoverRows: String, CaseIterable {
             """)
     }
 
+    /// Returns the condition that the table has the remembered row `r`.
+    private func stands(after handover: LoadHandover) -> SQL {
+        "exists (select from \(table) t where \(isConcerned(by: handover)) and \(Self.isUnchanged))"
+    }
+
+    /// Whether all rows that a handover has added are as it left them.
+    func areUnchanged(since handover: LoadHandover, in tx: borrowing Transaction) throws -> Bool {
+        let isLost: SQL = "\(isRemembered(by: handover)) and r.is_added and not \(stands(after: handover))"
+        let isAnyLost: Bool? = try tx.first("select exists (select from load_handover_row r where \(isLost))", as: Bool.self)
+        return isAnyLost == false
+    }
+
     /// Puts the rows back as they were. Returns false, with its work half done, if somebody has changed one since.
     func restore(_ handover: LoadHandover, in tx: borrowing Transaction) throws -> Bool {
         let isOwn: SQL = isRemembered(by: handover)
-        let isThere: SQL = "exists (select from \(table) t where \(isConcerned(by: handover)) and \(Self.isUnchanged))"
+        let isThere: SQL = stands(after: handover)
         if self == .changes {
             // A later decision about a single lesson stays, and is no obstacle.
             try tx.execute(
@@ -74,9 +86,7 @@ enum HandoverRows: String, CaseIterable {
                     select r.content -> 'lesson_id' from load_handover_row r where \(isOwn) and r.is_added and not \(isThere))
                 """)
         }
-        let isChanged: Bool? = try tx.first(
-            "select exists (select from load_handover_row r where \(isOwn) and r.is_added and not \(isThere))", as: Bool.self)
-        guard isChanged == false else { return false }
+        guard try areUnchanged(since: handover, in: tx) else { return false }
         try tx.execute(
             """
             delete from \(table) t using load_handover_row r

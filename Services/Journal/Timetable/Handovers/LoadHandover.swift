@@ -19,6 +19,11 @@ struct LoadHandover: Sendable, Equatable {
 
     func includes(_ day: Day) -> Bool { from <= day && day <= (until ?? day) }
 
+    /// Returns the return of the load from a day on, as a handover that is not stored.
+    func reversed(from day: Day) -> LoadHandover {
+        LoadHandover(id: id, school: school, teacher: successor, successor: teacher, from: day, until: nil, groups: groups, offers: [])
+    }
+
     private static func rows(_ condition: SQL, in tx: borrowing Transaction) throws -> [LoadHandover] {
         try tx.records(
             """
@@ -58,6 +63,11 @@ struct LoadHandover: Sendable, Equatable {
                 made_by, made_at)
             values (\(id), \(school), \(teacher), \(successor), \(from), \(until), \(groups), \(offers), \(person), \(now))
             """)
+    }
+
+    func markUndone(at now: Date, in tx: borrowing Transaction) throws {
+        try tx.execute("delete from load_handover_row where handover_id = \(id)")
+        try tx.execute("update load_handover set undone_at = \(now) where id = \(id)")
     }
 
     /// Returns the identifier that these gradebooks' own record gets.

@@ -47,13 +47,36 @@ struct RedateHandover {
         try FollowHandover(handover: plan.handover).run(at: visit.now, today: visit.today, in: tx, outbox: outbox)
     }
 
+    /// Gives the teacher all the handover's days back, whatever ``last`` is, and leaves the record to the caller.
+    func returnAllDays(in tx: borrowing Transaction) throws {
+        let planner: Planner = try Planner(handover.school, in: tx)
+        let request: HandoverPlan.Request = HandoverPlan.Request(
+            id: handover.id, teacher: handover.successor, successor: handover.teacher, from: handover.from,
+            back: handover.until.map { $0 + 1 }, only: Set(gradebooks.map(\.id)).union([handover.id]))
+        try check(request, planner, in: tx)
+        let plan: HandoverPlan = try HandoverPlan(request, planner, visit, in: tx)
+        if try isShared(plan.load, in: tx) {
+            throw refusal(visit.tr("The timetable has changed since, and the new teacher has other lessons here too. Edit the lessons."))
+        }
+        try HandOverLoad(plan: plan).move(in: tx)
+        try joinLines(after: handover.from - 1, in: tx)
+        if let last = handover.until { try joinLines(after: last, in: tx) }
+    }
+
     private func refusal(_ words: String) -> FieldErrors { FieldErrors([HandoverForms.refusal: words]) }
+
+    static func tooEarly(first: Day, _ visit: Visit) -> String {
+        visit.tr("The last day cannot be earlier than the first, %@.", visit.format.date(first))
+    }
 
     private func check(_ request: HandoverPlan.Request, _ planner: Planner, in tx: borrowing Transaction) throws {
         let year: ClosedRange<Day> = LoadYear(planner.timetable.calendar, today: visit.today).days
         guard year.contains(handover.from) else { throw refusal(visit.tr("This handover belongs to another school year.")) }
         if let last, last < handover.from || last >= year.upperBound {
-            let words: String = visit.tr("A day from the first day of the new teacher to the end of the school year.")
+            let words: String =
+                last < handover.from
+                ? Self.tooEarly(first: handover.from, visit)
+                : visit.tr("Leave it empty: the teachers of the next school year are chosen anew.")
             throw FieldErrors([HandoverForms.lastDayInputs.last.name: words])
         }
         guard planner.mayTeach(request.successor) else {

@@ -1,20 +1,30 @@
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// Takes back a handover that was a mistake: lines, appointments and substitutions are as they were before it.
 struct UndoHandover {
     let handover: LoadHandover
 
-    /// Returns false if its lines or appointments have been changed since; the caller must then roll back.
-    func run(at now: Date, in tx: borrowing Transaction) throws -> Bool {
+    /// Where a new timetable has replaced the lines, the handover's days go back to the teacher in the lines of today.
+    ///
+    /// - Throws: `FieldErrors` that say what stands in the way.
+    func run(_ visit: Visit, in tx: borrowing Transaction) throws {
+        let now: Date = visit.now
+        guard try HandoverRows.lines.areUnchanged(since: handover, in: tx) else {
+            try RedateHandover(handover: handover, gradebooks: handover.gradebooks, last: nil, isInsisting: true, visit: visit)
+                .returnAllDays(in: tx)
+            return try handover.markUndone(at: now, in: tx)
+        }
         for rows in HandoverRows.allCases {
-            guard try rows.restore(handover, in: tx) else { return false }
+            guard try rows.restore(handover, in: tx) else {
+                let words: String = visit.tr("The teachers of these groups have been changed since. Change the last day instead.")
+                throw FieldErrors([HandoverForms.undoRefusal: words])
+            }
         }
         try renameLaterChanges(in: tx)
-        try tx.execute("delete from load_handover_row where handover_id = \(handover.id)")
-        try tx.execute("update load_handover set undone_at = \(now) where id = \(handover.id)")
-        return true
+        try handover.markUndone(at: now, in: tx)
     }
 
     /// Gives the teacher back those of her lessons that were changed while they were the successor's.

@@ -74,6 +74,13 @@ struct ReplaceLines {
         return next.map { [$0] + continuations(of: $0, among: lines) } ?? []
     }
 
+    /// Whether a new line is a line as it stands, or as it will stand when its teacher returns.
+    private func repeats(_ new: NewLine, _ line: TimetableLine, _ rest: [TimetableLine]) -> Bool {
+        if new.isSame(as: line) { return true }
+        guard let next = rest.first, new.isSame(as: next) else { return false }
+        return handovers.contains { $0.until == line.until && $0.groups.contains(line.group) && line.teachers.contains($0.successor) }
+    }
+
     /// Returns a new line with the teachers and rooms that it keeps, if exactly one of the `current` lines is the same lesson.
     private func completed(_ new: NewLine, from current: [TimetableLine]) -> NewLine {
         let same: [TimetableLine] = current.filter { line in
@@ -125,7 +132,7 @@ struct ReplaceLines {
                 continue
             }
             // The lesson goes on as it is; it is no new one.
-            if (rest.last ?? line).until == nil, line.holds(on: first), let place = open.firstIndex(where: { $0.isSame(as: line) }) {
+            if (rest.last ?? line).until == nil, line.holds(on: first), let place = open.firstIndex(where: { repeats($0, line, rest) }) {
                 open.remove(at: place)
                 difference.kept += [line] + rest
                 continue
