@@ -51,7 +51,8 @@ Deno.test("confirming a lesson that has not begun twice is the same as once", ()
 
 Deno.test("presses go into another lesson without what they saw or confirmed in their own", () => {
   const moved = forAnotherLesson(afterKey([confirmedAhead(five)], "present", form, "second"));
-  assert.deepEqual(moved.map(({ body }) => body), ["key=5&press=first&undone=recorded&pupil=anna&work=oral&alone=1"]);
+  assert.deepEqual(moved.map(({ body }) => body), ["key=5&press=first&undone=recorded&pupil=anna&work=oral&alone=1&carried=1"]);
+  assert.deepEqual(forAnotherLesson(moved), moved);
 });
 
 Deno.test("what was not saved is listed by the pupils' names, with the last text of each cell", () => {

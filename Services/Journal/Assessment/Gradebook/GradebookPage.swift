@@ -19,6 +19,7 @@ package struct GradebookPage: Page {
         var isMissing = false
         let address: String
         var typing: TypedColumn?
+        var isCancelled: Bool = false
     }
 
     struct Cell: Encodable, Sendable, Equatable {
@@ -115,6 +116,10 @@ package struct GradebookPage: Page {
     let sheet: LessonSheet
     /// Nil if the open lesson is closed, or no other is shown.
     let move: ColumnMove.Shown?
+    /// Why a column was not moved.
+    var moveRefusal: KeypadPage.Question?
+    /// Why another lesson is open than the address names, or that a column has come here.
+    let notice: String?
     let address: String
     let named: NamedLesson
     /// The open lesson for a telephone.
@@ -159,6 +164,7 @@ extension GradebookPage {
         let day = Input.day("day")
         let number = Input.whole("number", in: 0...99)
         let saved = Input.saved
+        let moved: Input<Bool> = Input.tick("moved", value: "1")
     }
 
     package static let query = Query()
@@ -183,11 +189,12 @@ extension GradebookPage {
             }
             let timetable = learners.timetable
             guard day == visit.today || timetable.calendar.notBeforeHorizon(day) == day else { throw Learners.ofEarlierYear }
-            guard
-                let (key, slot) = timetable.lesson(
-                    of: learners.classID, near: learners.only?.held.day ?? day, number: learners.only?.held.number ?? asked,
-                    where: { learners.allow($0) && (wanted == nil || $0.subject == wanted) })
-            else { throw Problem.notFound }
+            let found: (key: LessonKey, slot: SchoolTimetable.Slot)? = timetable.lesson(
+                of: learners.classID, near: learners.only?.held.day ?? day, number: learners.only?.held.number ?? asked,
+                where: { learners.allow($0) && (wanted == nil || $0.subject == wanted) })
+            let displaced: DisplacedAddress? =
+                found == nil ? asked.flatMap { DisplacedAddress(day: day, number: $0, subject: wanted, learners, visit) } : nil
+            guard let (key, slot) = found ?? displaced.map({ (key: $0.key, slot: $0.slot) }) else { throw Problem.notFound }
             let own = { [learners] (other: SchoolTimetable.Slot) in
                 learners.only == nil && other.subject == slot.subject && learners.allow(other)
             }
@@ -213,10 +220,10 @@ extension GradebookPage {
                 opening: try LessonOpening(
                     key, slot, learners, cells: cells[key.lessonID] ?? [:], notes, home, releases, standing.planning, visit, in: tx),
                 isRollDue: RollCall.hasBegun(key, timetable, visit) && !standing.planning.classes.source.isCalled,
-                writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
+                writers: undecided.isEmpty || reader?[inputs.isCarried] == true ? nil : try LastWriters.of(key.lessonID, in: tx),
                 standing: standing, releases: releases,
                 marking: try LessonMarking(learners, slot.subject, on: key.day, in: tx),
-                exempt: members.filter { learners.isExempt($0.id, from: slot.subject, on: key.day) })
+                exempt: members.filter { learners.isExempt($0.id, from: slot.subject, on: key.day) }, notice: displaced?.notice)
         }
         title = visit.tr("Gradebook")
         heading = read.learners.heading(read.slot.subject)
@@ -303,7 +310,9 @@ extension GradebookPage {
             read.standing.planning.load, homework: read.open?.homework, visit)
         fields = inputs.fields(read.open, works: LessonWork.first...LessonWork.first, form)
         sheet = LessonSheet(fields, points)
-        move = isShut ? nil : ColumnMove.Shown(read.term, open: read.open, read.learners, visit)
+        move = isShut ? nil : ColumnMove.Shown(read.term, open: read.open, on: read.key.day, subject, read.learners, visit)
+        let isMoved: Bool = given == nil && near == nil && visit.isAsked(Self.query.moved)
+        notice = read.notice ?? (isMoved ? visit.tr("The column is moved here. The topic and the homework stay in their own lesson.") : nil)
         self.named = NamedLesson(read.key, subject: read.slot.subject)
         let isUnmarked: Bool = read.marking.common == .firstGrade || read.marking.common == .ungraded
         hidesWork = isUnmarked && !works.hasSeveral && fields.suffix(2).map(\.value) == ["", LessonWork().weightText]
@@ -324,12 +333,18 @@ extension GradebookPage {
             ?? errors[inputs.minutes].map { _ in visit.tr("The minutes cannot be read. Nothing was saved; what you typed is still here.") }
             ?? (!errors.messages.isEmpty && early.question == nil
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
-                : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)
+                : hasDisagreements ? Self.wordsOfDisagreement(isCarried: reader?[inputs.isCarried] == true, visit) : nil)
         if rows.contains(where: { $0.brought != nil }) { broughtTitle = visit.tr("From other gradebooks") }
         if !read.exempt.isEmpty { exempt = read.exempt.map(\.listedName).joined(separator: ", ") }
         if !read.learners.awaited.isEmpty { awaited = read.learners.awaited.map(\.listedName).joined(separator: ", ") }
         guard read.learners.only == nil else { return }
         tabs = GradebookTab.lessons.row(read.key.classID, group: read.key.groupID, purpose: read.learners.purpose, subject, visit)
+    }
+
+    private static func wordsOfDisagreement(isCarried: Bool, _ visit: Visit) -> String {
+        isCarried
+            ? visit.tr("This lesson has entries already. Nothing was saved: decide what stays. Two marks can stand in one cell, as 5/4.")
+            : visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.")
     }
 
     /// What stands there now beside what he typed, field by field in the order of the page.
@@ -361,7 +376,8 @@ extension GradebookPage {
     {
         let keypad: String = read.learners.keypadAddress(lesson.day, lesson.number)
         let rules: AssessmentRules = read.standing.averages.rules
-        let isClosed: Bool = isShut && TypedColumn.isShut(lesson.day, besideShut: read.key.day, rules, today: visit.today)
+        let isClosed: Bool =
+            lesson.isCancelled || isShut && TypedColumn.isShut(lesson.day, besideShut: read.key.day, rules, today: visit.today)
         return lesson.places.map { place in
             let work = lesson.written?.works[place]
             return Column(
@@ -370,7 +386,8 @@ extension GradebookPage {
                 sign: lesson.places.count == 1 ? nil : work?.kind?.rawValue ?? "\(place)", isHeavy: (work?.weight ?? 1) > 1,
                 isMissing: lesson.written == nil, address: address,
                 typing: TypedColumn(
-                    keypad: keypad, lessonID: lesson.id, place: place, isShut: isClosed, points: lesson.written?.maximumPoints[place]))
+                    keypad: keypad, lessonID: lesson.id, place: place, isShut: isClosed, points: lesson.written?.maximumPoints[place]),
+                isCancelled: lesson.isCancelled)
         }
     }
 
@@ -393,6 +410,7 @@ extension GradebookPage {
         let releases: Releases
         let marking: LessonMarking
         let exempt: [ChildRecord]
+        let notice: String?
 
         func release(of pupil: UUID, on day: Day) -> Release? {
             learners.hasGone(pupil, beforeLessonsOf: day) ? nil : releases.release(of: pupil, from: slot.subject, on: day)

@@ -83,6 +83,8 @@ package struct LessonInputs: Inputs {
     let cells = Cells()
     /// Sent by the table's script, which writes points out, so that a bare number in a cell is a mark.
     let isSpelled: Input<Bool> = Input.yesWhenSent("spelled", value: "1")
+    /// Sent with entries that were typed for another lesson, which is not held.
+    let isCarried: Input<Bool> = Input.yesWhenSent("carried", value: "1")
     let early = EarlyMarks.inputs
     /// «Все были»: the teacher says that every pupil without an absence is in the lesson.
     let allPresent = Input.yesWhenSent("all-present", value: "1")

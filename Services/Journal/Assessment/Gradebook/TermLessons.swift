@@ -14,6 +14,8 @@ struct TermLessons: Sendable {
         let written: WrittenLesson?
         /// The positions of the lesson's works; just the first for a lesson that is not recorded.
         let places: [Int]
+        /// Whether it was cancelled after something had been written about it.
+        var isCancelled: Bool = false
 
         init(id: UUID, day: Day, number: Int, written: WrittenLesson?) {
             (self.id, self.day, self.number, self.written) = (id, day, number, written)
@@ -46,6 +48,9 @@ extension TermLessons {
             open.classID, group: open.groupID, subject: subject, from: first, to: term.ends, in: transaction
         ).filter { !timetable.isDropped($0.id, of: learners.id, on: $0.day) }
         var lessons = written.map { Lesson(id: $0.id, day: $0.day, number: $0.number, written: $0) }
+        let changes: [LessonChange] = first <= term.ends ? timetable.changes(heldWithin: first...term.ends) : []
+        let cancelled: Set<UUID> = Set(changes.filter(\.isCancelled).map(\.heldID))
+        for index in lessons.indices { lessons[index].isCancelled = cancelled.contains(lessons[index].id) }
         let known = Set(written.map(\.id))
         let last = min(term.ends, visit.today)
         let scheduled: [LessonKey] = term.firstDay <= last ? learners.scheduled(subject, within: term.firstDay...last) : []

@@ -31,6 +31,8 @@ struct UnsavedPage: Page {
         let address: String
         /// The gradebook's table with this lesson open.
         let table: String
+        /// Whether it is on the day of the lost lesson.
+        let isSameDay: Bool
     }
 
     struct Words: Encodable, Sendable, Equatable {
@@ -82,17 +84,19 @@ struct UnsavedPage: Page {
             reason: visit.tr("This lesson is not held: it was cancelled, or the timetable has another subject in its place"),
             choice: visit.tr("Put into another lesson"), discard: visit.tr("Do not record"))
         names = learners.pupils.map { Name(pupil: $0.id.text, name: $0.listedName) }
-        targets = Self.lessons(of: named.subject, around: day, learners).map { key in
+        let nearest: [LessonKey] = Self.lessons(of: named.subject, around: day, learners)
+        targets = (nearest.filter { $0.day == day } + nearest.filter { $0.day != day }).map { key in
             let address: String =
                 switch kind {
                 case .lesson: learners.address(key.day, key.number)
                 case .extraHomework: learners.homeworkAddress(key.day, key.number)
                 case .presses: learners.keypadAddress(key.day, key.number)
                 }
+            let hour: String = key.dayAndHour(learners.timetable.bell(key.number, of: key.classID, on: key.day), visit)
             return Target(
-                id: key.lessonID.text, title: key.dayAndHour(learners.timetable.bell(key.number, of: key.classID, on: key.day), visit),
-                address: address,
-                table: TeacherAddress.gradebook(key.classID, named.subject, key.day, key.number, group: key.addressedGroup))
+                id: key.lessonID.text, title: key.day == day ? visit.tr("%@ (the same day)", hour) : hour, address: address,
+                table: TeacherAddress.gradebook(key.classID, named.subject, key.day, key.number, group: key.addressedGroup),
+                isSameDay: key.day == day)
         }
         switch kind {
         case .lesson: keepLesson(reader, learners.pupils)
@@ -141,6 +145,7 @@ struct UnsavedPage: Page {
             if let text = reader.form[name], !text.isEmpty { keep(name, text) }
         }
         keep(inputs.subject.name, subject)
+        keep(inputs.isCarried.name, "1")
         noteFiles(reader)
     }
 
@@ -161,7 +166,8 @@ struct UnsavedPage: Page {
         guard let key = reader.sentText(of: inputs.key), isAbsence || CellKey.all.contains(where: { $0.text == key }) else { return }
         let words: [String: String] = ["absent": "н", "erase": "×", "comment": reader[inputs.comment] ?? ""]
         entries = pupils.filter { named.contains($0.id) }.map { Entry(title: $0.listedName, text: words[key] ?? key) }
-        keepAll(of: reader, except: [inputs.ahead.name] + reader.form.values.keys.filter { $0.hasPrefix("was-") })
+        keepAll(of: reader, except: [inputs.ahead.name, inputs.isCarried.name] + reader.form.values.keys.filter { $0.hasPrefix("was-") })
+        keep(inputs.isCarried.name, "1")
     }
 
     private mutating func keepAll(of reader: FormReader, except dropped: [String]) {

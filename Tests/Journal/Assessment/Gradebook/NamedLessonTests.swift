@@ -4,6 +4,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -30,6 +31,7 @@ import Web
         struct Target: Decodable {
             let id: String
             let address: String
+            let isSameDay: Bool
         }
 
         let names: [Name]
@@ -154,7 +156,9 @@ import Web
             let answer: Browser.Seen = try await teacher.post(path(history) + "/keypad", press, accept: "application/json")
             let unsaved: Unsaved = try JSONDecoder().decode(Unsaved.self, from: Data(answer.body.utf8))
             expectEqual(unsaved.names.map(\.name), ["Агапов Егор", "Белова Маша"])
-            let today: Unsaved.Target = try #require(unsaved.targets.first { $0.address.contains("2026-11-20/3") })
+            let today: Unsaved.Target = try #require(unsaved.targets.first)
+            expect(today.address.contains("2026-11-20/3"))
+            expectEqual(unsaved.targets.filter(\.isSameDay).map(\.id), [today.id])
             try await expectEqual(teacher.post(today.address, press.merging(["lesson-id": today.id]) { $1 }).status, .seeOther)
             try await expectEqual(marks(), ["Биология 2026-11-20/3 4"])
         }
@@ -188,8 +192,88 @@ import Web
             try await expectEqual(head.post("/journal/schools/\(school.school.text)/assessment-rules", rules).status, .seeOther)
             let whole: Fields = ["key": "move", "to-lesson": wednesday.id.text, "with-absences": "1"]
             try await expectEqual(teacher.post(path(friday) + "/keypad", named(friday, whole)).status, .unprocessableContent)
-            try await expectEqual(move(wednesday, to: friday), .unprocessableContent)
+            let refused: Browser.Seen = try await teacher.post(
+                path(wednesday) + "/keypad", named(wednesday, ["key": "move", "to-lesson": friday.id.text]))
+            expectEqual(refused.status, .unprocessableContent)
+            expect(refused.body.contains("закрыт для записей"))
+            expect(!refused.body.contains("keypad-question"))
             try await expectEqual(marks(), after)
+        }
+    }
+
+    @Test("a column moves into the term before, and the table says what has stayed") func otherTerm() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let friday: Lesson = try lesson("2026-11-20", 3)
+            let earlier: Lesson = try lesson("2026-11-11", 2)
+            try await school.database.transaction { [school] tx in
+                let terms: String = "name,starts,ends\n1-я четверть,2026-11-02,2026-11-13\n2-я четверть,2026-11-16,2026-12-28\n"
+                _ = try ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: tx)
+            }
+            _ = try await teacher.post(path(friday), [cell(school.masha): "5"])
+            let table: String = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body
+            expect(table.contains("<option value=\"\(earlier.id.text)\""))
+            let moved: Browser.Seen = try await teacher.post(
+                path(friday) + "/keypad", named(friday, ["key": "move", "to-lesson": earlier.id.text]))
+            try await expect(teacher.get(#require(moved.location)).body.contains("Тема и домашнее задание остались"))
+            try await expectEqual(marks(), ["Биология 2026-11-11/2 5"])
+        }
+    }
+
+    @Test("a reloaded page follows its lesson or says that it is cancelled, and a program keeps its status") func reloaded() async throws {
+        try await school.story { client in
+            let head: Browser = try await school.reader(school.director, client)
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let stranger: Browser = try await school.reader(school.stranger, client)
+            let friday: Lesson = try lesson("2026-11-27", 3)
+            let wednesday: Lesson = try lesson("2026-11-18", 2)
+            _ = try await teacher.post(path(wednesday), ["topic": "Корень"])
+            try await expectEqual(move(friday, on: friday.day, to: friday.day, 4, by: head).status, .seeOther)
+            let cancellation: String = "\(substitutions)/\(wednesday.day)/\(wednesday.id.text)/cancellation"
+            try await expectEqual(head.post(cancellation, ["anyway": "yes"]).status, .seeOther)
+            for (lost, words) in [(friday, "урок перенесён"), (wednesday, "урок отменён")] {
+                let table: String = school.gradebook + School.biology + "&day=\(lost.day)&number=\(lost.number)"
+                for (address, status) in [(table, HTTPResponse.Status.notFound), (path(lost) + "/keypad", .conflict)] {
+                    let page: Browser.Seen = try await teacher.get(address)
+                    expectEqual(page.status, .ok, "\(address)")
+                    expect(page.body.contains(words), "\(address)")
+                    try await expectEqual(teacher.get(address, accept: "application/json").status, status)
+                    try await expectEqual(stranger.get(address).status, .notFound)
+                }
+            }
+            try await expect(teacher.get(school.gradebook + School.biology).body.contains("<small>отменён</small>"))
+        }
+    }
+
+    @Test("an unsaved mark that meets an occupied cell is told what stands there, and both can stay", arguments: ["typed", "4"])
+    func occupied(key: String) async throws {
+        struct Asked: Decodable {
+            struct Field: Decodable {
+                let name: String
+                let value: String
+            }
+
+            struct Both: Decodable { let fields: [Field] }
+
+            struct Question: Decodable {
+                let text: String
+                let both: Both
+            }
+
+            let question: Question
+        }
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let friday: Lesson = try lesson("2026-11-20", 3)
+            _ = try await teacher.post(path(friday), [cell(school.masha): "5"])
+            var press: Fields = named(friday, ["key": key, "pupil": school.masha.text, "press": UUID.v7().text, "carried": "1"])
+            if key == "typed" { press[cell(school.masha)] = "4" }
+            let answer: Browser.Seen = try await teacher.post(path(friday) + "/keypad", press, accept: "application/json")
+            let question: Asked.Question = try JSONDecoder().decode(Asked.self, from: Data(answer.body.utf8)).question
+            expectEqual(question.text, "В этом уроке уже стоит «5»: Белова Маша.")
+            let both: Fields = Dictionary(question.both.fields.map { ($0.name, $0.value) }) { $1 }
+            try await expectEqual(teacher.post(path(friday) + "/keypad", both).status, .seeOther)
+            try await expectEqual(marks(), ["Биология 2026-11-20/3 4", "Биология 2026-11-20/3 5"])
         }
     }
 }

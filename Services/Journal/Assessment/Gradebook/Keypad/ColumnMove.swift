@@ -28,11 +28,28 @@ struct ColumnMove {
         /// Empty if the lesson has one work.
         let works: [Choice]
 
-        /// Returns nil if the gradebook shows no other lesson.
-        init?(_ term: TermLessons, open: WrittenLesson?, _ learners: Learners, _ visit: Visit) {
-            let nearest: UUID? = (term.before.last ?? term.after.first)?.id
+        /// How many days of the periods before and after the open lesson's are offered.
+        private static let reach: Int = 28
+
+        /// Returns nil if the gradebook has no other lesson.
+        init?(_ term: TermLessons, open: WrittenLesson?, on day: Day, _ subject: String, _ learners: Learners, _ visit: Visit) {
+            guard learners.only == nil else { return nil }
+            let period: StudyPeriods.Period = learners.period(on: day, today: visit.today)
+            func beyond(from first: Day, to last: Day) -> [TermLessons.Lesson] {
+                let begin: Day = learners.timetable.calendar.notBeforeHorizon(first)
+                guard begin <= last else { return [] }
+                let keys: [LessonKey] = learners.scheduled(subject, within: begin...last).filter { $0.groupID == learners.part }
+                return keys.sorted { ($0.day, $0.number) < ($1.day, $1.number) }.map {
+                    TermLessons.Lesson(id: $0.lessonID, day: $0.day, number: $0.number, written: nil)
+                }
+            }
+            let earlier: [TermLessons.Lesson] = period.number > 1 ? beyond(from: period.starts - Self.reach, to: period.starts - 1) : []
+            let later: [TermLessons.Lesson] = beyond(from: period.ends + 1, to: min(visit.today, period.ends + Self.reach))
+            let before: [TermLessons.Lesson] = earlier + term.before.filter { !$0.isCancelled }
+            let after: [TermLessons.Lesson] = term.after.filter { !$0.isCancelled } + later
+            let nearest: UUID? = (before.last ?? after.first)?.id
             guard nearest != nil else { return nil }
-            targets = (term.before + term.after).map { lesson in
+            targets = (before + after).map { lesson in
                 let key: LessonKey = LessonKey(classID: learners.classID, day: lesson.day, number: lesson.number)
                 let bell: SchoolTimetable.Bell? = key.isMeeting ? learners.timetable.bell(key.number, of: key.classID, on: key.day) : nil
                 return Choice(value: lesson.id.text, title: key.dayAndHour(bell, visit), isChosen: lesson.id == nearest)
@@ -63,6 +80,10 @@ struct ColumnMove {
         } catch let problem as Problem where problem.status == NamedLesson.gone.status {
             throw PressKey.Refusal(text: visit.tr("Nothing was moved: the other lesson is not held."))
         }
+        for lesson in [source, target] where !lesson.lock.mayWrite {
+            let when: String = lesson.key.dayAndHour(lesson.bell, visit)
+            throw PressKey.Refusal(text: visit.tr("Nothing was moved: the lesson (%@) is closed. The deputy head can open it again.", when))
+        }
         guard let work = source.works[place] else {
             throw PressKey.Refusal(text: visit.tr("This lesson has no such work. Reload the page."))
         }
@@ -81,7 +102,7 @@ struct ColumnMove {
         }
         try source.record(erased, visit, at: visit.now, in: tx, outbox: outbox)
         try target.record(written, visit, at: visit.now, in: tx, outbox: outbox)
-        return target.tableAddress
+        return erased.isEmpty ? target.tableAddress : "\(target.tableAddress)&\(GradebookPage.query.moved.name)=1"
     }
 
     /// Returns the position of the work that takes the column. The title and weight go along unless that work has its own, or marks.

@@ -54,6 +54,13 @@ package struct KeypadForm {
         } catch {
             refusal = try PressKey.Refusal.from(error)
         }
+        if reader[inputs.key] == .move, !visit.wantsJSON {
+            let named: NamedLesson? = try NamedLesson(reader)
+            let place: (day: Day, number: Int) = try await database.read { try Learners(visit, in: $0).place(of: named, visit) }
+            var table: GradebookPage = try await GradebookPage(for: visit, database, at: place)
+            table.moveRefusal = KeypadPage.question(refusal, reader)
+            return .page(table, refusal.status)
+        }
         let page = try await KeypadPage(for: visit, database, sent: reader, refusal: refusal)
         return .page(page, refusal.status)
     }

@@ -66,6 +66,7 @@ struct KeypadInputs: Inputs {
     let isAlone: Input<Bool> = Input.yesWhenSent("alone", value: "1")
     /// Whether a typed cell goes on with the teacher's last press, as «-» does after «5».
     let completes = Input.yesWhenSent("completes", value: "1")
+    let isCarried: Input<Bool> = GradebookForm.inputs.isCarried
     let ahead = EarlyMarks.inputs.ahead
     /// The hidden fields with each cell's text as the teacher last saw it.
     let cells = LessonInputs.Cells()

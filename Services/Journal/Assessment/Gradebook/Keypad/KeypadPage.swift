@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -63,10 +64,17 @@ struct KeypadPage: Page {
 
     /// Why a press was not recorded, with the form that sends it again.
     struct Question: Encodable, Sendable, Equatable {
+        /// The answer that keeps the stored entry beside the new one.
+        struct Both: Encodable, Sendable, Equatable {
+            let button: String
+            let fields: [Hidden]
+        }
+
         let text: String
         let button: String?
         let fields: [Hidden]
         let asksReason: Bool
+        let both: Both?
     }
 
     struct Key: Encodable, Sendable, Equatable {
@@ -79,6 +87,8 @@ struct KeypadPage: Page {
     let section = "gradebook"
     /// The lesson's date, number and end: `23 ноября, 1-й урок, до 9:15`.
     let when: String
+    /// Why another lesson is open than the address names.
+    let notice: String?
     let address: String
     let named: NamedLesson
     let teacher: UUID
@@ -138,7 +148,8 @@ extension KeypadPage {
         let asked = sent ?? visit.queryReader
         let chosen: UUID? = asked[inputs.pupil]
         let meant: NamedLesson? = try NamedLesson(asked)
-        let read = try await database.read(keepingPlans: true) { try Reading(visit, named: meant, chosen: chosen, in: $0) }
+        let (read, displaced) = try await Self.read(meant, chosen: chosen, visit, database)
+        notice = displaced?.notice
         let lesson = read.lesson
         title = lesson.learners.heading(lesson.slot.subject)
         let number = lesson.key.dayAndHour(lesson.bell, visit)
@@ -169,6 +180,24 @@ extension KeypadPage {
         plan = KeypadPlan(lesson, read.planning, visit)
         atHome = lesson.home.shown(
             linkAt: LessonLinkForm.address(of: lesson.key, lesson.learners), isKeypad: true, FormRenderer(for: visit, typed: nil))
+    }
+
+    /// Reads the lesson of the address, or the one that a browser gets in its place.
+    private static func read(_ meant: NamedLesson?, chosen: UUID?, _ visit: Visit, _ database: Database) async throws -> (
+        Reading, DisplacedAddress?
+    ) {
+        do {
+            return (try await database.read(keepingPlans: true) { try Reading(visit, named: meant, chosen: chosen, in: $0) }, nil)
+        } catch let problem as Problem where !visit.wantsJSON && [404, 409, 410].contains(problem.status.code) {
+            return try await database.read { tx -> (Reading, DisplacedAddress?) in
+                let learners: Learners = try Learners(visit, in: tx)
+                let (day, number) = try learners.place(visit)
+                guard let other = DisplacedAddress(day: day, number: number, subject: meant?.subject, learners, visit) else {
+                    throw problem
+                }
+                return (try Reading(visit, named: NamedLesson(other.key, subject: other.slot.subject), chosen: nil, in: tx), other)
+            }
+        }
     }
 
     /// Returns the choices of what a mark is for: the lesson's works, then the usual kinds that can still be added.
@@ -202,11 +231,15 @@ extension KeypadPage {
 
     static func question(_ refusal: PressKey.Refusal, _ sent: FormReader?) -> Question {
         let asksReason = refusal.errors[LessonLock.correction] != nil
-        var values = refusal.again == nil ? [:] : sent?.form.values ?? [:]
-        for (name, value) in refusal.again?.fields ?? [:] { values[name] = [value] }
-        if asksReason { values[LessonLock.correction.name] = nil }
-        let fields = values.sorted { $0.key < $1.key }.flatMap { name, all in all.map { Hidden(name: name, value: $0) } }
-        return Question(text: refusal.text, button: refusal.again?.title, fields: fields, asksReason: asksReason)
+        func fields(changing changes: [String: String]) -> [Hidden] {
+            var values: [String: [String]] = sent?.form.values ?? [:]
+            for (name, value) in changes { values[name] = [value] }
+            if asksReason { values[LessonLock.correction.name] = nil }
+            return values.sorted { $0.key < $1.key }.flatMap { name, all in all.map { Hidden(name: name, value: $0) } }
+        }
+        return Question(
+            text: refusal.text, button: refusal.again?.title, fields: refusal.again.map { fields(changing: $0.fields) } ?? [],
+            asksReason: asksReason, both: refusal.both.map { Question.Both(button: $0.title, fields: fields(changing: $0.fields)) })
     }
 
     private struct Reading: Sendable {

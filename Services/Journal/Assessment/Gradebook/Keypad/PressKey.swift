@@ -13,6 +13,8 @@ struct PressKey {
         let text: String
         /// The button that sends the press again, and the fields that it changes; nil where that would not help.
         var again: (title: String, fields: [String: String])?
+        /// The button that keeps the stored entry beside the new one, and the fields that it changes.
+        var both: (title: String, fields: [String: String])?
         /// The validation errors of the field with the reason for a correction.
         var errors = FieldErrors()
         var isConflict = false
@@ -100,7 +102,7 @@ struct PressKey {
         }
         if let limit = lesson.marking.limit(brokenBy: entry, of: pupil, replacing: now) { throw Refusal(text: limit.words(visit)) }
         if case .sign = key { entry = lesson.notes.explain([pupil: entry])[pupil] ?? entry }
-        if entry != now { try checkSeen(now, of: pupil, place: place, wanted: entry) }
+        if entry != now { try checkSeen(now, of: pupil, place: place, wanted: entry, key: key) }
         if key.mark != nil, entry.mark != now.mark { try checkBegun() }
         return (pupil, place, work, entry)
     }
@@ -143,10 +145,19 @@ struct PressKey {
     ///
     /// Presses queued offline all carry the cell as it was before the first, so what the teacher's own last press left
     /// there counts as seen, unless this press followed none: then she wrote it in another tab or on another device.
-    private func checkSeen(_ now: CellEntry, of pupil: UUID, place: Int, wanted: CellEntry) throws {
+    private func checkSeen(_ now: CellEntry, of pupil: UUID, place: Int, wanted: CellEntry, key: CellKey) throws {
         let was = inputs.cells.was(inputs.cells.cell(pupil, place: place).name)
         let own = lesson.presses.filter { $0.pupil == pupil && $0.place == place }
         guard now != .empty, now.text != reader[was], reader[inputs.isAlone] == true || own.last?.left != now else { return }
+        if reader[inputs.isCarried] == true {
+            var keeping: (entry: CellEntry, fields: [String: String])?
+            if case .mark(let value) = key, CellKey.numbers.contains(value), now.marks?.parts.count == 1,
+                now.mark?.first?.isNumber == true, let both = CellKey.second(value).applied(to: now)
+            {
+                keeping = (both, [inputs.key.name: "/" + value])
+            }
+            throw OccupiedCell(stored: now, wanted: wanted).refusal(of: lesson.name(of: pupil), seen: was.name, keeping: keeping, visit)
+        }
         throw Refusal(
             text: visit.tr("This lesson was changed meanwhile: %@ has «%@» now.", lesson.name(of: pupil), now.text),
             again: (wanted == .empty ? visit.tr("Erase") : visit.tr("Write «%@»", wanted.text), [was.name: now.text]), isConflict: true)

@@ -59,6 +59,11 @@ struct TypedCell {
         let seen: String = reader[inputs.seen] ?? ""
         guard stored.text != seen, !ownPresses.contains(where: { earlier.contains($0.token) && $0.left == stored }) else { return }
         let name: String = lesson.name(of: pupil)
+        if reader[inputs.isCarried] == true, stored != .empty {
+            let cell: OccupiedCell = OccupiedCell(stored: stored, wanted: entry)
+            let field: String = inputs.cells.cell(pupil, place: place).name
+            throw cell.refusal(of: name, seen: inputs.seen.name, keeping: cell.both.map { ($0, [field: $0.text]) }, visit)
+        }
         var text: String =
             stored == .empty
             ? visit.tr("This lesson was changed meanwhile: the cell of %@ is empty now.", name)

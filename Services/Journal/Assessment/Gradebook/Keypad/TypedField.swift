@@ -54,8 +54,9 @@ struct TypedField {
         // An imported text may have line breaks, which the page's field drops.
         let known: [String] = [reader[inputs.seen] ?? ""] + (reader[inputs.earlierTexts] ?? [])
         guard known.contains(where: { $0.filter { !$0.isWhitespace } == (stored ?? "").filter { !$0.isWhitespace } }) else {
+            let occupied: String? = reader[inputs.isCarried] == true ? stored.map { visit.tr("This lesson has «%@» already.", $0) } : nil
             throw PressKey.Refusal(
-                text: stored.map { visit.tr("This lesson was changed meanwhile: the field says «%@» now.", $0) }
+                text: occupied ?? stored.map { visit.tr("This lesson was changed meanwhile: the field says «%@» now.", $0) }
                     ?? visit.tr("This lesson was changed meanwhile: the field is empty now."),
                 again: (text == nil ? visit.tr("Erase") : visit.tr("Write mine"), [inputs.seen.name: stored ?? ""]), isConflict: true)
         }

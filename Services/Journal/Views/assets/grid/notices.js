@@ -59,7 +59,13 @@ function makeQuestion(queue, { press, question, problem, recorded, status }) {
   const retype = () => (field ? field.focus() : enter(made.stops[0].press && cellOfPress(queue, made.stops[0].press)));
   const place = field ? phrases.toField : phrases.retype;
   const first = isRetyped ? button(place, retype) : button(question?.button ?? phrases.again, agree);
-  element.append(make("p", { className: "row" }, first, button(theirs || phrases.discard, refuse)));
+  const keepBoth = () => {
+    const stops = made.stops.map((stop) => ({ ...stop, question: stop.question && { ...stop.question, ...stop.question.both } }));
+    insist(queue, stops, "");
+    panel.dispatchEvent(new Event("answered"));
+  };
+  const both = question?.both ? [button(question.both.button, keepBoth)] : [];
+  element.append(make("p", { className: "row" }, first, ...both, button(theirs || phrases.discard, refuse)));
   questions.append(element);
   return made;
 }

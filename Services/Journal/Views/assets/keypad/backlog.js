@@ -72,10 +72,11 @@ export function showUnsaved(queue, insert) {
   unsavedLists.get(queue)?.element.remove();
   unsavedLists.delete(queue);
   if (!unsaved || !tokens) return;
-  /** @type {(title: string, onclick: () => void) => HTMLElement} */
-  const button = (title, onclick) => make("button", { type: "button", className: "btn", onclick }, title);
+  /** @type {(title: string, onclick: () => void, isMain?: boolean) => HTMLElement} */
+  const button = (title, onclick, isMain) =>
+    make("button", { type: "button", className: isMain ? "btn btn--main" : "btn", onclick }, title);
   const entries = entriesOf(presses, unsaved.names).map(({ title, text }) => make("li", {}, make("b", {}, title), `: ${text}`));
-  const targets = unsaved.targets.map((target) => button(target.title, () => putInto(queue, unsaved, target)));
+  const targets = unsaved.targets.map((target) => button(target.title, () => putInto(queue, unsaved, target), target.isSameDay));
   const discard = button(unsaved.words.discard, () => {
     queue.edit(() => []);
     queue.resume();

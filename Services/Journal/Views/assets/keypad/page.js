@@ -58,7 +58,8 @@ questionForm.addEventListener("submit", (event) => {
   const { press, question } = queue.stopped ?? {};
   if (!press) return;
   event.preventDefault();
-  const body = new URLSearchParams(question ? question.fields.map(({ name, value }) => [name, value]) : press.body);
+  const answer = event.submitter?.matches("[data-both]") ? question?.both : question;
+  const body = new URLSearchParams(answer ? answer.fields.map(({ name, value }) => [name, value]) : press.body);
   if (question?.asksReason) body.set("reason", reason.value);
   queue.amend(press, { body: String(body) });
   // The teacher is asked once whether the marks are meant for a lesson that has not begun.

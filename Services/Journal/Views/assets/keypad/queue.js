@@ -5,7 +5,8 @@
 /** @typedef {{ name: string, value: string }} Field */
 /** @typedef {{ text: string, meaning?: string, isBad: boolean, isWord: boolean, hasComment: boolean }} Sign */
 /** @typedef {{ id: string, standing: string, comment?: string, isAway: boolean, signs: Sign[], seen: Field[] }} Pupil */
-/** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[] }} Question */
+/** @typedef {{ button: string, fields: Field[] }} Both The answer that keeps the stored entry beside the new one. */
+/** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[], both?: Both }} Question */
 /** @typedef {{ shown: string, note?: string, isBad: boolean, isAbsence: boolean, hasComment: boolean }} Look */
 /**
  * @typedef {object} RecordedCell
@@ -39,7 +40,7 @@
  * @property {string} subject
  * @property {{ reason: string, choice: string, discard: string }} words
  * @property {{ pupil: string, name: string }[]} names
- * @property {{ id: string, title: string, address: string, table: string }[]} targets The lessons into which they can be put.
+ * @property {{ id: string, title: string, address: string, table: string, isSameDay?: boolean }[]} targets The lessons that can take them.
  */
 /**
  * @typedef {object} Answer
@@ -166,8 +167,8 @@ function stopInBatch(press, answer, own) {
  */
 export const forAnotherLesson = (presses) =>
   presses.flatMap((press) => {
-    const fields = [...new URLSearchParams(press.body)].filter(([name]) => !/^(seen|ahead|reason|was-.*|lesson-.*)$/.test(name));
-    const body = new URLSearchParams(fields);
+    const fields = [...new URLSearchParams(press.body)].filter(([name]) => !/^(seen|carried|ahead|reason|was-.*|lesson-.*)$/.test(name));
+    const body = new URLSearchParams([...fields, ["carried", "1"]]);
     // «Все были» says nothing about another lesson.
     return body.get("key") === "present" ? [] : [{ ...press, body: String(body), refusal: undefined, mayHaveArrived: false }];
   });

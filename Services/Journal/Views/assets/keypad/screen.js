@@ -93,6 +93,9 @@ function showRefusal({ press, question, problem }) {
   const button = find(questionForm, "button");
   button.textContent = question ? question.button ?? "" : words.again;
   button.hidden = Boolean(question && !question.button);
+  const both = find(questionForm, "[data-both]");
+  both.textContent = question?.both?.button ?? "";
+  both.hidden = !question?.both;
   reason.hidden = reason.disabled = !question?.asksReason;
 }
 
