@@ -100,13 +100,18 @@ extension WebHost {
             return Response(status: .temporaryRedirect, headers: headers)
         }
         // Back to where he wanted to go; after a form, to the page it stood on.
-        let wanted = [.get, .head].contains(visit.method) ? request.uri.description : Self.pathOnly(visit.head[.referer]) ?? "/"
+        let wanted = [.get, .head].contains(visit.method) ? request.uri.description : Self.pathAndQuery(visit.head[.referer]) ?? "/"
         headers[.location] =
             renewable
             ? Routes.address("/identity/session/renewal", query: ["to": wanted])
             : Routes.address("/identity/sign-in", query: ["to": wanted])
         if renewable, isQuick, visit.isOpenedByReader, ProxyOffer.renewal.isMade(in: visit.head) { headers[.xAccelRedirect] = "@renewal" }
         return Response(status: .seeOther, headers: headers)
+    }
+
+    private static func pathAndQuery(_ address: String?) -> String? {
+        guard let address, let parts = URLComponents(string: address), !parts.path.isEmpty else { return nil }
+        return parts.percentEncodedPath + (parts.percentEncodedQuery.map { "?" + $0 } ?? "")
     }
 
     static func pathOnly(_ address: String?) -> String? {

@@ -125,6 +125,15 @@ private final class Kept<Value: Sendable>: Sendable {
         return try await client.execute(uri: path, method: .get, headers: headers)
     }
 
+    @Test("a form sent without a sign-in leads back to its page, with that page's query") func formLeadsBack() async throws {
+        let path: String = "/test/children/\(child.text)/diary"
+        try await withClient { client in
+            let headers: HTTPFields = [.accept: "text/html", .referer: "https://localhost/test/page?subject=%D0%AF&number=2"]
+            let answer: TestResponse = try await client.execute(uri: path, method: .post, headers: headers)
+            expectEqual(answer.headers[.location], Routes.address("/identity/sign-in", query: ["to": "/test/page?subject=%D0%AF&number=2"]))
+        }
+    }
+
     @Test("a guardian enters; text is escaped; the page and its JSON are one; nothing inline may run") func entersAndReads() async throws {
         let token = try await token()
         let child = child
