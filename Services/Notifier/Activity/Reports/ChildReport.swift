@@ -123,11 +123,14 @@ struct ChildReport: Sendable {
         return words.tr("%@ over %@", marks, words.format.days(first, last))
     }
 
+    /// Whether `marksInShort` counts the marks, as in «4 оценки».
+    var countsMarks: Bool { standingMarks.count > 3 }
+
     /// Up to three marks with their subjects; more are counted.
     var marksInShort: String? {
         let marks: [Matter] = standingMarks
         guard !marks.isEmpty else { return nil }
-        guard marks.count > 3 else { return marks.compactMap(\.headline).joined(separator: ", ") }
+        guard countsMarks else { return marks.compactMap(\.headline).joined(separator: ", ") }
         return words.tally(of: marks.compactMap(\.value))
     }
 }

@@ -22,7 +22,7 @@ extension ChildDay {
             default: return matter.headline
             }
         }
-        let marks: [String] = [report.marksInShort].compactMap(\.self).map { words.tr("Marks: %@", $0) }
+        let marks: [String] = [report.marksInShort].compactMap(\.self).map { report.countsMarks ? $0 : words.tr("Marks: %@", $0) }
         return (trips + events.withoutRepeats.prefix(2) + marks).map(\.asSentence)
     }
 }
