@@ -73,7 +73,7 @@ def drop_refused(page: Page, text: str) -> None:
 def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str, absent: str, valid: str) -> None:
     """MK-3: the same keys in both layouts. Points, signs, two marks, a typo, a column with arrows, and marks over absences."""
     page = open_book(visitor("class-teacher"), "Труд")
-    type_keys(page, 0, f"{'Delete Enter ' * 12} {absent} Enter {absent} Enter")
+    type_keys(page, 0, f"{'Delete Enter ' * 12} Delete {absent} Enter Delete {absent} Enter")
     type_keys(page, 0, f"23{slash}25 Enter Enter {valid} Tab 5{comma}4 Enter 4{slash}3 Enter Enter 5 ArrowDown 4 ArrowDown 3 ArrowDown")
     type_keys(page, 11, "5 Enter 4 Enter Delete 3")
     # Neither a pause nor another tab takes a text out of its cell.
@@ -88,14 +88,15 @@ def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str
 
 def test_a_column_of_points_is_shifted_by_one_command_and_its_absence_stays(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Труд")
-    page.locator(".lesson-rare").evaluate("fields => fields.open = true")
     page.get_by_label("Максимум баллов").first.fill("25")
-    type_keys(page, 24, "Delete Enter Delete Enter н Enter Delete Enter")
+    type_keys(page, 24, "Delete Enter Delete Enter Delete н Enter Delete Enter")
     settle(page)
     page.reload()
     expect(page.locator("main thead .open")).to_contain_text("из 25")
     type_keys(page, 24, "23 Enter 5 Enter")
-    type_keys(page, 24, "Alt+ArrowDown")
+    page.keyboard.press("Alt+ArrowDown")
+    first, last = (page.locator(CELLS).nth(row).get_attribute("aria-label") for row in (24, 25))
+    expect(page.locator("[data-extent]")).to_contain_text(f"{first} – {last}")
     expect(page.locator("main tbody .who").nth(25)).to_contain_text("23")
     page.keyboard.press("Enter")
     page.get_by_label("Максимум баллов").first.clear()
@@ -103,6 +104,21 @@ def test_a_column_of_points_is_shifted_by_one_command_and_its_absence_stays(visi
     settle(page)
     page.reload()
     assert texts(page)[24:] == ["", "5 23 из 25", "н 2 5 из 25", ""]
+    expect(page.locator(".mark-cover.bad small").last).to_have_text("5/25")
+
+
+def test_quick_entry_skips_nobody_after_an_arrow_and_keeps_points_with_one_pupil(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    type_keys(page, 0, "Delete Enter " * 6)
+    enter_quickly(page)
+    page.get_by_role("link", name="К открытому столбцу").press("Enter")
+    expect(page.locator(CELLS).first).to_be_focused()
+    type_keys(page, 0, "5 ArrowDown 4 ArrowDown 3 ArrowDown 23/25 Enter")
+    expect(page.locator(CELLS).nth(4)).to_be_focused()
+    page.locator("main h1").click()
+    settle(page)
+    page.reload()
+    assert texts(page)[:6] == ["5", "4", "3", "5 23 из 25", "", ""]
 
 
 def test_27_marks_take_33_presses_in_quick_entry_and_outlast_a_cut_network_and_a_closed_tab(visitor: Any, demo: Any) -> None:
@@ -112,6 +128,8 @@ def test_27_marks_take_33_presses_in_quick_entry_and_outlast_a_cut_network_and_a
     marks = [f"{first}-", *"45345345345", "4/3", "н", "4+", *"543543543543"]
     keys = "".join(marks).replace("н", "y").replace("4/3", "4/3\n")
     assert len(marks) == 27 and 1 + len(keys) <= 33
+    # An absence keeps the mark that it is typed over.
+    type_keys(page, marks.index("н"), "Delete Enter")
     enter_quickly(page)
     pupil = (page.locator(CELLS).first.get_attribute("name") or "").removeprefix("cell-")
     history = f"select count(*) from journal.mark_change where person_id = '{pupil}'"

@@ -74,7 +74,7 @@ def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any
 
     # Within ten minutes the 3 would be a slip, which the mother does not read.
     demo.ask(f"update journal.mark set entered_at = entered_at - interval '10 minutes' where person_id = '{family[0]['id']}'")
-    tab_to(page, CELL)
+    page.get_by_role("link", name="К открытому столбцу").press("Enter")
     for _ in range(own):
         page.keyboard.press("ArrowDown")
     expect(cells.nth(own)).to_be_focused()

@@ -57,6 +57,8 @@
    * @param {HTMLFormElement} form
    */
   const isSentLater = (form) => form.matches("[data-copy] [data-later], [data-remembered] [data-later], [data-answers]");
+  /** @param {HTMLInputElement} field */
+  const hasFile = (field) => Boolean(field.files?.length);
   const longForms = () => [...document.forms].filter(isLong);
   const writer = script.dataset.writer ?? document.querySelector(".top .me")?.getAttribute("title");
   /** @param {HTMLFormElement} form */
@@ -148,6 +150,10 @@
     const isAnswered = navigator.onLine && await isReachable();
     for (const button of buttons) button.disabled = false;
     isChecking = false;
+    // A form whose own queue holds all that was typed says so itself, in the element with `data-queued`.
+    const hasMore = changesOf(form).length || submitter?.matches("[name]") || [...form.querySelectorAll("input")].some(hasFile);
+    const queued = !isAnswered && !hasMore && form.querySelector("[data-queued]");
+    if (queued) return queued.scrollIntoView({ block: "nearest" });
     if (!isAnswered) return tell(form, "kept").scrollIntoView({ block: "center" });
     answeredAt = performance.now();
     form.requestSubmit(submitter);

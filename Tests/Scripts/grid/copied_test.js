@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { placeCopied } from "../../../Services/Journal/Views/assets/grid/typing.js";
+import { ofOneKind, placeCopied } from "../../../Services/Journal/Views/assets/grid/typing.js";
 
 const names = ["Ёлкин Пётр", "Зачесов Лев", "Иванов Иван", "Иванов Олег", "Иванова Анна", "Ли Ян"];
 
@@ -29,4 +29,13 @@ Deno.test("cells with names go to those pupils in any order and spelling", () =>
 Deno.test("a line is left out if its name fits nobody, two pupils, or the pupil of another line", () => {
   const lines = ["Фамилия\tОценка", "Иванов\t5", "Иванова Аглая\t4", "Ли\t3", "Ли Ян\t2", "\t5"];
   assert.deepEqual(pasted(lines.join("\n")), ["Иванов 5", "Иванова Аглая 4", "Ли 3", "Ли Ян 2", "5"]);
+});
+
+Deno.test("of points and marks side by side, only the column's own kind is pasted", () => {
+  /** @type {(clipboard: string, takesPoints: boolean) => string[]} */
+  const kept = (clipboard, takesPoints) =>
+    ofOneKind(placeCopied(clipboard, names, 0)?.placed ?? [], takesPoints).map(({ right, text }) => `${right} ${text}`);
+  const both = "№\tФИО\tБаллы\tОценка\n1\tЛи Ян\t23\t5\n2\tЁлкин Пётр\t4\t2";
+  assert.deepEqual([kept(both, false), kept(both, true)], [["0 5", "0 2"], ["0 23", "0 4"]]);
+  assert.deepEqual(kept("Ли Ян\t5\t4", false), ["0 5", "1 4"]);
 });

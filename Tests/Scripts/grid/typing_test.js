@@ -1,5 +1,15 @@
 import assert from "node:assert/strict";
-import { continued, entryOf, isWhole, shifted } from "../../../Services/Journal/Views/assets/grid/typing.js";
+import {
+  continued,
+  entryOf,
+  isMistyped,
+  isWhole,
+  pointsOf,
+  rejoined,
+  rowsToShift,
+  runWith,
+  shifted,
+} from "../../../Services/Journal/Views/assets/grid/typing.js";
 
 /**
  * Returns the cells of a column after some keys in quick entry, separated by «|».
@@ -42,7 +52,7 @@ Deno.test("quick entry moves on only after a single mark or «н», and a sign g
   assert.deepEqual([isWhole("1", "12345"), isWhole("5", ""), isWhole("н", "")], [true, false, true]);
 });
 
-Deno.test("MK-3: a mark keeps the absence that it is typed over, and anything else replaces it", () => {
+Deno.test("MK-3: a mark keeps the absence that it is typed over, and any other text replaces it", () => {
   const cases = [["5", "н", "н 5"], ["4/3", "б 2", "б 4/3"], ["5", "оп 10", "оп 10 5"], ["23.25", "у/п", "у/п 23/25"], ["5", "незач", "5"]];
   for (const [typed, before, saved] of [...cases, ["б", "н", "б"], ["", "н", ""], ["7", "оп", "7"]]) {
     assert.equal(entryOf(typed, before), saved);
@@ -57,8 +67,40 @@ Deno.test("a number in a column of points is points, unless it follows «=» or 
 
 Deno.test("a shift leaves absences with their pupils unless asked, and never loses an entry", () => {
   const texts = ["3", "5", "н 4", "", "н"];
-  assert.deepEqual(shifted(texts, 1, 1, false), ["3", "", "н 5", "4", "н"]);
-  assert.deepEqual(shifted(["", "5", "н", "4"], 1, -1, true), ["5", "н", "4", ""]);
-  assert.deepEqual(shifted(["", "", "4"], 0, -1, false), ["", "4", ""]);
-  assert.deepEqual([shifted(texts, 1, 1, true), shifted(texts, 1, -1, false), shifted(texts, 0, -1, false)], [null, null, null]);
+  assert.deepEqual(shifted(texts, { from: 1, to: 4 }, 1, false), ["3", "", "н 5", "4", "н"]);
+  assert.deepEqual(shifted(["", "5", "н", "4"], { from: 1, to: 3 }, -1, true), ["5", "н", "4", ""]);
+  assert.deepEqual(shifted(["", "", "4"], { from: 0, to: 2 }, -1, false), ["", "4", ""]);
+  assert.equal(shifted(texts, { from: 1, to: 4 }, 1, true), null);
+  for (const from of [0, 1]) assert.equal(shifted(texts, { from, to: 4 }, -1, false), null);
+  assert.equal(shifted(texts, { from: 0, to: 1 }, 1, false), null);
+});
+
+Deno.test("a shift moves the run just typed, and leaves the older marks around it", () => {
+  const texts = ["2", "", "5", "н", "4", "", "3", ""];
+  const run = runWith(runWith(undefined, texts, 2), texts, 4);
+  assert.deepEqual(shifted(texts, rowsToShift(run, texts, 5), 1, false), ["2", "", "", "н 5", "", "4", "3", ""]);
+  assert.deepEqual([3, 4, 7].map((cursor) => rowsToShift(run, texts, cursor)), [{ from: 3, to: 4 }, run, run]);
+  for (const from of [0, 6]) assert.deepEqual(rowsToShift(run, texts, from), { from, to: 7 });
+  for (const row of [0, 7]) assert.deepEqual(runWith(run, texts, row), { from: row, to: row });
+});
+
+Deno.test("points that quick entry has split over two pupils are joined, if they fit their maximum", () => {
+  assert.deepEqual([rejoined("2", "3/25"), rejoined("н 2", "б 1.25"), rejoined("4", "5/100")], ["23/25", "н 21/25", "45/100"]);
+  for (const [first, second] of [["5", "3/25"], ["2", "3/2"], ["н", "3/25"], ["2", "17/20"]]) assert.equal(rejoined(first, second), null);
+});
+
+Deno.test("MK-3: an absence keeps the mark and comment that it is typed over, but not a refused text", () => {
+  const cases = [["н", "4 за доску", "н 4 за доску"], ["б", "н 4/3", "б 4/3"], ["оп 10", "5", "оп 10 5"], ["н", "5,4", "н"], ["", "5", ""]];
+  for (const [typed, before, saved] of cases) assert.equal(entryOf(typed, before), saved);
+});
+
+Deno.test("points may be typed in words, and are shown apart from their mark", () => {
+  assert.deepEqual([entryOf("20 из 25", "", 25), entryOf("н 4 из 6", "", 6), entryOf("20 из 25", "")], ["20/25", "н 4/6б", "20/25"]);
+  assert.equal(entryOf("5 из 6 задач", ""), "5 из 6 задач");
+  assert.deepEqual(pointsOf("н 2 5 из 25, дома"), { mark: "н 2", points: "5/25", maximum: 25, isBad: true });
+  assert.equal(pointsOf("4 за доску"), null);
+});
+
+Deno.test("a number that is neither a mark nor points is mistyped", () => {
+  assert.deepEqual(["7", "5,4", "н 12,5", "23", "5", "23/25", "оп 10", "4 за 5,5"].filter(isMistyped), ["7", "5,4", "н 12,5", "23"]);
 });

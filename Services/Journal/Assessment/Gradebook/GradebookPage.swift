@@ -259,7 +259,7 @@ extension GradebookPage {
             let note = read.notes.byPupil[pupil.id]
             let release = read.release(of: pupil.id, on: read.key.day)
             // AB-2: of a lesson that nobody has written down the parents' reason stands there to be saved, as if it had been typed.
-            if let note, read.open == nil, typed == nil { value = note.registerSign }
+            if let note, read.open == nil, typed == nil, read.opening.offersNote(of: pupil.id) { value = note.registerSign }
             let name = pupil.listedName
             let further = places.dropFirst().map { place in
                 let field = inputs.cells.cell(pupil.id, place: place).name
@@ -281,7 +281,7 @@ extension GradebookPage {
                 average: read.standing.averages.average(of: pupil.id).text(visit.language) ?? "",
                 explained: read.standing.averages.explanation(of: pupil.id, visit.language),
                 isLong: value.count > 3,
-                away: note.map { AbsenceWords.reason(of: $0, visit) } ?? read.home.words(about: pupil.id, visit)
+                away: note.map { read.opening.words(about: $0, of: pupil.id, visit) } ?? read.home.words(about: pupil.id, visit)
                     ?? release.map { visit.tr("released until %@", visit.format.date($0.until)) },
                 placeholder: release.map { _ in Release.sign },
                 further: further.isEmpty ? nil : .init(cells: further), gone: read.learners.roll.departure(of: pupil, visit),
@@ -302,7 +302,7 @@ extension GradebookPage {
             form.field(inputs.minutes), was: (inputs.cells.was(inputs.minutes.name).name, texts.last?.1.was ?? ""),
             read.standing.planning.load, homework: read.open?.homework, visit)
         fields = inputs.fields(read.open, works: LessonWork.first...LessonWork.first, form)
-        sheet = LessonSheet(fields, points)
+        sheet = LessonSheet(fields)
         move = isShut ? nil : ColumnMove.Shown(read.term, open: read.open, read.learners, visit)
         self.named = NamedLesson(read.key, subject: read.slot.subject)
         let isUnmarked: Bool = read.marking.common == .firstGrade || read.marking.common == .ungraded

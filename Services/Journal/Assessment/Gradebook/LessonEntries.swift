@@ -38,7 +38,9 @@ struct LessonEntries {
                     case .absentWithWords: visit.tr("Behind an absence only a mark can stand, as in «н 4».")
                     case .commentTooLong: visit.tr("The comment is too long.")
                     case .column: visit.tr("Several marks in one cell. Give each pupil his own; two marks for one work are written as 4/3.")
-                    case .notUnderstood where text.contains(/\d\/(\d\d|\dб)/):
+                    case .notUnderstood where text.contains(/^[1-5][,б.][1-5]$/):
+                        visit.tr("Two marks for one work are written as 5/4. Points are a whole number.")
+                    case .notUnderstood where text.contains(/\d\/(\d\d|\dб)|^\d+[,б.]\d/):
                         visit.tr("Points are a whole number that is not above the maximum, as in 17/20.")
                     case .notUnderstood:
                         rules.givesOnes

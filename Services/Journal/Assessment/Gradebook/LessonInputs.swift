@@ -62,7 +62,11 @@ package struct LessonInputs: Inputs {
 
         func fields(_ lesson: WrittenLesson?, _ form: FormRenderer) -> [Field] {
             let work = stored(in: lesson)
-            return [form.field(title, work?.title), form.field(weight, work?.tenths)]
+            guard place != LessonWork.first else { return [form.field(title, work?.title), form.field(weight, work?.tenths)] }
+            return [
+                form.field(title, work?.title, label: form.visit.tr("What work %@ is", place)),
+                form.field(weight, work?.tenths, label: form.visit.tr("Weight %@", place)),
+            ]
         }
     }
 

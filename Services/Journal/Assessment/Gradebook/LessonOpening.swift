@@ -29,7 +29,7 @@ struct LessonOpening: Sendable {
     }
 
     let hints: AwayHints
-    /// Nil if no homework is written down for the lesson.
+    /// Nil if no homework is written down for the lesson, and the subject has had none lately.
     let homework: String?
     private let learners: Learners
     private let key: LessonKey
@@ -46,7 +46,7 @@ struct LessonOpening: Sendable {
             return isEmpty && releases.release(of: pupil.id, from: slot.subject, on: key.day) == nil
         }
         hints = try AwayHints(key, learners, open: planning.classes.source.areAllPresent ? [] : open, notes, home, visit, in: tx)
-        homework = planning.due.isEmpty ? nil : planning.due.joined(separator: " · ")
+        homework = planning.due.map { $0.isEmpty ? visit.tr("nothing was set") : $0.joined(separator: " · ") }
         self.learners = learners
         self.key = key
         named = NamedLesson(key, subject: slot.subject)
@@ -59,6 +59,15 @@ struct LessonOpening: Sendable {
             return Missing(
                 cause: Self.words(cause, visit), names: own.count > most ? visit.tr("%@ and %@ more", names, own.count - most) : names)
         }
+    }
+
+    /// Whether the table may offer the absence from a pupil's note: not once he is known to be at school.
+    func offersNote(of pupil: UUID) -> Bool { !hints.cameDespiteNote.contains(pupil) }
+
+    /// Returns what the table says beside the name of a pupil whose parents' note covers the lesson.
+    func words(about note: AbsenceNote, of pupil: UUID, _ visit: Visit) -> String {
+        let reason: String = AbsenceWords.reason(of: note, visit)
+        return hints.cameDespiteNote.contains(pupil) ? visit.tr("%@, but seen at school today", reason) : reason
     }
 
     func button(_ visit: Visit) -> String {

@@ -9,8 +9,8 @@ struct LessonPlanning: Sendable {
     let load: HomeworkLoad
     /// What the pupils were set for this lesson before the change of year.
     let carried: [String]
-    /// The homework that is due in this lesson.
-    let due: [String]
+    /// The homework that is due in this lesson; nil if there is none, and the subject has had none lately.
+    let due: [String]?
     let classes: OtherClasses
 
     /// - Parameters:

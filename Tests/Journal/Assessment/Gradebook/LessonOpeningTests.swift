@@ -91,6 +91,43 @@ import Web
         }
     }
 
+    @Test("an entry through the gates before the missed lesson does not end its hint") func enteredEarlier() async throws {
+        try await school.story { client in
+            try await school.database.execute(
+                """
+                insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
+                values (\(UUID.v7()), \(school.school), \(school.egor), '2026-11-20', true, \(School.noon - 5 * 3600))
+                """)
+            _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.egor.text)": "н"])
+            try await expectEqual(shows("Не были на 3-м уроке:", to: school.reader(school.classTeacher, client)), [true, true])
+        }
+    }
+
+    @Test("a note's absence is not offered for a pupil who has come, and the table says why") func cameDespiteNote() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            _ = try await school.reader(school.mother, client, kids: [school.masha])
+                .post("/journal/children/\(school.masha.text)/absence", ["reason": "illness", "from": School.today.iso])
+            let offered: String = "name=\"cell-\(school.masha.text)\" value=\"б\""
+            try await expect(teacher.get(historyTable).body.contains(offered))
+            try await school.database.execute(
+                """
+                insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
+                values (\(UUID.v7()), \(school.school), \(school.masha), '2026-11-20', true, \(School.noon - 3600))
+                """)
+            let table: String = try await teacher.get(historyTable).body
+            expectEqual([table.contains(offered), table.contains("есть отметка о приходе")], [false, true])
+        }
+    }
+
+    @Test("a subject that has had homework says when none is due") func nothingDue() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            _ = try await teacher.post(school.lesson.replacing("20/3", with: "13/3"), ["homework": "Доклад"])
+            try await expectEqual(shows("<b>ничего не задано</b>", inHistory: false, to: teacher), [true, true])
+        }
+    }
+
     @Test("«Все были» ends the hints, and a closed period has no button") func ended() async throws {
         try await school.story { client in
             let teacher: Browser = try await school.reader(school.classTeacher, client)

@@ -92,6 +92,7 @@ import Web
 
     @Test("FM-2: a cell is a value and a reason; another judgement than the proposed one needs the reason") func entries() throws {
         for (typed, value, reason) in [
+            ("н.а", "н/а", nil),
             ("5", "5", nil), ("З олимпиада  города", "3", "олимпиада города"), ("на", "н/а", nil), ("Н/А болел", "н/а", "болел"),
             ("зачёт", "зач", nil),
             ("осв", "осв", nil), ("", nil, nil),

@@ -31,6 +31,11 @@ import Web
         }
     }
 
+    @Test("points typed in words name their own maximum") func pointsInWords() {
+        let spelled: [String] = ["20 из 25", "н 4 из 6 дома", "4 20 из 25"].map { WorkPoints.spelled($0, outOf: 30) }
+        expectEqual(spelled, ["20/25", "н 4/6б дома", "4 20 из 25"])
+    }
+
     @Test("whatever stands in a cell is read as it was written", arguments: 0..<100) func everyCell(seed: Int) throws {
         var dice = SeededGenerator(seed: seed)
         let attendance = [AttendanceState.present, .absent, .excused, .late].randomElement(using: &dice) ?? .present

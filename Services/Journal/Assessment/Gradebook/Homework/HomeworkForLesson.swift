@@ -27,6 +27,8 @@ struct HomeworkForLesson: Sendable {
             union all
             select * from (\(columns) where \(isOwn) and due_on = \(key.day) offset 0) named where homework is not null
             union all
+            (\(columns) where \(isOwn) and day >= \(earliest) and day < \(previous) and due_on is null and homework is not null limit 1)
+            union all
             select id, lesson_id, day, number, group_id, due_on, body, set_at from homework_task
             where \(isOwn) and is_for_all and day between \(earliest) and \(key.day)
                 and (due_on = \(key.day) or due_on is null and day >= \(previous))
@@ -35,14 +37,18 @@ struct HomeworkForLesson: Sendable {
     }
 
     /// Returns the tasks in the order in which they were set. «Не задано» is among them only if there is no other.
-    func texts(in tx: borrowing Transaction) throws -> [String] {
+    /// Returns nil if none is due and the query has found no homework of an earlier day either.
+    func texts(in tx: borrowing Transaction) throws -> [String]? {
+        var isUsual: Bool = false
         let found: [String?] = try tx.records(query) { row -> String? in
             let given: LessonKey = try LessonKey(classID: key.classID, day: row["day"], number: row["number"], groupID: row["group_id"])
+            isUsual = isUsual || given.day < key.day
             let isDropped: Bool = try timetable.isDropped(row["lesson_id"], of: given.groupID ?? key.classID, on: given.day)
             guard !isDropped, !timetable.calendar.hasTurned(after: given.day, by: key.day) else { return nil }
             return try isDue(from: given, isDated: row["due_on", as: Day?.self] != nil) ? row["homework", as: String.self] : nil
         }
         let all: [String] = found.compactMap(\.self)
+        guard isUsual || !all.isEmpty else { return nil }
         let tasks: [String] = all.filter { HomeworkText.isTask($0) }
         return tasks.isEmpty ? Array(all.prefix(1)) : tasks
     }

@@ -25,6 +25,8 @@ struct AwayHints: Sendable {
 
     /// In the register's order. A pupil with an entry in the lesson or a release has none, and after «Все были» nobody has.
     let all: [Hint]
+    /// The pupils whose parents' note covers the lesson, but who have come to school and missed no lesson.
+    let cameDespiteNote: Set<UUID>
     /// Whether the gates are in use, and have seen every pupil who has no entry in the lesson and no release.
     let haveAllEntered: Bool
     /// Since when the gates' data are missing; nil if they are not, or reach to the lesson's end.
@@ -68,6 +70,7 @@ struct AwayHints: Sendable {
             if !passed.contains(pupil), isWatched(pupil) { return .noEntry }
             return missed[pupil].map { .missedLesson($0.number) }
         }
+        cameDespiteNote = Set(notes.byPupil.keys.filter { cause($0) == nil })
         haveAllEntered = !open.isEmpty && pupils.contains { isWatched($0.id) } && open.allSatisfy { passed.contains($0.id) }
         all = open.compactMap { pupil -> Hint? in
             guard let cause = cause(pupil.id) else { return nil }
@@ -84,7 +87,8 @@ struct AwayHints: Sendable {
     static func earlierAbsences(
         _ key: LessonKey, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> [UUID: EarlierAbsence] {
-        hasBegunToday(key, learners, visit) ? try EarlierAbsence.of(learners, before: key, by: end(of: key, learners, visit), in: tx) : [:]
+        guard hasBegunToday(key, learners, visit) else { return [:] }
+        return try EarlierAbsence.of(learners, before: key, by: end(of: key, learners, visit), visit.zone, in: tx)
     }
 
     static func queries(_ key: LessonKey, _ learners: Learners, _ visit: Visit) -> [SQL] {
@@ -93,7 +97,7 @@ struct AwayHints: Sendable {
         return [
             passedQuery(learners.pupils, at: learners.school, on: key.day, by: ends),
             WatchingGates.query(of: [learners.school], over: learners.pupils.map(\.id), on: key.day),
-            EarlierAbsence.query(learners, before: key, by: ends),
+            EarlierAbsence.query(learners, before: key, by: ends, visit.zone),
         ]
     }
 

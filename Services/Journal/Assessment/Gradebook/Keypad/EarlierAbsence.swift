@@ -12,9 +12,9 @@ struct EarlierAbsence: Sendable {
     ///
     /// - Parameter ends: the lesson's end; what happens later says nothing about it.
     static func of(
-        _ learners: Learners, before key: LessonKey, by ends: Date, in tx: borrowing Transaction
+        _ learners: Learners, before key: LessonKey, by ends: Date, _ zone: SchoolZone, in tx: borrowing Transaction
     ) throws -> [UUID: EarlierAbsence] {
-        let found: [(UUID, EarlierAbsence)] = try tx.records(query(learners, before: key, by: ends)) { row in
+        let found: [(UUID, EarlierAbsence)] = try tx.records(query(learners, before: key, by: ends, zone)) { row in
             try (row["person_id", as: UUID.self], EarlierAbsence(number: row["number"], isIll: row["is_ill"]))
         }
         return Dictionary(found) { first, _ in first }
@@ -22,8 +22,12 @@ struct EarlierAbsence: Sendable {
 
     /// An absence that a note explains is left out, because the note itself says which lessons he misses.
     /// So is a missed meeting of a club, which says nothing about his day.
-    static func query(_ learners: Learners, before key: LessonKey, by ends: Date) -> SQL {
+    /// An entry through the gates ends an absence only if it came after the missed lesson began: the teacher saw the class later.
+    static func query(_ learners: Learners, before key: LessonKey, by ends: Date, _ zone: SchoolZone) -> SQL {
         let school: UUID = learners.school
+        let bells: [(number: Int, starts: Date)] = learners.timetable.slots(of: key.classID, on: key.day).compactMap { slot in
+            learners.timetable.bell(slot.number, of: key.classID, on: key.day).map { (slot.number, zone.date(key.day, $0.starts)) }
+        }
         return """
             select person_id, number, is_ill from (
                 select distinct on (a.person_id) a.person_id, l.number, l.class_id, a.noted_at, a.note_id,
@@ -43,7 +47,11 @@ struct EarlierAbsence: Sendable {
                                 and later.day between coalesce(m.from_on, later.day) and coalesce(m.until_on, later.day) offset 0))
                     offset 0)
                 and (
-                    select is_entering from gate_passage
+                    select is_entering and passed_at >= all (
+                        select starts
+                        from unnest(\(bells.map(\.number))::int[], \(bells.map(\.starts))::timestamptz[]) bell (number, starts)
+                        where bell.number = missed.number)
+                    from gate_passage
                     where person_id = missed.person_id and school_id = \(school) and day = \(key.day) and not ended and passed_at <= \(ends)
                     order by passed_at desc, id limit 1) is not true
                 and not exists (

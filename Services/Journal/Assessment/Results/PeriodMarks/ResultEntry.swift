@@ -18,7 +18,7 @@ struct ResultEntry: Sendable, Equatable {
     private static let words: [String: String] = [
         "н/а": AssessmentRules.notAssessed, "на": AssessmentRules.notAssessed, "осв": "осв", "зач": "зач", "зачёт": "зач", "зачет": "зач",
         "незач": "незач", "незачёт": "незач", "незачет": "незач", "обр": "обр", "образцовое": "обр", "уд": "уд", "удовлетворительное": "уд",
-        "неуд": "неуд", "неудовлетворительное": "неуд", "зачтено": "зач",
+        "неуд": "неуд", "неудовлетворительное": "неуд", "зачтено": "зач", "н.а": AssessmentRules.notAssessed,
     ]
 
     init(value: String?, reason: String?) {

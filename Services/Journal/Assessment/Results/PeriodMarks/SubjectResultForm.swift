@@ -118,8 +118,8 @@ struct SubjectResultForm {
                     read.behaviour.map { visit.tr("Behaviour is one of these: %@.", $0.values.joined(separator: ", ")) }
                     ?? read.kind.hint(visit)
                     ?? (read.rules.givesOnes
-                        ? visit.tr("5, 4, 3, 2, 1, н/а, осв, зач or незач; a reason may follow.")
-                        : visit.tr("5, 4, 3, 2, н/а, осв, зач or незач; a reason may follow."))
+                        ? visit.tr("No such mark. Type 5, 4, 3, 2, 1, н/а, осв, зач or незач; a reason may follow.")
+                        : visit.tr("No such mark. Type 5, 4, 3, 2, н/а, осв, зач or незач; a reason may follow."))
                 continue
             }
             if read.record.name.grade == 1, read.behaviour == nil, entry.value.flatMap({ Int($0) }) != nil {

@@ -23,7 +23,7 @@ package struct WorkPoints: Sendable, Equatable {
         self.maximum = maximum
     }
 
-    /// Returns the text of a cell in a column of points with its number written out: `23` becomes `23/25`.
+    /// Returns the text of a cell in a column of points with its number written out: `23` and `23 из 25` become `23/25`.
     ///
     /// A text that begins with «=», or has its points beside a mark already, stays as it is. `grid/typing.js` has the same rule.
     static func spelled(_ text: String, outOf maximum: Int) -> String {
@@ -32,7 +32,10 @@ package struct WorkPoints: Sendable, Equatable {
         guard index < words.count, words[index].allSatisfy({ ("0"..."9").contains($0) }), words.dropFirst(index + 2).first != "из" else {
             return text
         }
-        words[index] += maximum < 10 ? "/\(maximum)б" : "/\(maximum)"
+        let named: Int? = words.count > index + 2 && words[index + 1] == "из" ? Int(words[index + 2]) : nil
+        if named != nil { words.removeSubrange((index + 1)...(index + 2)) }
+        let most: Int = named ?? maximum
+        words[index] += most < 10 ? "/\(most)б" : "/\(most)"
         return words.joined(separator: " ")
     }
 

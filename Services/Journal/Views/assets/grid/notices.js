@@ -3,11 +3,12 @@
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { showUnsaved } from "../keypad/backlog.js";
 import { canUndo, cellOfPress, discard, fieldsOf, insist, lessonFields, queues, saveAll } from "./saving.js";
-import { book, cellOf, cells, columnOf, enter, form, labelOf, meaningOf, rows } from "./table.js";
-import { partsOf, placeCopied, shifted } from "./typing.js";
+import { book, cellOf, cells, columnOf, enter, form, labelOf, maximumOf, meaningOf, rows } from "./table.js";
+import { ofOneKind, partsOf, placeCopied, rowsToShift, runWith, shifted } from "./typing.js";
 
 /** @import { PressQueue, Stop } from "../keypad/queue.js" */
 /** @import { Cell } from "./table.js" */
+/** @import { Rows } from "./typing.js" */
 
 export const panel = find(document, ".grid-state");
 export const phrases = wordsOf(panel);
@@ -102,6 +103,7 @@ export function showNotices() {
   // The count changes with every key, so only its reason is read aloud.
   say(advice || (isCutOff ? why : hasWaited && !count && !isTyped ? phrases.saved : ""));
   panel.classList.toggle("grid-state--waits", isCutOff || Boolean(advice || panel.querySelector(".notice:not([hidden])")));
+  panel.toggleAttribute("data-queued", isCutOff);
   find(panel, "[data-sign-in]").hidden = !isLoggedOut;
   find(panel, "[data-undo]").hidden = !canUndo();
   panel.hidden = !hasWaited && !lessonFields && cells.every((cell) => cell.isShut);
@@ -133,15 +135,39 @@ export function focusQuestion() {
 const previewNotice = find(panel, "[data-preview]");
 const [accept, reject] = previewNotice.querySelectorAll("button");
 const strangersLine = find(previewNotice, "[data-strangers]");
+const extentLine = find(previewNotice, "[data-extent]");
 const signsChoice = find(previewNotice, "[data-signs]");
 const movesSigns = find(signsChoice, "input", HTMLInputElement);
 /** @type {{ cell: Cell, text: string }[]} */
 let previewed = [];
 /**
- * Where the cursor was, and the direction if the preview is of a shift.
- * @type {{ cell: Cell, step?: 1 | -1 } | undefined}
+ * Where the cursor was, and the direction and rows if the preview is of a shift.
+ * @type {{ cell: Cell, step?: 1 | -1, moved?: Rows } | undefined}
  */
 let origin;
+/**
+ * The rows that were typed last, one after another down a column.
+ * @type {Rows & { column: number } | undefined}
+ */
+let run;
+
+/** @param {Cell} cell */
+const textsOf = (cell) => columnOf(cell).map(({ text }) => text);
+/** @param {Cell} cell */
+const runBy = ({ column }) => (run?.column === column ? run : undefined);
+
+/** @param {Cell} cell */
+export function noteTyped(cell) {
+  run = { ...runWith(runBy(cell), textsOf(cell), columnOf(cell).indexOf(cell)), column: cell.column };
+}
+
+/** Returns the first and last pupil whose entries a shift moves, or the days of the lessons that a paste fills. */
+function extentOfPreview() {
+  if (!origin?.moved) return `${phrases.pastedInto} ${[...new Set(previewed.map(({ cell }) => cell.day))].join(", ")}.`;
+  const { cell, moved } = origin;
+  const filled = columnOf(cell).slice(moved.from, moved.to + 1).filter(({ text }) => (movesSigns.checked ? text : partsOf(text).mark));
+  return `${phrases.shifted} ${[...new Set([filled[0]?.name, filled.pop()?.name])].join(" – ")}.`;
+}
 
 export const hasPreview = () => !previewNotice.hidden;
 
@@ -160,6 +186,7 @@ function preview(next, strangers = []) {
   }
   write(find(previewNotice, "b"), String(previewed.length));
   write(find(strangersLine, "b"), strangers.join("; "));
+  write(extentLine, extentOfPreview());
   strangersLine.hidden = !strangers.length;
   const hasSigns = origin?.step && columnOf(origin.cell).some(({ text }) => partsOf(text).sign);
   signsChoice.hidden = !hasSigns;
@@ -170,11 +197,15 @@ function preview(next, strangers = []) {
 /** @param {boolean} isAccepted */
 export function endPreview(isAccepted) {
   if (!origin) return;
-  const { cell, step } = origin;
+  const { cell, step, moved } = origin;
   const changes = previewed;
   origin = undefined;
   preview([]);
-  if (isAccepted) saveAll(changes);
+  if (isAccepted) {
+    saveAll(changes);
+    const last = columnOf(cell).length - 1;
+    run = step && moved && { from: Math.max(moved.from + step, 0), to: Math.min(moved.to + step, last), column: cell.column };
+  }
   enter(isAccepted && !step ? changes[changes.length - 1].cell : cell);
 }
 
@@ -182,30 +213,32 @@ export function endPreview(isAccepted) {
  * Returns the cells that a shift changes, or null if it would lose an entry.
  * @param {Cell} start
  * @param {1 | -1} step
+ * @param {Rows} moved
  */
-function changesOfShift(start, step) {
+function changesOfShift(start, step, moved) {
   const column = columnOf(start);
-  const texts = shifted(column.map(({ text }) => text), column.indexOf(start), step, movesSigns.checked);
+  const texts = shifted(textsOf(start), moved, step, movesSigns.checked);
   return texts && column.map((cell, row) => ({ cell, text: texts[row] })).filter(({ cell, text }) => text !== cell.text);
 }
 
 /**
- * Offers to move the entries of a column by one row, from a cell down to the last pupil.
+ * Offers to move the run just typed by one row, or else the entries from a cell down to the last pupil.
  * @param {Cell | undefined} start
  * @param {1 | -1} step
  */
 export function offerShift(start, step) {
   endPreview(false);
   movesSigns.checked = false;
-  const changes = start && !start.isShut ? changesOfShift(start, step) : [];
+  const moved = start && rowsToShift(runBy(start), textsOf(start), columnOf(start).indexOf(start));
+  const changes = moved && !start.isShut ? changesOfShift(start, step, moved) : [];
   if (!start || !changes?.length) return advise(changes ? phrases.shiftNothing : phrases.shiftBlocked);
-  origin = { cell: start, step };
+  origin = { cell: start, step, moved };
   preview(changes);
   accept.focus({ preventScroll: true });
 }
 
 movesSigns.addEventListener("change", () => {
-  const changes = origin?.step && changesOfShift(origin.cell, origin.step);
+  const changes = origin?.step && origin.moved && changesOfShift(origin.cell, origin.step, origin.moved);
   if (changes) return preview(changes);
   movesSigns.checked = false;
   advise(phrases.shiftBlocked);
@@ -217,7 +250,8 @@ book.addEventListener("paste", (event) => {
   const copied = start && !start.isShut && placeCopied(event.clipboardData?.getData("text/plain") ?? "", names, start.row);
   if (!start || !copied) return;
   event.preventDefault();
-  const placed = copied.placed.map(({ row, right, text }) => ({ cell: rows[row]?.[start.column + right], text }));
+  const chosen = ofOneKind(copied.placed, maximumOf(start) > 0);
+  const placed = chosen.map(({ row, right, text }) => ({ cell: rows[row]?.[start.column + right], text }));
   if (!placed.length || placed.some(({ cell }) => !cell)) return advise(phrases.misfit);
   origin = { cell: start };
   preview(placed.map(({ cell, text }) => ({ cell, text: meaningOf(cell, text, cell.text) })), copied.strangers);

@@ -1,7 +1,7 @@
 // The table of a gradebook or of term marks: what each key does, and when a cell is saved.
 
 import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
-import { advise, endPreview, focusQuestion, hasPreview, offerShift, panel, phrases, showNotices } from "./notices.js";
+import { advise, endPreview, focusQuestion, hasPreview, noteTyped, offerShift, panel, phrases, showNotices } from "./notices.js";
 import {
   finishCell,
   isSending,
@@ -31,7 +31,7 @@ import {
   showOpenLesson,
   words,
 } from "./table.js";
-import { continued, isWhole, partsOf } from "./typing.js";
+import { continued, entryOf, isMistyped, isWhole, partsOf, rejoined } from "./typing.js";
 
 /** @import { Cell } from "./table.js" */
 
@@ -45,6 +45,11 @@ const quickEntryKey = `quick entry ${wordsOf(find(document, "[data-presses]")).p
  */
 let passed;
 /**
+ * The entry from which quick entry has moved into a cell, and what that cell held then. The two may turn out to be one pupil's points.
+ * @type {{ first: { cell: Cell, text: string }, cell: Cell, before: string } | undefined}
+ */
+let pair;
+/**
  * The cell that is saved and still being typed.
  * @type {Cell | undefined}
  */
@@ -57,7 +62,7 @@ let lastFocused;
  */
 let clicked;
 /**
- * The cell under the cursor, if the teacher has deleted from its absence.
+ * The cell under the cursor, if the teacher has deleted its absence or its mark.
  * @type {Cell | undefined}
  */
 let erased;
@@ -83,6 +88,8 @@ function commit(cell, isConfirmed) {
   // An offered absence that is erased leaves nothing to save.
   if (!text && !cell.text && !cell.saved) cell.field.classList.remove("cell-waits");
   save(cell, text, cell === resumed);
+  if (text) noteTyped(cell);
+  if (isMistyped(text)) release();
 }
 
 /** Saves the cell under the cursor, which stays there, and sends all that waits. */
@@ -107,13 +114,13 @@ function moveOnIfWhole(cell) {
   const next = below(cell);
   resumed = next ? undefined : cell;
   enter(next);
-  passed = next && { cell, text: cell.text };
+  passed = next && { cell, text: /\d/.test(typed) ? cell.text : "н" };
 }
 
-// Whoever deletes an absence before typing a mark means that the pupil was there.
+// Whoever deletes an absence before typing a mark means that the pupil was there, and the other way round.
 book.addEventListener("beforeinput", (event) => {
   const cell = cellOf(event.target);
-  if (cell?.field && event.inputType.startsWith("delete") && partsOf(cell.field.value).sign) erased = cell;
+  if (cell?.field && event.inputType.startsWith("delete") && (!isEdited(cell) || partsOf(cell.field.value).sign)) erased = cell;
 });
 
 book.addEventListener("input", (event) => {
@@ -121,17 +128,23 @@ book.addEventListener("input", (event) => {
   if (!cell?.field) return;
   const isKey = event instanceof InputEvent && event.inputType === "insertText";
   const longer = isKey && passed && continued(passed.text, cell.field.value);
-  if (passed && longer) {
+  if (passed && !longer) pair = { first: passed, cell, before: cell.text };
+  const points = isKey && !isSheet && pair?.cell === cell && rejoined(pair.first.text, cell.field.value);
+  const owner = points ? pair?.first : longer && passed;
+  if (owner) {
     cell.field.value = cell.field.defaultValue;
-    cell = passed.cell;
+    if (points && cell.text !== pair?.before) undo(finishCell);
+    if (points) pair = undefined;
+    cell = owner.cell;
     enter(cell);
     resumed = cell;
     keepHolding();
-    if (cell.field) cell.field.value = longer;
+    if (cell.field) cell.field.value = points || longer || "";
   }
   passed = undefined;
   cell.field?.classList.toggle("long", cell.field.value.length > 3);
-  advise(needsEnter(cell) && isEdited(cell) ? phrases.needsEnter : "");
+  const isOldSign = !isSheet && entryOf(cell.field?.value ?? "", "").toLowerCase() === "нб";
+  advise(points ? phrases.rejoined : isOldSign ? phrases.oldSign : needsEnter(cell) && isEdited(cell) ? phrases.needsEnter : "");
   if (isKey) moveOnIfWhole(cell);
 });
 
@@ -158,7 +171,7 @@ book.addEventListener("focusout", ({ target, relatedTarget }) => {
 // The first press on a cell selects its text, even if the keys have led there, and the second places the cursor.
 book.addEventListener("mousedown", (event) => {
   const cell = cells.find(({ box, field, was }) => event.target === (was ? field : box));
-  passed = undefined;
+  passed = pair = undefined;
   if (!cell || event.button || (cell.field === document.activeElement && (cell === clicked || isEdited(cell)))) return;
   event.preventDefault();
   enter(cell);
@@ -199,8 +212,8 @@ function takeKey(cell, event) {
     advise();
   } else if (passed && key === "Backspace") {
     enter(passed.cell);
-  } else if (passed && !shiftKey && (key === "Enter" || key === "Tab")) {
-    // Whoever ends each mark with Enter, as in a spreadsheet, must not skip a pupil.
+  } else if (passed && !shiftKey && ["Enter", "Tab", "ArrowDown"].includes(key)) {
+    // Whoever ends each mark with Enter or ↓, as in a spreadsheet, must not skip a pupil.
     finishCell();
   } else if (key === "Enter") {
     commit(cell, true);
@@ -217,7 +230,7 @@ function takeKey(cell, event) {
     // A digit that is held down must not fill the column.
     return event.repeat && key.length === 1;
   }
-  passed = undefined;
+  passed = pair = undefined;
   return true;
 }
 
@@ -243,6 +256,10 @@ form.addEventListener("keydown", (event) => {
     event.preventDefault();
     enter(lastFocused);
   }
+});
+document.querySelector("[href='#pupils']")?.addEventListener("click", (event) => {
+  event.preventDefault();
+  enter(cells.find(({ was }) => was));
 });
 find(panel, "[data-undo]").addEventListener("click", () => enter(undo()));
 find(panel, "[data-shift=up]").addEventListener("click", () => shift(-1));

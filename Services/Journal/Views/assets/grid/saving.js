@@ -327,8 +327,8 @@ export function saveAll(pasted) {
   release();
 }
 
-/** Undoes the last step, and returns its first cell. */
-export function undo() {
+/** Undoes the last step, sends what waits, and returns the step's first cell. */
+export function undo(send = release) {
   const step = steps.pop() ?? [];
   for (const made of [...step].reverse()) {
     if (retract(made)) continue;
@@ -336,7 +336,7 @@ export function undo() {
     else enqueue(made.cell, made.before, { ...sheetFields(), text: made.before, seen: made.cell.saved });
   }
   draw();
-  release();
+  send();
   return step.shift()?.cell;
 }
 

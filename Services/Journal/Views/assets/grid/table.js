@@ -3,7 +3,7 @@
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { addressOfColumn } from "../keypad/backlog.js";
-import { entryOf } from "./typing.js";
+import { entryOf, pointsOf } from "./typing.js";
 
 /** @import { Look, RecordedCell } from "../keypad/queue.js" */
 /**
@@ -93,12 +93,33 @@ export function maximumOf({ was, place, points }) {
  */
 export const meaningOf = (cell, text, before) => (isSheet ? text.trim() : entryOf(text, before, maximumOf(cell)));
 
-/** Writes «из 25» above the open lesson's columns of points. */
+/** Writes «из 25» above the open lesson's columns of points, and shows the hints about them. */
 export function showMaximums() {
   const label = book.querySelector("[data-maximums]");
   const maximums = (rows[0] ?? []).filter(({ was }) => was).map(maximumOf);
   if (label) write(label, maximums.some(Boolean) ? maximums.map((one) => (one ? `${words.outOf} ${one}` : "–")).join(" · ") : "");
+  /** @param {Cell} cell */
+  const differs = (cell) => cell.was && maximumOf(cell) && (pointsOf(cell.text)?.maximum ?? maximumOf(cell)) !== maximumOf(cell);
+  form.querySelector("[data-points-hint]")?.toggleAttribute("hidden", !maximums.some(Boolean));
+  form.querySelector("[data-other-maximum]")?.toggleAttribute("hidden", !cells.some(differs));
 }
+
+/**
+ * Covers a field of the open lesson that has points with its mark and, in small type, the points.
+ * @param {Cell} cell
+ */
+function showPoints({ field, was, row, column }) {
+  if (!field || !was || isSheet) return;
+  if (field.nextElementSibling !== was) field.nextElementSibling?.remove();
+  const parts = pointsOf(field.defaultValue);
+  field.classList.toggle("covered", Boolean(parts));
+  if (!parts) return;
+  const cover = make("span", { className: `mark-cover${parts.isBad ? " bad" : ""}` }, parts.mark, make("small", {}, parts.points));
+  cover.setAttribute("aria-hidden", "true");
+  cover.style.gridColumn = `${column - rows[row].findIndex((cell) => cell.was) + 1} / span 1`;
+  field.after(cover);
+}
+cells.forEach(showPoints);
 
 /**
  * Scrolls a cell out from under the columns and notices that stay in view.
@@ -139,9 +160,11 @@ export function enter(cell) {
  * @param {Cell} cell
  * @param {string} text
  */
-export function fillField({ field }, text) {
+export function fillField(cell, text) {
+  const { field } = cell;
   if (!field) return;
   field.defaultValue = text;
+  showPoints(cell);
   field.classList.toggle("long", text.length > 3);
   if (field.value === text) return;
   const isSelected = field === document.activeElement && field.selectionStart === 0;

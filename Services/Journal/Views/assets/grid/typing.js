@@ -3,6 +3,7 @@
 /** Signs as they are typed in the Latin layout, or in Latin letters that look or sound like them. The server reads the rarer ones. */
 const latinSigns = new Map(Object.entries({ y: "н", h: "н", n: "н", ",": "б", "<": "б", b: "б", "y,": "нб", jg: "оп", "e/g": "у/п" }));
 const leadingSign = /^(н\/?[бп]|у\/?п|[нб]|оп(?: (?:[6-9]|\d\d))?)(?: |$)/i;
+const leadingMark = /^(\d+\/\d+б?|[1-5][-+−]?([/→>][1-5][-+−]?)*|(не)?зач)( |$)/;
 
 /**
  * Splits a cell's text into its sign of absence or lateness, and the mark with all that follows it.
@@ -27,17 +28,37 @@ function spelledPoints(text, maximum) {
 /**
  * Returns what a text typed into a lesson's cell is saved as. A leading «=» keeps a number from being read as points.
  * @param {string} typed
- * @param {string} before The text that it replaces, whose absence a mark keeps (MK-3).
+ * @param {string} before The text that it replaces, whose absence a mark keeps, and whose mark an absence keeps (MK-3).
  * @param {number} [maximum] The most points, if the column takes points.
  */
 export function entryOf(typed, before, maximum) {
   const plain = typed.replace(/^\s*=/, "").replace(/\s+/g, " ").trim();
   // The Russian layout has «.» on the key of «/», and «\» where «/» needs Shift.
   const read = latinSigns.get(plain.toLowerCase()) ?? plain.replace(/^(\d+)[.\\](\d{2,3})(?= |$)/, "$1/$2");
-  const text = maximum && !typed.trim().startsWith("=") ? spelledPoints(read, maximum) : read;
+  const slashed = read.replace(/^(\D+ )?(\d+) из (\d+)(?= |$)/, (whole, sign = "", reached, most) => {
+    return maximum || reached > 5 ? `${sign}${reached}/${most}${most < 10 ? "б" : ""}` : whole;
+  });
+  const text = maximum && !typed.trim().startsWith("=") ? spelledPoints(slashed, maximum) : slashed;
+  const { mark } = partsOf(before);
+  if (text && !partsOf(text).mark && leadingMark.test(mark)) return `${text} ${mark}`;
   const isMark = /^([1-5](?!\d)|\d+\/\d|(не)?зач|(yt)?pfx|[.*•])/i.test(text);
   return isMark ? `${partsOf(before).sign} ${text}`.trim() : text;
 }
+
+/**
+ * Returns the parts of a saved text such as «5 23 из 25», or null if it has no points.
+ * @param {string} text
+ */
+export function pointsOf(text) {
+  const [, mark, reached, maximum] = /^((?:\S+ )?[1-5]) (\d+) из (\d+)/.exec(text) ?? [];
+  return mark ? { mark, points: `${reached}/${maximum}`, maximum: Number(maximum), isBad: /[12]$/.test(mark) } : null;
+}
+
+/**
+ * Returns whether a text is a number that the school will refuse, such as «7» or «5,4».
+ * @param {string} text
+ */
+export const isMistyped = (text) => /^(\d+[,б]\d+|[06-9]|\d\d+)$/.test(partsOf(text).mark);
 
 /**
  * Returns whether quick entry moves on after a text: a single mark or «н».
@@ -63,19 +84,56 @@ export function continued(entry, key) {
 }
 
 /**
- * Returns a column's texts once those from a row on have moved by one row, or null if an entry would be lost.
+ * Returns the points that quick entry has split over two pupils, as «23/25» into «2» and «3/25», or null if the texts are not such.
+ * @param {string} first
+ * @param {string} second
+ */
+export function rejoined(first, second) {
+  const [, tens] = /(?:^| )(\d)$/.exec(first) ?? [];
+  const [, ones, maximum] = /^(\d)[/.\\](\d{2,3})$/.exec(partsOf(second).mark) ?? [];
+  return tens && ones && Number(tens + ones) <= Number(maximum) ? `${first}${ones}/${maximum}` : null;
+}
+
+/** @typedef {{ from: number, to: number }} Rows */
+
+/**
+ * Returns the run of rows typed down a column, once another row is typed. It never spans a mark that was there before.
+ * @param {Rows | undefined} run
  * @param {string[]} texts
- * @param {number} from
+ * @param {number} row
+ * @returns {Rows}
+ */
+export function runWith(run, texts, row) {
+  const isApart = !run || row < run.from || texts.slice(run.to + 1, row).some((text) => partsOf(text).mark);
+  return isApart ? { from: row, to: row } : { from: run.from, to: Math.max(run.to, row) };
+}
+
+/**
+ * Returns the rows that a shift moves: the run just typed, or its rest if the cursor is inside it, or else all from the cursor on.
+ * @param {Rows | undefined} run
+ * @param {string[]} texts
+ * @param {number} cursor
+ * @returns {Rows}
+ */
+export function rowsToShift(run, texts, cursor) {
+  const isApart = !run || cursor < run.from || (cursor > run.to + 1 && partsOf(texts[cursor]).mark);
+  return isApart ? { from: cursor, to: texts.length - 1 } : { from: cursor < run.to ? cursor : run.from, to: run.to };
+}
+
+/**
+ * Returns a column's texts once some rows have moved by one row, or null if an entry would be lost.
+ * @param {string[]} texts
+ * @param {Rows} rows
  * @param {1 | -1} step
  * @param {boolean} movesSigns Whether absences move too, or stay with their pupils.
  */
-export function shifted(texts, from, step, movesSigns) {
+export function shifted(texts, { from, to }, step, movesSigns) {
   const parts = texts.map((text) => (movesSigns ? { sign: "", mark: text } : partsOf(text)));
-  const lost = step > 0 ? parts[parts.length - 1] : parts[from - 1] ?? parts[0];
+  const lost = step > 0 ? parts[to + 1] ?? parts[to] : parts[from - 1] ?? parts[0];
   if (lost.mark) return null;
   return parts.map(({ sign, mark }, row) => {
     const source = row - step;
-    const moved = source >= from ? parts[source]?.mark ?? "" : row >= from ? "" : mark;
+    const moved = source >= from && source <= to ? parts[source].mark : row >= from && row <= to ? "" : mark;
     return `${sign} ${moved}`.trim();
   });
 }
@@ -148,4 +206,15 @@ export function placeCopied(clipboard, names, start) {
     }
   });
   return found;
+}
+
+/**
+ * Of copied columns with both points and marks, keeps the only one of the kind that the table's column takes.
+ * @param {Placed[]} placed
+ * @param {boolean} takesPoints
+ */
+export function ofOneKind(placed, takesPoints) {
+  const ofPoints = new Set(placed.filter(({ text }) => /^([06-9]|\d\d+)([,.]\d+)?%?$/.test(text)).map(({ right }) => right));
+  const kept = placed.filter(({ right }) => ofPoints.has(right) === takesPoints);
+  return ofPoints.size && new Set(kept.map(({ right }) => right)).size === 1 ? kept.map((one) => ({ ...one, right: 0 })) : placed;
 }
