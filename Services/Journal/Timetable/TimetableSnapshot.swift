@@ -206,6 +206,8 @@ extension TimetableSnapshot {
     private static func snapshot(of school: UUID, _ stamp: Stamp, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
         if let known = cache[school], known.stamp == stamp { return known.snapshot }
         let snapshot = try read(school: school, in: transaction)
+        // Reading earlier years takes many times the memory that they keep, and the next school may be read on another thread.
+        if snapshot.whole.years.hasEarlier { returnFreedMemory() }
         // A transaction that writes may have seen half of a change that was committed between its statements.
         guard try stampIDs(of: school, in: transaction) == stamp.ids else { return snapshot }
         cache.store((stamp, snapshot), for: school, bytes: snapshot.bytes)

@@ -12,7 +12,7 @@ struct TimetableYears: Sendable, Equatable {
         let year: Int?
     }
 
-    private static let unpacked: BoundedCache<Key, TimetableYear> = BoundedCache(megabytes: 16)
+    private static let unpacked: BoundedCache<Key, TimetableYear> = BoundedCache(megabytes: 8)
 
     let current: TimetableYear
     private let version: UUID = UUID.v7()
@@ -66,6 +66,9 @@ struct TimetableYears: Sendable, Equatable {
         guard left.current.lines == right.current.lines, left.current.changes == right.current.changes else { return false }
         return left.values == right.values && left.endedLines == right.endedLines && left.earlierChanges == right.earlierChanges
     }
+
+    /// Whether anything is packed.
+    var hasEarlier: Bool { !endedLines.isEmpty || !earlierChanges.isEmpty }
 
     /// An estimate of the memory that it takes. Unpacked years count in a cache of their own.
     var bytes: Int { current.bytes + values.bytes + endedLines.heapBytes + earlierChanges.heapBytes(with: \.heapBytes) }

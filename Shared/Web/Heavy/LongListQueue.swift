@@ -1,5 +1,6 @@
 import Foundation
 import HTTPTypes
+import Kernel
 import Synchronization
 
 /// Lets a process work on one long list at a time, because the longest takes about half of a service's memory.
@@ -33,16 +34,10 @@ final class LongListQueue: Sendable {
     func inTurn<Value>(of account: UUID, _ work: () async throws -> Value) async throws -> Value {
         try await turns.begin(account)
         defer {
-            Self.returnFreedMemory()
+            // The next list may be read on another thread.
+            returnFreedMemory()
             turns.end(account)
         }
         return try await work()
-    }
-
-    /// Returns freed memory to the system: glibc keeps it for the thread that used it, and the next list may be read on another.
-    private static func returnFreedMemory() {
-        // Swift's module of glibc does not declare this function.
-        guard let trim: UnsafeMutableRawPointer = dlsym(nil, "malloc_trim") else { return }
-        _ = unsafeBitCast(trim, to: (@convention(c) (Int) -> Int32).self)(0)
     }
 }

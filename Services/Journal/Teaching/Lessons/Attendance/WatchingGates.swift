@@ -51,12 +51,21 @@ struct WatchingGates: Sendable {
 
     static func query(of schools: [UUID], over pupils: [UUID], on day: Day) -> SQL {
         let silent: SQL = "array(select device_id from gate_silence where school_id = any(\(schools)) and not ended)"
+        // Each step finds one passage of the next building, so the day's other passages are not read.
+        let building: SQL = "coalesce(building_id, '00000000-0000-0000-0000-000000000000')"
+        let passages: SQL = """
+            select school_id, building_id, \(building) as place from gate_passage
+            where day = \(day) and not ended and not is_by_hand and (device_id = any(\(silent))) is not true
+            """
         // During an upgrade everybody has a card until the first one arrives. After that, a passage shows that a pupil has one.
         return """
-            with working as materialized (
-                select distinct school_id, building_id from gate_passage
-                where school_id = any(\(schools)) and day = \(day) and not ended and not is_by_hand
-                    and (device_id = any(\(silent))) is not true)
+            with recursive working as (
+                select found.* from (select distinct unnest(\(schools)::uuid[]) as id) school
+                cross join lateral (\(passages) and school_id = school.id order by \(building) limit 1) found
+                union all
+                select found.* from working known
+                cross join lateral (
+                    \(passages) and school_id = known.school_id and \(building) > known.place order by \(building) limit 1) found)
             select school_id, building_id as id, null::timestamptz as complete_until, null::timestamptz as expires_at, true as is_heard
             from working
             union all
