@@ -847,6 +847,9 @@ create table gate_passage (
     building_id uuid,
     is_by_hand boolean not null default false
 );
+-- A page asks in which buildings a gate has worked today, and reads one passage of each.
+create index gate_passage_of_building on gate_passage (school_id, day, coalesce(building_id, '00000000-0000-0000-0000-000000000000'))
+    where not ended and not is_by_hand;
 create index gate_passage_of_person on gate_passage (person_id, day);
 create index gate_passage_of_school on gate_passage (school_id, day);
 
@@ -3328,6 +3331,8 @@ create table timetable_draft (
     earlier_places jsonb,
     -- Changes with the places, so that a form from an outdated page is refused.
     version uuid not null,
+    -- The day on which a form last named from_on; null if it is unknown.
+    named_on date,
     primary key (school_id, year)
 );
 
@@ -3474,6 +3479,33 @@ create table displaced_record (
 );
 create index displaced_test_of_class on displaced_record (class_id, day) where kind = 'test';
 create index displaced_test_of_lesson on displaced_record (lesson_id) where kind = 'test';
+
+-- ---- Migrations/1840-cleared-entries.sql ------------------------------------------------------------------------------------------------
+
+-- One row is an absence or a late arrival that was cleared when its lesson left an hour, and that returns with the lesson.
+create table cleared_attendance (
+    attendance_id uuid primary key references attendance (id) on delete cascade,
+    -- The hour that the lesson has left.
+    day date not null,
+    number integer not null,
+    state text not null,
+    late_minutes integer,
+    -- The version that clearing gave the attendance. Any later one is a teacher's entry.
+    version bigint not null
+);
+
+-- One row is a mark that a pupil owed in a cancelled lesson, and that returns with the lesson.
+create table cleared_owed_mark (
+    lesson_id uuid not null references lesson (id) on delete cascade,
+    person_id uuid not null,
+    place integer not null,
+    due_on date,
+    homework text,
+    noted_by uuid,
+    noted_by_name text not null,
+    noted_at timestamptz not null,
+    primary key (lesson_id, person_id, place)
+);
 
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 
