@@ -227,9 +227,9 @@ export function showOpenLesson() {
   const before = /** @type {HTMLElement} */ (open.previousElementSibling);
   const end = before.offsetLeft - find(book, "table").offsetLeft + before.offsetWidth + open.offsetWidth;
   const rest = book.scrollWidth - end;
-  // The last columns are shown whole if no lesson stands before them, or if fifteen earlier lessons stay in sight too.
+  // The last columns are shown whole if no lesson stands before them, or if eight earlier lessons stay in sight too.
   const heads = [...find(book, "thead tr", HTMLTableRowElement).cells];
-  const earlier = heads.slice(1, heads.findIndex((head) => head === open)).slice(-15);
+  const earlier = heads.slice(1, heads.findIndex((head) => head === open)).slice(-8);
   const kept = earlier.reduce((width, head) => width + head.offsetWidth, find(book, "thead .who").offsetWidth + open.offsetWidth);
   const showsRest = open.nextElementSibling?.matches(".sum") || kept + rest <= book.clientWidth;
   const after = showsRest ? rest : Math.min(rest, book.clientWidth / (book.querySelector(".brought") ? 3 : 6));
