@@ -215,6 +215,17 @@ def test_the_state_of_saving_leaves_the_button_beside_the_table_free(visitor: An
     assert state and save and state["x"] + state["width"] <= save["x"]
 
 
+def test_an_earlier_lesson_shows_its_links_whole_and_the_move_right_under_the_table(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Математика")
+    earlier = page.locator("main thead th[data-id]:has(~ .open) a")
+    if earlier.count() < 3:
+        pytest.skip("the quarter has had few lessons")
+    earlier.nth(-3).click()
+    expect(page.locator("main tbody tr").first.get_by_role("link", name="история")).to_be_in_viewport(ratio=1)
+    table, move = (page.locator(one).bounding_box() for one in ("main .book", ".column-move"))
+    assert table and move and 0 < move["y"] - table["y"] - table["height"] < 80
+
+
 def test_a_click_selects_the_entry_of_a_cell_to_which_the_keys_have_led(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Труд")
     cell = page.locator(CELLS).nth(1)

@@ -23,6 +23,8 @@ def test_one_button_records_who_is_missing_and_a_waiting_mark_is_kept(visitor: A
     expect(page.locator(".grid-state")).to_contain_text("Все клетки записаны")
     page.reload()
     expect(page.locator(".lesson-opening--asks")).to_contain_text(surname)
+    lines, table = (page.locator(one).bounding_box() for one in (".lesson-opening--asks", "main .book"))
+    assert lines["x"] >= table["x"] + table["width"]
 
     name = page.locator(f"td.open [data-cell][value='']:not([name='cell-{absent}'])").first.get_attribute("name")
     page.locator(f"[name='{name}']").click()
