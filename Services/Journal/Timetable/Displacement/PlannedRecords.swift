@@ -87,7 +87,8 @@ struct PlannedRecords: Sendable {
             where d.class_id = any(\(classes)) and d.kind = 'test' and d.day \(between)
             order by day, number, id
             """
-        try tx.prefetch([ofLessons, ofHomework, ofTests])
+        // Only a preview prefetches, and it reads the undated homework too.
+        try tx.prefetch([ofLessons, ofHomework, ofTests, Self.undatedQuery(classes, days)])
         lessons = try tx.records(ofLessons) { row in
             try Lesson(
                 id: row["id"], book: Book(row: row), place: LessonChange.Place(day: row["day"], number: row["number"]),
@@ -108,16 +109,20 @@ struct PlannedRecords: Sendable {
     /// Reads the homework without a named day. Its due day is not stored with it, so only previews need it.
     static func undatedHomework(of classes: [UUID], within days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [UndatedHomework]
     {
+        try tx.records(undatedQuery(classes, days)) { row in
+            try UndatedHomework(lessonID: row["lesson_id"], book: Book(row: row), text: row["body"])
+        }
+    }
+
+    private static func undatedQuery(_ classes: [UUID], _ days: ClosedRange<Day>) -> SQL {
         let isUndated: SQL = "class_id = any(\(classes)) and day between \(days.lowerBound) and \(days.upperBound) and due_on is null"
-        return try tx.records(
-            """
+        return """
             select id as lesson_id, class_id, group_id, subject, day, number, homework as body from lesson
             where \(isUndated) and homework is not null
             union all
             select lesson_id, class_id, group_id, subject, day, number, body from homework_task where \(isUndated)
             order by day, number, lesson_id, body
             """
-        ) { row in try UndatedHomework(lessonID: row["lesson_id"], book: Book(row: row), text: row["body"]) }
     }
 
     private static func lessonsQuery(_ classes: [UUID], _ between: SQL) -> SQL {

@@ -74,7 +74,8 @@ extension FilePage {
         let from = file.settings.from
         let (names, matched, difference, checked, changes, displaced, handed) = try await database.read { tx in
             try tx.allowTime(for: visit)
-            let names = try NameIndex(school, in: tx)
+            let year: PlanningYear = PlanningYear(of: file.timetable.composed?.day ?? from)
+            let names = try NameIndex(school, prefetching: [LoadHandover.standingQuery(at: school, since: year.first)], in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             let taking: TakeTimetable = TakeTimetable(school: school, matched: matched, from: from)
             let difference = try taking.replacement(in: tx).difference(at: visit.today, in: tx)

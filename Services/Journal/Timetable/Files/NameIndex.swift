@@ -25,13 +25,14 @@ struct NameIndex: Sendable {
     let subjects: Set<String>
     private let people: [String: Set<UUID>]
 
-    init(_ school: UUID, in transaction: borrowing Transaction) throws {
+    /// - Parameter others: queries of the same page, which are sent with its own.
+    init(_ school: UUID, prefetching others: [SQL] = [], in transaction: borrowing Transaction) throws {
         let query: SQL = """
             select kind, name, meaning from timetable_name where school_id = \(school)
             union all select distinct 'taught', subject, '' from timetable_line where school_id = \(school)
             """
         // Whoever matches names reads the timetable next.
-        try transaction.prefetch([query, TimetableSnapshot.stampQuery(of: [school])])
+        try transaction.prefetch([query, TimetableSnapshot.stampQuery(of: [school])] + others)
         let rows = try transaction.rows(query, as: String.self, String.self, String.self)
         let classes = try Directory.classes(ofSchool: school, in: transaction)
         let staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles.union([.classTeacher]), in: transaction)

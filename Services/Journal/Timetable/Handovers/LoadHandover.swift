@@ -24,17 +24,19 @@ struct LoadHandover: Sendable, Equatable {
         LoadHandover(id: id, school: school, teacher: successor, successor: teacher, from: day, until: nil, groups: groups, offers: [])
     }
 
+    private static func query(_ condition: SQL) -> SQL {
+        """
+        select id, school_id, from_person_id, to_person_id, from_on, until_on, group_ids, offer_ids,
+            undone_at is not null as is_undone, (
+                select coalesce(jsonb_agg(distinct
+                    jsonb_build_object('group', r.content -> 'group_id', 'subject', r.content -> 'subject')), '[]')
+                from load_handover_row r where r.handover_id = load_handover.id and r.source <> 'changes') as gradebooks
+        from load_handover where \(condition) order by made_at, id
+        """
+    }
+
     private static func rows(_ condition: SQL, in tx: borrowing Transaction) throws -> [LoadHandover] {
-        try tx.records(
-            """
-            select id, school_id, from_person_id, to_person_id, from_on, until_on, group_ids, offer_ids,
-                undone_at is not null as is_undone, (
-                    select coalesce(jsonb_agg(distinct
-                        jsonb_build_object('group', r.content -> 'group_id', 'subject', r.content -> 'subject')), '[]')
-                    from load_handover_row r where r.handover_id = load_handover.id and r.source <> 'changes') as gradebooks
-            from load_handover where \(condition) order by made_at, id
-            """
-        ) { row in
+        try tx.records(query(condition)) { row in
             try LoadHandover(
                 id: row["id"], school: row["school_id"], teacher: row["from_person_id"], successor: row["to_person_id"],
                 from: row["from_on"], until: row["until_on"], groups: row["group_ids"], offers: row["offer_ids"],
@@ -48,7 +50,14 @@ struct LoadHandover: Sendable, Equatable {
 
     /// Returns a school's handovers that begin on a day or later and are not undone, the oldest first.
     static func standing(at school: UUID, since day: Day, in tx: borrowing Transaction) throws -> [LoadHandover] {
-        try rows("school_id = \(school) and from_on >= \(day) and undone_at is null", in: tx)
+        try rows(isStanding(at: school, since: day), in: tx)
+    }
+
+    /// Returns the query of ``standing(at:since:in:)``, for a page that sends it with others.
+    static func standingQuery(at school: UUID, since day: Day) -> SQL { query(isStanding(at: school, since: day)) }
+
+    private static func isStanding(at school: UUID, since day: Day) -> SQL {
+        "school_id = \(school) and from_on >= \(day) and undone_at is null"
     }
 
     /// Returns a school's handovers that begin on a day or later, undone ones included, the oldest first.
