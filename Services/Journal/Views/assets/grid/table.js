@@ -114,7 +114,7 @@ function showPoints({ field, was, row, column }) {
   const parts = pointsOf(field.defaultValue);
   field.classList.toggle("covered", Boolean(parts));
   if (!parts) return;
-  const cover = make("span", { className: `mark-cover${parts.isBad ? " bad" : ""}` }, parts.mark, make("small", {}, parts.points));
+  const cover = make("span", { className: parts.isBad ? "mark-cover bad" : "mark-cover" }, parts.mark, make("small", {}, parts.points));
   cover.setAttribute("aria-hidden", "true");
   cover.style.gridColumn = `${column - rows[row].findIndex((cell) => cell.was) + 1} / span 1`;
   field.after(cover);
