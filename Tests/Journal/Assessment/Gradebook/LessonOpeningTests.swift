@@ -116,7 +116,7 @@ import Web
                 values (\(UUID.v7()), \(school.school), \(school.masha), '2026-11-20', true, \(School.noon - 3600))
                 """)
             let table: String = try await teacher.get(historyTable).body
-            expectEqual([table.contains(offered), table.contains("есть отметка о приходе")], [false, true])
+            expectEqual([table.contains(offered), table.contains("но приход отмечен")], [false, true])
         }
     }
 
