@@ -48,7 +48,7 @@ private final class Kept<Value: Sendable>: Sendable {
     let stranger = UUID.v7()
     private let looked = Kept<[WebHost.Look]>([])
 
-    private func withClient(
+    func withClient(
         clock: @escaping @Sendable () -> Date = { Date() }, maximumStreams: Int = .max,
         _ body: @escaping @Sendable (TestClient) async throws -> Void
     ) async throws {
@@ -111,7 +111,7 @@ private final class Kept<Value: Sendable>: Sendable {
         try await Application(router: router).test(.router) { try await body($0) }
     }
 
-    private func token(of person: UUID? = nil, rights: Int64 = 3, now: Date = Date(), by other: ES256PrivateKey? = nil, kid: UUID? = nil) async throws -> String {
+    func token(of person: UUID? = nil, rights: Int64 = 3, now: Date = Date(), by other: ES256PrivateKey? = nil, kid: UUID? = nil) async throws -> String {
         let keys = JWTKeyCollection()
         let id = JWKIdentifier(string: (kid ?? keyID).text)
         await keys.add(ecdsa: other ?? key, kid: id)
@@ -119,7 +119,7 @@ private final class Kept<Value: Sendable>: Sendable {
         return try await keys.sign(SessionToken(person: person ?? mother, session: .v7(), rights: rights, name: "Ольга", kids: kids, now: now), kid: id)
     }
 
-    private func get(_ client: TestClient, _ path: String, _ token: String?, accept: String = "text/html") async throws -> TestResponse {
+    func get(_ client: TestClient, _ path: String, _ token: String?, accept: String = "text/html") async throws -> TestResponse {
         var headers: HTTPFields = [.accept: accept]
         if let token { headers[.cookie] = "\(SessionToken.cookie)=\(token)" }
         return try await client.execute(uri: path, method: .get, headers: headers)
@@ -308,42 +308,6 @@ private final class Kept<Value: Sendable>: Sendable {
             #expect(renewed.headers[.location] == "/identity/session/renewal?again=1&to=%2Ftest%2Fchildren%2F\(child.text)%2Fdiary%3Fday%3D1")
             let unknown = try await post(nil)
             #expect(unknown.status == .seeOther && unknown.headers[.location]?.hasPrefix("/identity/sign-in") == true)
-        }
-    }
-
-    @Test("a live page gets its events as the standard frames them, and a program without a token gets 401") func live() async throws {
-        let token = try await token()
-        let child = child
-        try await withClient { client in
-            let answer = try await get(client, "/test/children/\(child.text)/live", token, accept: "text/event-stream")
-            #expect(answer.headers[.contentType] == "text/event-stream" && answer.headers[.xAccelBuffering] == "no")
-            #expect(String(buffer: answer.body) == "retry: 2000\n\nevent: change\ndata: <p>1</p>\ndata: <p>2</p>\n\n")
-            let out = try await get(client, "/test/children/\(child.text)/live", nil, accept: "text/event-stream")
-            #expect(out.status == .unauthorized && out.headers[.contentType] == "application/problem+json")
-        }
-    }
-
-    @Test("a stream that has ended leaves its place to the next") func places() async throws {
-        let token: String = try await token()
-        try await withClient(maximumStreams: 1) { [child] client in
-            for _ in 1...3 {
-                let answer = try await get(client, "/test/children/\(child.text)/live", token, accept: "text/event-stream")
-                expect(String(buffer: answer.body).hasPrefix("retry: 2000\n\n"))
-            }
-        }
-    }
-
-    @Test("without a place a page polls behind the same door, and a client that only knows the standard is paced too")
-    func polls() async throws {
-        let token: String = try await token()
-        try await withClient(maximumStreams: 0) { [child, stranger] client in
-            let headers: HTTPFields = [.accept: "text/event-stream", .cookie: "\(SessionToken.cookie)=\(token)", .lastEventID: "last"]
-            let answer = try await client.execute(uri: "/test/children/\(child.text)/live?after=0", method: .get, headers: headers)
-            expectEqual(answer.headers[.contentType], "text/event-stream")
-            expect(String(buffer: answer.body).contains(/^event: change\ndata: last\n\nretry: [234]\d{4}\nid: next\nevent: poll\n/))
-            try await expectEqual(get(client, "/test/children/\(stranger.text)/live", token, accept: "text/event-stream").status, .notFound)
-            let board = try await get(client, "/test/children/\(child.text)/board", token, accept: "text/event-stream")
-            expectEqual(String(buffer: board.body), "retry: 2000\n\n")
         }
     }
 
