@@ -210,7 +210,7 @@ import Testing
             let preview: String = try await head.post(root + "/home-periods", suspension("11-23", "11-29")).body
             expect(preview.contains("снимается с графика") && preview.contains("«Повторить»"))
             let period: String = try await send(head, root + "/home-periods", suspension("11-23", "11-29").merging(["sure": "1"]) { $1 })
-            try await expectEqual(tests() + dues() + topics(), ["12-02 Повторить", "11-27/3 Проверка"])
+            try await expectEqual(tests() + dues() + topics(), ["12-02 Повторить", "12-02/2 Проверка"])
             try await expect(head.post(period + "/withdrawal").body.contains("возвращается в график"))
 
             try await announce(head, "12-09/2", "Клетка")

@@ -51,9 +51,7 @@ extension Displacement {
         }
         for warning in warnings {
             guard let title = warning.record.title else { continue }
-            let text: String =
-                warning.passed.map { visit.tr("Note that «%@» will come after the test «%@», not before it.", title, $0.title) }
-                ?? visit.tr("The topic «%@» leaves the diary together with its test.", title)
+            let text: String = visit.tr("Note that «%@» will come after the test «%@», not before it.", title, warning.passed.title)
             found.append((warning.record.book, text))
         }
         for due in nextDues {

@@ -19,6 +19,8 @@ struct Displacement: Sendable {
         var isWaiting: Bool = false
         /// The day of the lesson that follows the target.
         var next: Day?
+        /// Whether it goes on without the columns of its lost test.
+        var leavesTest: Bool = false
     }
 
     struct Due: Sendable {
@@ -39,8 +41,8 @@ struct Displacement: Sendable {
     /// A preparation that a preview must point out, whether it moves or not.
     struct Warning: Sendable {
         let record: PlannedRecords.Lesson
-        /// The test that it came before and comes after; nil if it leaves the diary together with its own test.
-        let passed: PlannedRecords.Test?
+        /// The test that it came before and comes after.
+        let passed: PlannedRecords.Test
     }
 
     /// Homework without a named day whose next lesson is on another day after the change.

@@ -53,15 +53,17 @@ package struct FollowLessons {
             locked.formUnion(displacement.lessonIDs)
             displacement = try Displacement(from: old, to: new, classes: classes, now: now, zone: zone, in: tx)
         }
+        // Storing a returning test forgets whether it was settled.
+        let restored: [UUID] = try TestColumns.restore(of: displacement.preparations.filter { $0.origin == nil }.map(\.record.id), in: tx)
         try store(displacement.tests, in: tx)
         try outbox.publish(try ControlWorkRequestChanged.endingPermissions(of: displacement.tests.map(\.record.id), in: tx), in: tx)
         try store(displacement.dues, in: tx)
         let moves: [Displacement.Preparation] = displacement.preparations.filter { $0.record.id != $0.target.lessonID }
         for move in displacement.preparations { try note(move.origin, "preparation", move.record.id, move.record.book, in: tx) }
+        let emptied: [UUID] = try TestColumns.setAside(of: displacement.preparations.filter(\.leavesTest).map(\.record.id), in: tx)
         let tasks: [UUID] = try relocate(moves, in: tx) + displacement.dues.filter { $0.record.id != $0.record.lessonID }.map(\.record.id)
-        let lessons: [UUID] =
-            moves.flatMap { [$0.record.id, $0.target.lessonID] }
-            + displacement.dues.filter { $0.record.id == $0.record.lessonID }.map(\.record.id)
+        let redated: [UUID] = displacement.dues.filter { $0.record.id == $0.record.lessonID }.map(\.record.id)
+        let lessons: [UUID] = moves.flatMap { [$0.record.id, $0.target.lessonID] } + redated + restored + emptied
         if !lessons.isEmpty { try outbox.publish(try LessonRecorded.all(where: "id = any(\(lessons))", in: tx), in: tx) }
         if !tasks.isEmpty { try outbox.publish(try HomeworkChanged.all(where: "id = any(\(tasks))", in: tx), in: tx) }
         return moves
@@ -72,12 +74,16 @@ package struct FollowLessons {
         _ origin: PlannedRecords.Origin?, _ kind: String, _ id: UUID, _ book: PlannedRecords.Book, movedTo day: Day? = nil,
         in tx: borrowing Transaction
     ) throws {
-        try tx.execute("delete from displaced_record where kind = \(kind) and id = \(id)")
-        guard let origin else { return }
+        guard let origin else {
+            try tx.execute("delete from displaced_record where kind = \(kind) and id = \(id)")
+            return
+        }
         try tx.execute(
             """
             insert into displaced_record (kind, id, school_id, class_id, lesson_id, day, number, moved_to)
             values (\(kind), \(id), \(school), \(book.classID), \(origin.lesson), \(origin.place.day), \(origin.place.number), \(day))
+            on conflict (kind, id) do update set lesson_id = excluded.lesson_id, day = excluded.day, number = excluded.number,
+                moved_to = excluded.moved_to
             """)
     }
 

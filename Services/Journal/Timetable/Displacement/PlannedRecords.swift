@@ -30,7 +30,11 @@ struct PlannedRecords: Sendable {
         let isHeld: Bool
         /// Whether its columns are those of a test, so that it would announce one wherever it went.
         let hasMajorWork: Bool
+        /// Whether it has a topic, homework or an extra task.
+        let hasTexts: Bool
         let origin: Origin?
+
+        var isOnlyTest: Bool { hasMajorWork && !hasTexts }
     }
 
     /// Homework for which the teacher has named a day. A lesson's own has the lesson's identifier.
@@ -92,7 +96,8 @@ struct PlannedRecords: Sendable {
         lessons = try tx.records(ofLessons) { row in
             try Lesson(
                 id: row["id"], book: Book(row: row), place: LessonChange.Place(day: row["day"], number: row["number"]),
-                title: row["title"], isHeld: row["is_held"], hasMajorWork: row["has_major_work"], origin: Self.origin(row))
+                title: row["title"], isHeld: row["is_held"], hasMajorWork: row["has_major_work"], hasTexts: row["has_texts"],
+                origin: Self.origin(row))
         }
         homework = try tx.records(ofHomework) { row in
             try Homework(
@@ -131,6 +136,7 @@ struct PlannedRecords: Sendable {
             l.is_major or exists (
                 select from further_work where lesson_id = l.id and tenths >= \(HomeworkExpectation.majorWorkTenths) offset 0
             ) as has_major_work,
+            l.is_written or exists (select from homework_task where lesson_id = l.id offset 0) as has_texts,
             l.is_called or exists (
                 select from mark where lesson_id = l.id
                 union all select from attendance where lesson_id = l.id
@@ -143,10 +149,11 @@ struct PlannedRecords: Sendable {
         from (
             select distinct on (id) * from (
                 select id, class_id, group_id, subject, day, number, coalesce(topic, homework, work) as title,
-                    called_at is not null as is_called, \(LessonRecorded.majorWorkCondition) as is_major, 0 as rank
+                    called_at is not null as is_called, \(LessonRecorded.majorWorkCondition) as is_major,
+                    coalesce(topic, homework) is not null as is_written, 0 as rank
                 from lesson where class_id = any(\(classes)) and day \(between)
                 union all
-                select lesson_id, class_id, group_id, subject, day, number, body, false, false, 1
+                select lesson_id, class_id, group_id, subject, day, number, body, false, false, true, 1
                 from homework_task where class_id = any(\(classes)) and day \(between)) written
             order by id, rank, title) l
         left join lateral (select * from displaced_record where kind = 'preparation' and id = l.id offset 0) d on true

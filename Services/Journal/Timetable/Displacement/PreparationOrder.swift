@@ -39,17 +39,16 @@ struct PreparationOrder {
         return moves.filter { $0.target.lessonID != $0.record.id || $0.origin != $0.record.origin }.map { move in
             var dated: Move = move
             dated.next = usable.first { move.target.dayAndNumber.precedes($0.dayAndNumber) }?.day
+            dated.leavesTest = move.origin != nil && losesTest(move.record)
             return dated
         }
     }
 
-    /// Returns what the moves do not show: the preparations that stay with a lost test, and those that come to stand after a test.
+    /// Returns what the moves do not show: the preparations that come to stand after a test.
     func warnings(after moves: [Displacement.Preparation]) -> [Displacement.Warning] {
         let moved: [UUID: Move] = Dictionary(moves.map { ($0.record.id, $0) }) { $1 }
         return records.filter(isMovable).compactMap { record -> Displacement.Warning? in
-            if let own = test(of: record) {
-                return own.target == nil && own.record.lostLesson == nil ? Displacement.Warning(record: record, passed: nil) : nil
-            }
+            guard test(of: record) == nil else { return nil }
             let move: Move? = moved[record.id]
             guard move?.isWaiting != true, let place = (move?.target ?? lessons.newByID[record.id])?.dayAndNumber else { return nil }
             let passed: Displacement.Test? = tests.first { test in
@@ -71,18 +70,28 @@ struct PreparationOrder {
         lessons.oldByID[record.id]?.dayAndNumber ?? record.place
     }
 
-    /// Returns the test that a preparation stays with. One that is only a topic leaves a lost test, and rejoins it when it returns.
+    /// Returns the test that a preparation stays with.
+    ///
+    /// It leaves a lost test and rejoins it when it returns. A record with nothing but the test's columns has nothing to move on.
     private func test(of record: PlannedRecords.Lesson) -> Displacement.Test? {
         tests.first { test in
-            guard test.target != nil || record.hasMajorWork else { return false }
+            guard test.target != nil || record.isOnlyTest else { return false }
             guard let lost = test.record.lostLesson else { return test.record.place == formerPlace(of: record) }
-            let written: UUID? = record.hasMajorWork ? record.id : origin(of: record).lesson
+            let written: UUID? = record.isOnlyTest ? record.id : origin(of: record).lesson
             return lost == written && !(test.record.isSettled && test.target != nil)
         }
     }
 
+    /// Whether this change takes the test for which a lesson has columns out of the schedule.
+    private func losesTest(_ record: PlannedRecords.Lesson) -> Bool {
+        record.hasMajorWork
+            && tests.contains { $0.target == nil && $0.record.lostLesson == nil && $0.record.place == formerPlace(of: record) }
+    }
+
+    /// A preparation that has got a test's columns since it was displaced belongs to that test's lesson.
     private func origin(of record: PlannedRecords.Lesson) -> PlannedRecords.Origin {
-        record.origin ?? PlannedRecords.Origin(lesson: record.id, place: formerPlace(of: record))
+        if let origin = record.origin, !losesTest(record) { return origin }
+        return PlannedRecords.Origin(lesson: record.id, place: formerPlace(of: record))
     }
 
     private func laying(_ free: [PlannedRecords.Lesson], over open: [LessonKey]) -> (placed: [Move], left: [PlannedRecords.Lesson]) {
