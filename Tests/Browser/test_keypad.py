@@ -12,7 +12,7 @@ def open_keypad(one: Any) -> Page:
     page: Page = one.go("/journal/gradebook")
     with page.expect_navigation():
         page.get_by_role("region", name="Мои уроки сегодня").get_by_role("link").last.click()
-    page.goto(page.url + "?ahead=1")
+    page.goto(page.url + "&ahead=1")
     return page
 
 
@@ -101,3 +101,18 @@ def test_a_class_of_28_is_on_the_first_screen_at_a_desk(visitor: Any) -> None:
     page.get_by_role("region", name="Мои уроки сегодня").get_by_role("link").last.click()
     expect(page.locator("main tbody th").nth(27)).to_be_in_viewport(ratio=1)
     assert page.locator("main .book").evaluate("book => book.scrollHeight <= book.clientHeight")
+    last, state = (page.locator(one).last.bounding_box() for one in ("main .book tbody tr", ".grid-state"))
+    assert last and state and last["y"] + last["height"] <= state["y"] + 1
+
+
+def test_the_state_of_saving_leaves_the_focused_cell_free_when_it_has_something_to_say(visitor: Any) -> None:
+    page: Page = visitor("class-teacher", {"width": 1280, "height": 600}).go("/journal/gradebook")
+    page.get_by_role("region", name="Мои уроки сегодня").get_by_role("link").last.click()
+    page.locator("main td.open input[data-cell]:first-child").first.click()
+    for _ in range(24):
+        page.keyboard.press("ArrowDown")
+    page.keyboard.type("нб")
+    expect(page.locator(".grid-state--waits")).to_be_in_viewport()
+    cell, state = (page.locator(one).bounding_box() for one in ("[data-cell]:focus", ".grid-state"))
+    assert cell and state and cell["y"] + cell["height"] <= state["y"] + 1
+    page.keyboard.press("Escape")

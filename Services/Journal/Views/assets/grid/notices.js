@@ -3,7 +3,7 @@
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { showUnsaved } from "../keypad/backlog.js";
 import { canUndo, cellOfPress, discard, fieldsOf, insist, lessonFields, queues, saveAll } from "./saving.js";
-import { book, cellOf, cells, columnOf, enter, form, labelOf, maximumOf, meaningOf, rows } from "./table.js";
+import { book, cellOf, cells, columnOf, enter, form, labelOf, maximumOf, meaningOf, rows, uncoverFocused } from "./table.js";
 import { ofOneKind, partsOf, placeCopied, rowsToShift, runWith, shifted } from "./typing.js";
 
 /** @import { PressQueue, Stop } from "../keypad/queue.js" */
@@ -113,6 +113,7 @@ export function showNotices() {
   find(panel, "[data-sign-in]").hidden = !isLoggedOut;
   find(panel, "[data-undo]").hidden = !canUndo();
   panel.hidden = !hasWaited && !lessonFields && cells.every((cell) => cell.isShut);
+  uncoverFocused();
 }
 
 form.addEventListener("input", ({ target }) => {

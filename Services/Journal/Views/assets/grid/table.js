@@ -135,6 +135,16 @@ function uncover({ box, who }) {
   if (!state.hidden) scrollBy(0, Math.max(0, own.bottom - state.getBoundingClientRect().top));
 }
 
+/** Scrolls the focused cell out from under the state of saving, which can appear or grow over it. */
+export function uncoverFocused() {
+  const cell = cellOf(document.activeElement);
+  if (!cell) return;
+  const [own, state] = [cell.box, find(form, ".grid-state")].map((one) => one.getBoundingClientRect());
+  if (own.top < state.bottom && state.top < own.bottom) scrollBy(0, own.bottom - state.top);
+}
+// After Tab the browser scrolls by itself, and takes no account of the state.
+book.addEventListener("focusin", () => requestAnimationFrame(uncoverFocused));
+
 /**
  * Gives a cell the focus, so that typing replaces its text.
  * @param {Cell} [cell]
