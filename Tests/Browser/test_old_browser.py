@@ -65,7 +65,7 @@ def test_modules_and_the_worker_run_in_a_browser_of_2020(demo):
     teacher, address = next(one for one in demo.facts["signIns"] if one["who"] == "class-teacher"), demo.facts["address"]
     pages = walk([
         f"{address}/identity/sign-in", send(login=teacher["login"], password=teacher["password"]), f"{address}/journal/gradebook",
-        """document.querySelector("main a[href$='/keypad']").click()""",
+        """document.querySelector("main a[href*='/keypad']").click()""",
         """document.querySelector("[name=pupil]").click();
         if (document.querySelector(".keypad-whom b").textContent.includes("Выберите")) console.error("no pupil is named");
         location.reload()""",

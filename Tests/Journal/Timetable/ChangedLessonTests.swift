@@ -64,6 +64,10 @@ import Testing
             expect(page.contains("Пропуски и опоздания (2)") && page.contains("Долги по оценкам (1)"))
             for _ in 1...2 { try await send(head, lesson + "/cancellation") }
             try await expectEqual(absences() + texts("select noted_by_name from owed_mark"), [])
+            let returning: String = try await head.get(lesson).body
+            for text in ["пропуски и опоздания (2) восстановятся", "долги по оценкам (1) восстановятся"] {
+                expect(returning.contains(text), "\(text)")
+            }
             for _ in 1...2 { try await send(head, lesson + "/return") }
             try await expectEqual(absences() + texts("select noted_by_name from owed_mark"), ["absent", "late", "Ветрова"])
             let told: [String] = try await texts(
@@ -133,9 +137,59 @@ import Testing
             try await expectEqual(topics(), ["11-25 А", "12-02 Б Повторить", "12-04 В"])
             try await send(head, lesson + "/return")
             try await expectEqual(topics() + texts("select kind from displaced_record"), planned)
+        }
+    }
 
-            try await write(head, "11-27/3", ["topic": "Б", "work": "Клетка", "weight": "3"])
-            try await expect(head.get(lesson).body.contains("«Б» уходит из дневника"))
+    private func columns() async throws -> [String] {
+        try await texts(
+            """
+            select to_char(day, 'MM-DD ') || concat_ws(' ', title, w.tenths, w.maximum_points) from lesson cross join lateral (
+                select 1 as place, work as title, coalesce(tenths, weight * 10) as tenths, maximum_points
+                union all select place, title, tenths, maximum_points from further_work where lesson_id = lesson.id) w
+            where title is not null order by day, place
+            """)
+    }
+
+    @Test("LS-15: a topic and its homework move on without the columns of their lost test, and get them back with it")
+    func testColumns() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await announce(head, "11-27/3")
+            try await write(head, "11-27/3", ["topic": "Б", "homework": "Повторить", "work": "Клетка", "weight": "3"])
+            try await school.database.execute("update lesson set maximum_points = 25")
+            try await school.database.execute(
+                """
+                insert into further_work (lesson_id, place, title, tenths)
+                select id, 2, 'Диктант', 20 from lesson union all select id, 3, 'Тетрадь', 10 from lesson
+                """)
+            try await write(head, "12-02/2", ["topic": "В"])
+            let planned: [String] = try await topics() + columns()
+            let lesson: String = try change("11-27/3")
+            try await expect(head.get(lesson).body.contains("«Б» переносится"))
+            try await send(head, lesson + "/cancellation")
+            try await expectEqual(topics() + columns(), ["12-02 Б Повторить", "12-04 В", "12-02 Тетрадь 10"])
+            try await expect(head.get(book + "/control-works" + School.biology).body.contains("id=\"lost\""))
+            try await send(head, change("12-02/2") + "/cancellation")
+            try await expectEqual(topics() + columns(), ["12-04 Б Повторить", "12-09 В", "12-04 Тетрадь 10"])
+            for hour in ["11-27/3", "12-02/2"] { try await send(head, change(hour) + "/return") }
+            try await expectEqual(topics() + columns() + texts("select kind from displaced_record"), planned)
+
+            try await send(head, lesson + "/cancellation")
+            try await announce(head, "12-09/2")
+            try await send(head, lesson + "/return")
+            try await expectEqual(topics() + columns(), ["11-27 Б Повторить", "12-02 В", "11-27 Тетрадь 10"])
+        }
+    }
+
+    @Test("LS-15: a lesson with nothing but a lost test's column pushes no topic on")
+    func onlyTest() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await announce(head, "11-27/3")
+            try await write(head, "11-27/3", ["work": "Клетка", "weight": "3"])
+            try await write(head, "12-02/2", ["topic": "В"])
+            try await send(head, change("11-27/3") + "/cancellation")
+            try await expectEqual(topics() + columns(), ["12-02 В", "11-27 Клетка 30"])
         }
     }
 

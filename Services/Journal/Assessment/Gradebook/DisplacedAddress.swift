@@ -45,4 +45,14 @@ struct DisplacedAddress: Sendable {
             return nil
         }
     }
+
+    /// Returns the notice for a browser whose address has named its lesson; nil if the lesson is at the hour of the path.
+    static func notice(ofFollowed key: LessonKey, _ learners: Learners, _ visit: Visit) throws -> String? {
+        guard !visit.wantsJSON, visit.method != .post, learners.only == nil else { return nil }
+        let (day, number) = try learners.place(visit)
+        guard (day, number) != (key.day, key.number) else { return nil }
+        let asked: LessonKey = LessonKey(classID: learners.classID, day: day, number: number)
+        let when: String = asked.dayAndHour(learners.timetable.bell(number, of: learners.classID, on: day), visit)
+        return visit.tr("%@: the lesson was moved. It is open here at its new hour.", when)
+    }
 }

@@ -143,7 +143,8 @@ package struct GradebookForm: Sendable {
         if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
         if begins <= visit.now, reader[inputs.allPresent] == true { try RollCall.confirm(key, at: visit.now, in: tx) }
         if reader[inputs.fromKeypad] == true {
-            return .saved(learners.keypadAddress(day, number, query: ["saved": 1], fragment: "plan"))
+            let query: TeacherAddress.Query = NamedLesson(key, subject: slot.subject).keypadQuery(isSaved: true)
+            return .saved(learners.keypadAddress(day, number, query: query, fragment: "plan"))
         }
         return .saved(
             learners.only == nil

@@ -118,11 +118,14 @@ package struct GradebookPage: Page {
     let move: ColumnMove.Shown?
     /// Why a column was not moved.
     var moveRefusal: KeypadPage.Question?
-    /// Why another lesson is open than the address names, or that a column has come here.
+    /// Why another lesson is open than the address names.
     let notice: String?
+    let movedColumn: String?
     let address: String
     let named: NamedLesson
     /// The open lesson for a telephone.
+    let keypadLink: String
+    /// The same without the lesson's name, for sending presses.
     let keypad: String
     /// The reader, under whose name the browser keeps the cells that wait for a network.
     let teacher: UUID
@@ -312,7 +315,8 @@ extension GradebookPage {
         sheet = LessonSheet(fields)
         move = isShut ? nil : ColumnMove.Shown(read.term, open: read.open, on: read.key.day, subject, read.learners, visit)
         let isMoved: Bool = given == nil && near == nil && visit.isAsked(Self.query.moved)
-        notice = read.notice ?? (isMoved ? visit.tr("The column is moved here. The topic and the homework stay in their own lesson.") : nil)
+        movedColumn = isMoved ? visit.tr("The column is moved here. The topic and the homework stay in their own lesson.") : nil
+        notice = read.notice
         self.named = NamedLesson(read.key, subject: read.slot.subject)
         let isUnmarked: Bool = read.marking.common == .firstGrade || read.marking.common == .ungraded
         hidesWork = isUnmarked && !works.hasSeveral && fields.suffix(2).map(\.value) == ["", LessonWork().weightText]
@@ -325,6 +329,7 @@ extension GradebookPage {
             isSubstitute: read.learners.only != nil, visit)
         self.address = read.learners.address(read.key.day, read.slot.number)
         keypad = read.learners.keypadAddress(read.key.day, read.slot.number)
+        keypadLink = read.learners.keypadAddress(read.key.day, read.slot.number, query: self.named.keypadQuery())
         (teacher, hasRemarks) = (visit.viewer.personID, read.learners.hasRemarks)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         early = EarlyMarks(reader, errors)

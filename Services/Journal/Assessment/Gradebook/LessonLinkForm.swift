@@ -58,7 +58,7 @@ package enum LessonLinkForm {
                 try LessonLink(subject: lesson.slot.subject, address: address).save(for: key.lessonID, at: learners.school, in: tx)
             }
             if reader[GradebookForm.inputs.fromKeypad] == true {
-                return learners.keypadAddress(key.day, key.number, query: ["saved": 1], fragment: "plan")
+                return learners.keypadAddress(key.day, key.number, query: lesson.named.keypadQuery(isSaved: true), fragment: "plan")
             }
             return learners.only == nil
                 ? TeacherAddress.gradebook(key.classID, lesson.slot.subject, key.day, key.number, group: key.addressedGroup, isSaved: true)

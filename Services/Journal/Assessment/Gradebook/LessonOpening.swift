@@ -57,7 +57,8 @@ struct LessonOpening: Sendable {
         Dictionary(grouping: hints.all, by: \.cause).sorted { $0.key < $1.key }.map { cause, own in
             let names: String = own.prefix(most).map { name(of: $0.pupil) }.joined(separator: ", ")
             return Missing(
-                cause: Self.words(cause, visit), names: own.count > most ? visit.tr("%@ and %@ more", names, own.count - most) : names)
+                cause: Self.words(cause, isOne: own.count == 1, visit),
+                names: own.count > most ? visit.tr("%@ and %@ more", names, own.count - most) : names)
         }
     }
 
@@ -71,8 +72,10 @@ struct LessonOpening: Sendable {
     }
 
     func button(_ visit: Visit) -> String {
-        if hints.all.allSatisfy({ $0.cause == .note }) { return visit.tr("Mark by the notes") }
-        return hints.all.allSatisfy { $0.sign == "н" } ? visit.tr("Mark them «н»") : visit.tr("Mark their absence")
+        let isOne: Bool = hints.all.count == 1
+        if hints.all.allSatisfy({ $0.cause == .note }) { return isOne ? visit.tr("Mark by the note") : visit.tr("Mark by the notes") }
+        guard hints.all.allSatisfy({ $0.sign == "н" }) else { return visit.tr("Mark as absent") }
+        return isOne ? visit.tr("Mark «н»") : visit.tr("Mark them «н»")
     }
 
     /// Returns the lines for the gradebook's table.
@@ -97,10 +100,11 @@ struct LessonOpening: Sendable {
         return learners.pupils.count { $0.name?.surname == surname } > 1 ? pupil.listedName : surname
     }
 
-    private static func words(_ cause: AwayHints.Cause, _ visit: Visit) -> String {
+    /// The words for one pupil have no verb, which in Russian would need a gender.
+    private static func words(_ cause: AwayHints.Cause, isOne: Bool, _ visit: Visit) -> String {
         switch cause {
-        case .noEntry: visit.tr("Have not entered the school:")
-        case .missedLesson(let number): visit.tr("Missed lesson %@:", number)
+        case .noEntry: isOne ? visit.tr("No entry into the school:") : visit.tr("Have not entered the school:")
+        case .missedLesson(let number): isOne ? visit.tr("An absence from lesson %@:", number) : visit.tr("Missed lesson %@:", number)
         case .note: visit.tr("Away by their parents' note:")
         case .trip: visit.tr("On a trip:")
         }

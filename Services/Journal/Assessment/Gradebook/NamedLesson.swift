@@ -40,6 +40,14 @@ struct NamedLesson: Encodable, Sendable, Equatable {
         [KeypadPage.Hidden(name: Self.inputs.id.name, value: id.text), KeypadPage.Hidden(name: Self.inputs.subject.name, value: subject)]
     }
 
+    /// Returns the query of the lesson's keypad, by which a reloaded page follows the lesson.
+    func keypadQuery(pupil: UUID? = nil, work: String? = nil, isAhead: Bool = false, isSaved: Bool = false) -> TeacherAddress.Query {
+        [
+            "pupil": pupil, "work": work, "ahead": isAhead ? 1 : nil, "saved": isSaved ? 1 : nil, Self.inputs.id.name: id,
+            Self.inputs.subject.name: subject,
+        ]
+    }
+
     func matches(_ slot: SchoolTimetable.Slot, of schoolClass: UUID, on day: Day) -> Bool {
         slot.subject == subject && slot.key(in: schoolClass, on: day).lessonID == id
     }

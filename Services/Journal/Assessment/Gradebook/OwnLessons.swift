@@ -32,8 +32,9 @@ struct OwnLessons: Sendable {
 
         var keypad: String {
             if let door { return door }
+            let query: TeacherAddress.Query = NamedLesson(key, subject: slot.subject).keypadQuery()
             return isOwn
-                ? TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.addressedGroup)
+                ? TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.addressedGroup, query: query)
                 : Routes.address("/journal/lessons/{lesson}/keypad", key.lessonID)
         }
 

@@ -42,6 +42,8 @@ struct WorkMark: Sendable, Equatable {
     var missing: Int?
     /// False in a subject that has no average.
     var isAveraged: Bool = true
+    /// The class or course in whose journal it stands; nil for a mark that was copied from an earlier school's papers.
+    var journal: UUID?
 
     /// The number that an average counts for this mark; nil if it is replaced or not on the five-point scale.
     var countedNumber: Int? {
@@ -223,7 +225,7 @@ extension WorkMark {
             previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]),
             reason: row["reason"], by: row["noted_by_name"], at: row["noted_at"], place: row["place"], part: row["part"],
             attempt: row["attempt"], isReplaced: row["is_replaced"], sharers: row["sharers"],
-            isFromElsewhere: (presentSchools[person] ?? school) != school)
+            isFromElsewhere: (presentSchools[person] ?? school) != school, journal: row["class_id"])
     }
 
     fileprivate init(owed row: DatabaseRow) throws {
@@ -231,7 +233,8 @@ extension WorkMark {
         try self.init(
             personID: row["person_id"], lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
             value: owed.sign, tenths: row["tenths"], work: row["work"], comment: nil, previous: nil, reason: nil,
-            by: row["noted_by_name"], at: row["noted_at"], place: row["place"], owed: owed, missing: row["missing"])
+            by: row["noted_by_name"], at: row["noted_at"], place: row["place"], owed: owed, missing: row["missing"],
+            journal: row["class_id"])
     }
 
     /// Returns the marks as a page's cells, with all attempts at one part of a work in one cell: `2→4`.

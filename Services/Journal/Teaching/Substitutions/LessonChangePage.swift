@@ -136,7 +136,13 @@ extension LessonChangePage {
         guard !(isLeaving && hasMarks) else { return nil }
         let first: String =
             isAdded ? visit.tr("The additional lesson is taken away.") : visit.tr("Everything that was changed about it is taken back.")
-        let sentences: [String] = [first] + (isLeaving ? cleared(cells, isCancelled: isAdded, visit) : [])
+        var sentences: [String] = [first] + (isLeaving ? cleared(cells, isCancelled: isAdded, visit) : [])
+        if cells.clearedAbsences > 0 {
+            sentences.append(visit.tr("The cleared absences and late arrivals (%@) return.", cells.clearedAbsences))
+        }
+        if !isAdded, cells.clearedOwedMarks > 0 {
+            sentences.append(visit.tr("The cleared marks that pupils owe (%@) return.", cells.clearedOwedMarks))
+        }
         return Confirmation(
             id: "restore", button: visit.tr("As in the timetable"), heading: target.title, sentence: sentences.joined(separator: " "),
             action: Routes.address(

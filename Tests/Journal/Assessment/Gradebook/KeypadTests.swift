@@ -53,8 +53,10 @@ import Web
     @Test("JR-21: a press is recorded at once, counts once however late it comes again, and can be undone") func once() async throws {
         try await school.story { client in
             let teacher = try await school.reader(school.biologist, client)
-            try await expect(teacher.get("/journal/gradebook").body.contains("href=\"\(keypad)\""))
-            try await expectEqual(teacher.post(school.lesson, ["topic": "Листья", "keypad": "1"]).location, keypad + "?saved=1#plan")
+            try await expect(teacher.get("/journal/gradebook").body.contains("href=\"\(keypad)?lesson-id="))
+            let saved: String = try await teacher.post(school.lesson, ["topic": "Листья", "keypad": "1"]).location ?? ""
+            expect(saved.hasPrefix(keypad + "?saved=1&lesson-id="), "\(saved)")
+            expect(saved.hasSuffix("#plan"), "\(saved)")
             let first = UUID.v7().text
             let second = UUID.v7().text
             try await expectEqual(press("3", by: teacher, ["press": first]), 303)

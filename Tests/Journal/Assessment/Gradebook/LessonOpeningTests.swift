@@ -68,7 +68,7 @@ import Web
             try await expectEqual(register(), [])
             try await expectEqual(record(by: teacher).location, historyTable)
             try await expectEqual(register(), ["excused illness"])
-            try await expectEqual(shows("Не были на", to: teacher), [false, false])
+            for text in ["Не были на", "Пропуск на 3-м"] { try await expectEqual(shows(text, to: teacher), [false, false], "\(text)") }
         }
     }
 
@@ -77,14 +77,14 @@ import Web
             let teacher: Browser = try await school.reader(school.classTeacher, client)
             try await school.tellCard(of: school.egor)
             _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.egor.text)": "н"])
-            try await expectEqual(shows("Не входили", to: teacher), [false, false], "no gate has read a card today")
+            try await expectEqual(shows("Нет входа в школу", to: teacher), [false, false], "no gate has read a card today")
             for (pupil, isMissing) in [(school.masha, true), (school.egor, false)] {
                 try await school.database.execute(
                     """
                     insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
                     values (\(UUID.v7()), \(school.school), \(pupil), '2026-11-20', true, \(School.noon - 3600))
                     """)
-                for text in ["Не входили в школу:", "<b>Агапов</b>"] {
+                for text in ["Нет входа в школу:", "<b>Агапов</b>"] {
                     try await expectEqual(shows(text, to: teacher), [isMissing, isMissing], "\(text)")
                 }
             }
@@ -99,7 +99,7 @@ import Web
                 values (\(UUID.v7()), \(school.school), \(school.egor), '2026-11-20', true, \(School.noon - 5 * 3600))
                 """)
             _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.egor.text)": "н"])
-            try await expectEqual(shows("Не были на 3-м уроке:", to: school.reader(school.classTeacher, client)), [true, true])
+            try await expectEqual(shows("Пропуск на 3-м уроке:", to: school.reader(school.classTeacher, client)), [true, true])
         }
     }
 
@@ -133,13 +133,13 @@ import Web
             let teacher: Browser = try await school.reader(school.classTeacher, client)
             let head: Browser = try await school.reader(school.director, client)
             _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.egor.text)": "н"])
-            try await expectEqual(shows("Поставить им", to: teacher), [true, true])
+            try await expectEqual(shows("Поставить «н»", to: teacher), [true, true])
             _ = try await teacher.post(history + "/keypad", ["key": "present"])
-            try await expectEqual(shows("Не были на", to: teacher), [false, false])
+            try await expectEqual(shows("Пропуск на 3-м", to: teacher), [false, false])
 
             try await school.database.execute("update lesson set all_present_at = null")
             try await expectEqual(head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status, .seeOther)
-            try await expectEqual(shows("Поставить им", to: teacher), [false, false])
+            try await expectEqual(shows("Поставить «н»", to: teacher), [false, false])
             try await expectEqual(record(by: teacher).status, .unprocessableContent)
             try await expectEqual(register(), [])
         }

@@ -236,12 +236,31 @@ import Web
                 for (address, status) in [(table, HTTPResponse.Status.notFound), (path(lost) + "/keypad", .conflict)] {
                     let page: Browser.Seen = try await teacher.get(address)
                     expectEqual(page.status, .ok, "\(address)")
-                    expect(page.body.contains(words), "\(address)")
+                    expect(page.body.split(separator: "\n").contains { $0.contains(words) && $0.contains("notice--") }, "\(address)")
                     try await expectEqual(teacher.get(address, accept: "application/json").status, status)
                     try await expectEqual(stranger.get(address).status, .notFound)
                 }
             }
             try await expect(teacher.get(school.gradebook + School.biology).body.contains("<small>отменён</small>"))
+        }
+    }
+
+    @Test("the keypad that a link or a press has opened follows its lesson through a swap") func swappedKeypad() async throws {
+        try await school.story { client in
+            let head: Browser = try await school.reader(school.director, client)
+            let friday: Lesson = try lesson("2026-11-20", 3)
+            let table: String = try await head.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body
+            let link: Substring = try #require(table.firstMatch(of: /href="([^"]*\/keypad[^"]*)"/)).1
+            let pressed: Browser.Seen = try await head.post(path(friday) + "/keypad", ["key": "н", "pupil": school.masha.text])
+            let addresses: [String] = [String(link).replacing("&amp;", with: "&"), try #require(pressed.location)]
+            for address in addresses { try await expect(!head.get(address).body.contains("урок перенесён"), "\(address)") }
+            try await expectEqual(move(friday, on: friday.day, to: friday.day, 4, by: head).status, .seeOther)
+            for address in addresses {
+                let page: String = try await head.get(address).body
+                for text in ["data-subject=\"Биология\"", "/2026-11-20/4/keypad", "урок перенесён"] {
+                    expect(page.contains(text), "\(address): \(text)")
+                }
+            }
         }
     }
 
@@ -270,7 +289,8 @@ import Web
             if key == "typed" { press[cell(school.masha)] = "4" }
             let answer: Browser.Seen = try await teacher.post(path(friday) + "/keypad", press, accept: "application/json")
             let question: Asked.Question = try JSONDecoder().decode(Asked.self, from: Data(answer.body.utf8)).question
-            expectEqual(question.text, "В этом уроке уже стоит «5»: Белова Маша.")
+            expectEqual(question.text, "В этом уроке уже стоит «5».", "the script puts the pupil's name before it")
+            try await expect(teacher.post(path(friday) + "/keypad", press).body.contains("В этом уроке уже стоит «5»: Белова Маша."))
             let both: Fields = Dictionary(question.both.fields.map { ($0.name, $0.value) }) { $1 }
             try await expectEqual(teacher.post(path(friday) + "/keypad", both).status, .seeOther)
             try await expectEqual(marks(), ["Биология 2026-11-20/3 4", "Биология 2026-11-20/3 5"])

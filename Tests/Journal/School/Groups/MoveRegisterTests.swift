@@ -92,6 +92,8 @@ struct MoveRegisterTests: ClassChangeSuite {
                 let body: String = try await head.get(path).body
                 #expect(body.contains("Из других журналов") && body.contains(">5  4<"))
             }
+            let results: String = try await head.get(TeacherAddress.results(otherClass, group: nil, query: ["subject": "Химия"])).body
+            expect(results.contains("behind\">3<div><small class=\"muted\">Из других журналов:</small> 5 4</div>"))
             let pdf = try await head.bytes(TeacherAddress.printedRegister(otherClass, group: nil, query: ["subject": "Химия"]))
             let printed: String = try await PrintedText.pages(of: pdf).joined().split(whereSeparator: \.isWhitespace).joined(separator: " ")
             #expect(printed.contains("Из других журналов") && printed.contains("Белова Маша 5 4"), "\(printed)")

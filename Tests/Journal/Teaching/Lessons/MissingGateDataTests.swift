@@ -70,7 +70,7 @@ import Testing
                 let page: String = try await school.reader(reader, client).get(path).body
                 expect(page.contains("Нет данных турникетов с 10:26"), "\(path)")
                 expectEqual(page.contains("Проверьте, пожалуйста, кто в школе"), reader == school.classTeacher)
-                for claim in ["отсутствует 1", "Поставить им", "Нужно уточнить", "tag--alarm"] {
+                for claim in ["отсутствует 1", "Поставить им", "Поставить «н»", "Нужно уточнить", "tag--alarm"] {
                     expect(!page.contains(claim), "\(path) \(claim)")
                 }
             }
@@ -183,7 +183,7 @@ import Testing
             for _ in 1...2 { try await expectEqual(teacher.post(address).status, .seeOther) }
             let page: String = try await teacher.get(base + "/today").body
             expect(page.contains(address + "/removal") && !page.contains("Нужно уточнить") && !page.contains("отсутствует 1"))
-            try await expect(!biologist.get(school.lesson + "/keypad").body.contains("Поставить им"))
+            try await expect(!biologist.get(school.lesson + "/keypad").body.contains(/Поставить (им )?«н»/))
         }
         try await expectEqual(told(after: 16, 76), [])
         try await school.serve(at: at(80)) { _ = try await school.reader(school.classTeacher, $0).post(address + "/removal") }

@@ -48,7 +48,8 @@ package struct KeypadForm {
                 }
                 if reader[inputs.isFromTable] == true { return (lesson.tableAddress, false) }
                 let work = reader[inputs.work].map { inputs.work.text(of: $0, for: visit) }
-                return (lesson.address(query: ["pupil": pupil, "work": work, "ahead": reader[inputs.ahead] == true ? 1 : nil]), false)
+                let query: TeacherAddress.Query = lesson.named.keypadQuery(pupil: pupil, work: work, isAhead: reader[inputs.ahead] == true)
+                return (lesson.address(query: query), false)
             }
             return visit.wantsJSON && !isElsewhere ? .page(try await KeypadPage(for: visit, database, sent: reader)) : .seeOther(address)
         } catch {

@@ -90,6 +90,8 @@ struct KeypadPage: Page {
     /// Why another lesson is open than the address names.
     let notice: String?
     let address: String
+    /// The page's own address, which names its lesson.
+    let ownAddress: String
     let named: NamedLesson
     let teacher: UUID
     let token: UUID
@@ -149,13 +151,14 @@ extension KeypadPage {
         let chosen: UUID? = asked[inputs.pupil]
         let meant: NamedLesson? = try NamedLesson(asked)
         let (read, displaced) = try await Self.read(meant, chosen: chosen, visit, database)
-        notice = displaced?.notice
         let lesson = read.lesson
+        notice = try displaced?.notice ?? DisplacedAddress.notice(ofFollowed: lesson.key, lesson.learners, visit)
         title = lesson.learners.heading(lesson.slot.subject)
         let number = lesson.key.dayAndHour(lesson.bell, visit)
         let time: String = lesson.key.isMeeting ? number : lesson.bell.map { visit.tr("%@, until %@", number, $0.ends.text) } ?? number
         when = lesson.home.commonPeriod?.kind == .remote ? visit.tr("%@, remotely", time) : time
         address = lesson.address()
+        ownAddress = lesson.address(query: lesson.named.keypadQuery())
         named = lesson.named
         (teacher, token) = (visit.viewer.personID, UUID.v7(at: visit.now))
         homework = read.opening.homework

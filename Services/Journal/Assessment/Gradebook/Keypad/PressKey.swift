@@ -159,7 +159,7 @@ struct PressKey {
             throw OccupiedCell(stored: now, wanted: wanted).refusal(of: lesson.name(of: pupil), seen: was.name, keeping: keeping, visit)
         }
         throw Refusal(
-            text: visit.tr("This lesson was changed meanwhile: %@ has «%@» now.", lesson.name(of: pupil), now.text),
+            text: OccupiedCell.changed(to: now, of: lesson.name(of: pupil), visit),
             again: (wanted == .empty ? visit.tr("Erase") : visit.tr("Write «%@»", wanted.text), [was.name: now.text]), isConflict: true)
     }
 

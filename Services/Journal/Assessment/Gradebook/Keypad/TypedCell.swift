@@ -64,10 +64,7 @@ struct TypedCell {
             let field: String = inputs.cells.cell(pupil, place: place).name
             throw cell.refusal(of: name, seen: inputs.seen.name, keeping: cell.both.map { ($0, [field: $0.text]) }, visit)
         }
-        var text: String =
-            stored == .empty
-            ? visit.tr("This lesson was changed meanwhile: the cell of %@ is empty now.", name)
-            : visit.tr("This lesson was changed meanwhile: %@ has «%@» now.", name, stored.text)
+        var text: String = OccupiedCell.changed(to: stored, of: name, visit)
         // An absence has no known writer.
         if stored.attendance == .present,
             let writer = try LastWriters.of(lesson.key.lessonID, in: tx).byField[inputs.cells.cell(pupil, place: place).name]

@@ -123,7 +123,9 @@ extension RemarkPage {
             Lesson(
                 title: "\(record.className?.description ?? "") \(slot.subject), \(visit.format.date(key.day))",
                 address: TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.addressedGroup),
-                keypad: TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.addressedGroup))
+                keypad: TeacherAddress.keypad(
+                    key.classID, key.day, slot.number, group: key.addressedGroup,
+                    query: NamedLesson(key, subject: slot.subject).keypadQuery()))
         }
         self.lessonKey = slot == nil ? "" : lessonKey
         done = visit.query(Self.query.done).map { visit.tr($0.words) }

@@ -21,6 +21,12 @@ struct ResultPlace: Sendable {
     let sheets: LinkRow?
     let purpose: GroupPurpose?
 
+    /// The classes and courses in whose journals its own lessons stand. A lesson that classes share stands in that of the first.
+    var journals: Set<UUID> {
+        let shared: [UUID] = timetable.partIDs(of: record.id).compactMap { timetable.part($0)?.classIDs.first }
+        return Set(shared + [record.id, group.id, learners?.classID ?? record.id])
+    }
+
     /// Returns the place that a request names; nil for the sheet of a course's ``CoursePasses``.
     ///
     /// - Parameter sheet: one of a course's classes, or the course itself for its passes; nil for the first sheet.

@@ -15,6 +15,8 @@ struct SubjectResults: Sendable {
         let proposal: String?
         /// The marks that count, as the teacher typed them: `5- 4(×3) зач`.
         let marks: String
+        /// Those of a former class or school, which `marks` leaves out; nil for none.
+        let brought: String?
     }
 
     let place: ResultPlace
@@ -125,10 +127,21 @@ struct SubjectResults: Sendable {
             let isExcused: Bool = releases.excuse(pupil, from: chosen, in: days, hasMissedTooMuch: rules.isTooMuch(absence))
             let proposed: String? = proposal(own, absence, all.filter { $0.personID == pupil }, isExcused: isExcused)
             let average: Average = Average(own, by: rules)
+            let (here, brought) = Self.written(own, in: place.journals, visit.language)
             standings[pupil] = Standing(
                 average: average, count: average.count + own.count(where: \.isPassOrFail), absence: absence, proposal: proposed,
-                marks: own.compactMap { Self.written($0, visit.language) }.joined(separator: " "))
+                marks: here, brought: brought)
         }
+    }
+
+    /// Returns the marks that count, apart by whether they stand in some journals.
+    private static func written(_ marks: [WorkMark], in journals: Set<UUID>, _ language: Language) -> (here: String, brought: String?) {
+        func list(isHere: Bool) -> String {
+            marks.filter { ($0.journal.map(journals.contains) ?? false) == isHere }.compactMap { written($0, language) }.joined(
+                separator: " ")
+        }
+        let brought: String = list(isHere: false)
+        return (list(isHere: true), brought.isEmpty ? nil : brought)
     }
 
     /// Returns a mark with its weight unless that is 1; nil if the mark does not count.

@@ -29,6 +29,8 @@ struct SubjectResultsPage: Page {
         var filling: String?
         /// The marks behind the average, with their weights.
         var marks: String?
+        /// The further ones from a former class or school.
+        var brought: String?
     }
 
     static let template = "results/subject-results"
@@ -174,7 +176,8 @@ extension SubjectResultsPage {
             error: form.errors[cell], isLong: value.count > 3,
             note: read.apart[pupil.id].map { $0 == .notStudied ? visit.tr("does not take it") : visit.tr("set in another gradebook") },
             isWritable: read.mayWrite && read.sets(pupil.id),
-            filling: read.mayWrite && !read.lock.isCorrected && entry == nil ? read.filling(pupil.id) : nil, marks: standing?.marks)
+            filling: read.mayWrite && !read.lock.isCorrected && entry == nil ? read.filling(pupil.id) : nil, marks: standing?.marks,
+            brought: standing?.brought)
     }
 
     /// The page on which the results of a class or of its group are set for one subject and part of the year.
