@@ -3474,6 +3474,8 @@ create table displaced_record (
     moved_to date,
     -- Whether the teacher has planned the test again or given it up.
     is_settled boolean not null default false,
+    -- The columns of a lost test, which a preparation leaves behind when it moves on and gets back when it returns.
+    test_columns jsonb,
     primary key (kind, id),
     constraint displaced_record_kind_known check (kind in ('preparation', 'due', 'test'))
 );

@@ -250,7 +250,7 @@ import Web
             let head: Browser = try await school.reader(school.director, client)
             let friday: Lesson = try lesson("2026-11-20", 3)
             let table: String = try await head.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body
-            let link: Substring = try #require(table.firstMatch(of: /href="([^"]*\/keypad[^"]*)"/)).1
+            let link: Substring = try #require(table.firstMatch(of: /href="([^"]*\/keypad\?[^"]*)"/)).1
             let pressed: Browser.Seen = try await head.post(path(friday) + "/keypad", ["key": "н", "pupil": school.masha.text])
             let addresses: [String] = [String(link).replacing("&amp;", with: "&"), try #require(pressed.location)]
             for address in addresses { try await expect(!head.get(address).body.contains("урок перенесён"), "\(address)") }
