@@ -3,6 +3,7 @@ import Web
 /// A guide to one long job of the staff. Its words stand in `Views/help/guides`.
 enum Guide: CaseIterable, Sendable {
     case handingIn, yearChange, orders, mealMonth, certificates, timetable, archive, rollCall
+    case gradebook, afternoonGroups, extendedDay, daysAtHome, ownCurricula, moves, families, messages
 
     /// Returns the guides to the work that is done in these sections of the menu.
     static func all(for menu: Set<String>) -> [Guide] { allCases.filter { !menu.isDisjoint(with: $0.sections) } }
@@ -17,6 +18,14 @@ enum Guide: CaseIterable, Sendable {
         case .timetable: "/notifier/help/guides/timetable"
         case .archive: "/notifier/help/guides/archive"
         case .rollCall: "/notifier/help/guides/roll-call"
+        case .gradebook: "/notifier/help/guides/gradebook"
+        case .afternoonGroups: "/notifier/help/guides/afternoon-groups"
+        case .extendedDay: "/notifier/help/guides/extended-day"
+        case .daysAtHome: "/notifier/help/guides/days-at-home"
+        case .ownCurricula: "/notifier/help/guides/own-curricula"
+        case .moves: "/notifier/help/guides/moves"
+        case .families: "/notifier/help/guides/families"
+        case .messages: "/notifier/help/guides/messages"
         }
     }
 
@@ -30,6 +39,14 @@ enum Guide: CaseIterable, Sendable {
         case .timetable: visit.tr("Composing a timetable")
         case .archive: visit.tr("Keeping the archive of journals")
         case .rollCall: visit.tr("The roll call after an alarm")
+        case .gradebook: visit.tr("Typing marks in the gradebook")
+        case .afternoonGroups: visit.tr("Clubs and extracurricular courses")
+        case .extendedDay: visit.tr("Keeping an extended-day group")
+        case .daysAtHome: visit.tr("Quarantine, remote lessons and days at home")
+        case .ownCurricula: visit.tr("Teaching at home and a pupil's own curriculum")
+        case .moves: visit.tr("When a pupil, a parent or a teacher moves or leaves")
+        case .families: visit.tr("What families see and are asked")
+        case .messages: visit.tr("Messages and the hours for them")
         }
     }
 
@@ -44,6 +61,14 @@ enum Guide: CaseIterable, Sendable {
         case .timetable: ["substitutions"]
         case .archive: ["periods"]
         case .rollCall: ["roll-call"]
+        case .gradebook: ["gradebook"]
+        case .afternoonGroups: ["gradebook", "substitutions"]
+        case .extendedDay: ["gradebook", "substitutions"]
+        case .daysAtHome: ["substitutions"]
+        case .ownCurricula: ["substitutions"]
+        case .moves: ["orders", "substitutions"]
+        case .families: ["gradebook", "class"]
+        case .messages: ["gradebook", "class", "orders"]
         }
     }
 }
@@ -61,6 +86,14 @@ struct GuidePage: Page {
     let isTimetable: Bool
     let isArchive: Bool
     let isRollCall: Bool
+    let isGradebook: Bool
+    let isAfternoonGroups: Bool
+    let isExtendedDay: Bool
+    let isDaysAtHome: Bool
+    let isOwnCurricula: Bool
+    let isMoves: Bool
+    let isFamilies: Bool
+    let isMessages: Bool
 
     init(_ guide: Guide, for visit: Visit) {
         title = guide.title(for: visit)
@@ -72,5 +105,13 @@ struct GuidePage: Page {
         isTimetable = guide == .timetable
         isArchive = guide == .archive
         isRollCall = guide == .rollCall
+        isGradebook = guide == .gradebook
+        isAfternoonGroups = guide == .afternoonGroups
+        isExtendedDay = guide == .extendedDay
+        isDaysAtHome = guide == .daysAtHome
+        isOwnCurricula = guide == .ownCurricula
+        isMoves = guide == .moves
+        isFamilies = guide == .families
+        isMessages = guide == .messages
     }
 }
