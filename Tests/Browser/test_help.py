@@ -42,8 +42,10 @@ def test_instructions_lead_to_pages_that_open_and_videos_play(visitor, who):
     ("guardian", []),
     ("guard", ["roll-call"]),
     ("accountant", ["meal-month", "certificates"]),
-    ("curator", ["year-change", "orders", "timetable", "roll-call"]),
-    ("director", ["handing-in", "year-change", "orders", "meal-month", "timetable", "archive", "roll-call"]),
+    ("curator", ["year-change", "orders", "timetable", "roll-call",
+                 "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "messages"]),
+    ("director", ["handing-in", "year-change", "orders", "meal-month", "timetable", "archive", "roll-call",
+                  "gradebook", "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "families", "messages"]),
     ("registerKeeper", ["certificates"]),
 ])
 def test_each_role_finds_the_guides_to_its_work(visitor, who, guides):

@@ -104,7 +104,9 @@ PAGES = {
            "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
            "/notifier/schools", "/notifier/schools/{school}", "/notifier/help",
            *(f"/notifier/help/guides/{guide}"
-             for guide in ("handing-in", "year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call"))],
+             for guide in ("handing-in", "year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call",
+                           "gradebook", "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "families",
+                           "messages"))],
 }
 
 # What a reader with a keyboard or a screen reader would stumble over.

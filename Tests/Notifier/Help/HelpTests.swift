@@ -32,7 +32,11 @@ import Testing
             let readers: [(browser: Browser, guides: [Guide])] = [
                 (try await browsers.of(school.mother(0)), []),
                 (try await browsers.of(school.person(.gateGuard), sections: ["gate", "roll-call"]), [.rollCall]),
-                (try await browsers.of(school.person(.secretary), sections: ["people", "orders"]), [.orders]),
+                (try await browsers.of(school.person(.secretary), sections: ["people", "orders"]), [.orders, .moves, .messages]),
+                (
+                    try await browsers.of(school.person(.deputyHead), sections: ["substitutions"]),
+                    [.timetable, .afternoonGroups, .extendedDay, .daysAtHome, .ownCurricula, .moves]
+                ),
                 (
                     try await browsers.of(school.person(.accountant), sections: ["month", "certificate-money"]),
                     [.mealMonth, .certificates]
@@ -60,6 +64,14 @@ import Testing
             .timetable: ["ru": "От черновика к расписанию", "en": "From a draft to the timetable"],
             .archive: ["ru": "Исправления и редакции", "en": "Corrections and editions"],
             .rollCall: ["ru": "Как подготовить телефон", "en": "Prepare each telephone"],
+            .gradebook: ["ru": "Как вводить оценки с клавиатуры", "en": "Marks from the keyboard"],
+            .afternoonGroups: ["ru": "Какой вид группы выбрать", "en": "Which kind of group to choose"],
+            .extendedDay: ["ru": "Как отпустить ребёнка", "en": "Letting a child go"],
+            .daysAtHome: ["ru": "Как объявить карантин", "en": "Declaring a quarantine"],
+            .ownCurricula: ["ru": "Четыре способа изучать предмет", "en": "Four ways to take a subject"],
+            .moves: ["ru": "Учитель заболел или увольняется", "en": "A teacher is absent or leaves"],
+            .families: ["ru": "Что семья видит о домашнем задании", "en": "What families read about homework"],
+            .messages: ["ru": "Почему нет поля для ответа", "en": "Why there is no field for a reply"],
         ]
         try await TalkingSchool(seed: 26).story { browsers in
             for guide in Guide.allCases {
