@@ -214,6 +214,17 @@ extension Permission {
     /// Asked with the subject where it is about one: `.group(id, teaching: "Алгебра")`.
     public static let enterLessons = Permission(
         "enterLessons", ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads)
+    /// Open a pupil's page, whose parts each check their own permission. It names him, so it is not the accountant's (D-05).
+    public static let seePupilPage: Permission = Permission(
+        "seePupilPage", ownGroups: [.subjectTeacher], ownClass: [.classTeacher],
+        wholeSchool: heads + [.curator, .secretary, .socialPedagogue, .psychologist, .nurse, .tutor, .gateGuard, .kitchen, .cashier])
+    /// Open a class's page, whose parts each check their own permission.
+    public static let seeClassPage: Permission = Permission(
+        "seeClassPage", ownClass: [.classTeacher], wholeSchool: heads + [.secretary, .socialPedagogue, .psychologist])
+    /// Open the page of any teacher of a school. Asked about `.child` with the reader's own identifier, it opens his own page.
+    public static let seeTeacherPage: Permission = Permission("seeTeacherPage", wholeSchool: heads + [.curator, .secretary], staff: true)
+    /// ID-11: correct the telephone and the address that the school holds for a pupil's parent.
+    public static let correctContacts: Permission = Permission("correctContacts", wholeSchool: [.curator, .secretary])
     /// Who of a class is here, who is missing and why, and how much was missed.
     public static let seeClassToday = Permission("seeClassToday", ownClass: [.classTeacher], wholeSchool: heads)
     /// The head's first page: a school's day in totals. Of meals and money it shows counts and sums, never a child (AC-06, D-05).
@@ -374,6 +385,7 @@ extension Permission {
         keepOrders, changeYear, keepArchive, exportSchool,
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
         payCertificates,
+        seePupilPage, seeClassPage, seeTeacherPage, correctContacts,
     ]
 
     /// Whether using it about a child is a look at the child (BY-10). Choosing one's own letters and reading one's own messages is

@@ -17,6 +17,17 @@ public struct Powers: Sendable {
         entitlement.decide(permission, about: .child(child), place: places[child]) == .allowed
     }
 
+    /// Returns whether a role gives him a permission about a class of a school, or about the whole school for nil.
+    ///
+    /// Whom he teaches is not considered.
+    public func may(_ permission: Permission, at school: UUID, inClass schoolClass: UUID? = nil) -> Bool {
+        let subject: Subject = schoolClass.map(Subject.schoolClass) ?? .school(school)
+        return entitlement.decide(permission, about: subject, place: Entitlement.Place(schoolID: school, classID: schoolClass)) == .allowed
+    }
+
+    /// Returns whether he has any role at a school.
+    public func works(at school: UUID) -> Bool { entitlement.rights?.roles.contains { $0.schoolID == school } ?? false }
+
     /// The children about whom he, as their guardian, holds a permission: each grant ends by the clock of the child's school.
     public func children(for permission: Permission) -> [UUID] {
         entitlement.children(for: permission) { (zones[$0] ?? .moscow).day(of: moment) }.filter { places[$0] != nil }
