@@ -37,7 +37,7 @@ import Web
         WhenSomebodyPasses.hearing { try ExitAlarms.react(toPassagesOf: $0, at: Date(), in: $1, $2) },
         MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
         WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
-        WhenTripPlaceChanges.hearing, WhenGatesChange.hearing, PublishBusyTimes.hearing, WhenSomebodyBuys.hearing,
+        WhenTripPlaceChanges.hearing, WhenGatesChange.hearing, PublishBusyTimes.hearing, WhenSomebodyBuys.hearing, ListedPhones.hearing,
     ] }
 
     static func placed(_ placed: DirectoryParts.Placed, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {

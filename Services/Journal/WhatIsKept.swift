@@ -78,6 +78,7 @@ enum WhatIsKept {
         KeptTable("sighting", about: ["person_id"], .deleted),
         KeptTable("till_purchase", about: ["person_id"], .deleted),
         KeptTable("gate_card", about: ["person_id"], .deleted),
+        KeptTable("listed_phone", about: ["person_id", "account_id"], owner: "person_id", .deleted),
         // Each guardian finds what he gave himself, for a row may hold the other's telephone.
         KeptTable("pickup_permission", about: ["person_id", "given_by"], merely: ["withdrawn_by"], owner: "given_by", .deleted),
         KeptTable(

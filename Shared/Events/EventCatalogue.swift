@@ -22,7 +22,7 @@ public enum EventCatalogue {
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
                 PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
-                StudyCertificateReady.self, ParentRightsEnded.self, SchoolClosingPreviewed.self,
+                StudyCertificateReady.self, ParentRightsEnded.self, SchoolClosingPreviewed.self, ListedPhoneChanged.self,
             ]),
         Publisher(
             service: "ledger",
@@ -133,7 +133,7 @@ public enum EventCatalogue {
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
                 CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
                 TripPlaceChanged.self, CardChanged.self, SilenceChanged.self, EveningAnnounced.self, PassagesConfirmed.self,
-                SaleCompleted.self, SaleUndone.self, CashSaleChanged.self,
+                SaleCompleted.self, SaleUndone.self, CashSaleChanged.self, ListedPhoneChanged.self,
             ]
         ),
         (

@@ -190,7 +190,7 @@ import Web
             "identity.rights.changed.v1", "identity.contact.changed.v1", "identity.signing-key.changed.v1",
             "identity.transfer.changed.v1", "identity.consent.changed.v1", "identity.person.erased.v1",
             "identity.particulars.changed.v1", "identity.certificate.printed.v1", "identity.pupil-order.changed.v1",
-            "identity.year-change.changed.v1", "identity.personal-file.changed.v1",
+            "identity.year-change.changed.v1", "identity.personal-file.changed.v1", "identity.listed-phone.changed.v1",
         ])
     }
 }

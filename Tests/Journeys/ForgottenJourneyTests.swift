@@ -26,6 +26,7 @@ import Testing
     private static let keptIdentifiers = [
         "ledger.": "The books stay by law.",
         "notifier.contact.person_id": "The end of his contacts may be heard after his own; the row is empty.",
+        "journal.listed_phone.": "The end of his listed telephone may be heard after his own; the row has no number.",
         "notifier.child_account.child_id": "The books stay, and say the balance anew whenever the account changes.",
         "journal.timetable_line.teacher_ids": "The journal of a class stays by law, without a name.",
     ]

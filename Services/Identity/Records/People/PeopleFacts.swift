@@ -160,6 +160,20 @@ enum PeopleFacts {
                 signature: row["signature"], ended: row["ended"])
         }
     }
+
+    static func listedPhones(_ which: Which, in transaction: borrowing Transaction) throws -> [ListedPhoneChanged] {
+        try transaction.records(
+            """
+            select c.person_id, c.version, coalesce(p.merged_into, p.id) as owner_id,
+                nullif(split_part(c.roster_line, '|', 1), '') as phone, c.roster_line = '' as ended
+            from contact c join person p on p.id = c.person_id
+            where p.kind <> 'pupil' and \(which.rows(by: "c.person_id"))
+            """
+        ) { row in
+            try ListedPhoneChanged(
+                accountID: row["person_id"], version: row["version"], personID: row["owner_id"], phone: row["phone"], ended: row["ended"])
+        }
+    }
 }
 
 extension UUID {
@@ -211,6 +225,7 @@ struct TouchedPeople {
         try LastDays.correct(of: Array(people), in: transaction, outbox)
         if !contacts.isEmpty {
             try outbox.publish(PeopleFacts.contacts(.ids(Array(contacts)), in: transaction), in: transaction)
+            try outbox.publish(PeopleFacts.listedPhones(.ids(Array(contacts)), in: transaction), in: transaction)
         }
     }
 }

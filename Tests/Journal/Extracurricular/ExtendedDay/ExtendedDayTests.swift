@@ -249,6 +249,24 @@ import Testing
         }
     }
 
+    @Test("AF-8, ID-11: the door falls back to the telephone that the school holds, on today's list only")
+    func listedPhone() async throws {
+        try await group.open()
+        let merged = ListedPhoneChanged(accountID: .v7(), version: 9, personID: school.mother, phone: "+79160000003")
+        let own: [ListedPhoneChanged] = [(2, "+79160000002"), (1, "+79160000001")].map {
+            ListedPhoneChanged(accountID: school.mother, version: $0, personID: school.mother, phone: $1)
+        }
+        for event in own + [merged] { try await school.database.transaction { try ListedPhones.remember([Received(event)], in: $0) } }
+        try await group.at("13:10") { teacher, client in
+            let page: String = try await teacher.get(group.page).body
+            expect(page.contains("tel:+79160000002") && !page.contains("000-00-01") && !page.contains("000-00-03"))
+            try await expect(!teacher.get(group.page + "?day=\((School.today - 1).iso)").body.contains("000-00-02"))
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            _ = try await mother.post(group.pickup(school.masha) + "/phone", ["own-phone": "+79167777777"])
+            try await expect(teacher.get(group.page).body.contains("tel:+79167777777"))
+        }
+    }
+
     @Test("AF-8: without the gates' data a child is neither recorded as present nor forgotten at closing time") func gateGap() async throws
     {
         let (masha, egor): (UUID, UUID) = (group.school.masha, group.school.egor)

@@ -41,8 +41,10 @@ struct DoorRow: Encodable, Sendable {
     let lastPress: String?
     let calls: [Call]
 
-    /// - Parameter isOpen: whether the user may record anything; only then does the row say who may collect the child.
-    init(_ child: DoorChild, of meeting: DoorMeeting, isOpen: Bool, _ visit: Visit) {
+    /// - Parameters:
+    ///   - isOpen: whether the user may record anything; only then does the row say who may collect the child.
+    ///   - listed: the telephones that the school holds, by parent.
+    init(_ child: DoorChild, of meeting: DoorMeeting, isOpen: Bool, listed: [UUID: String], _ visit: Visit) {
         let isToday: Bool = meeting.key.day == visit.today
         let isStillOurs: Bool = isToday || !child.record.hasLeft && child.record.schoolID == meeting.group.schoolID
         let collectors: [PickupList.Collector] = isOpen && isStillOurs ? child.list.collectors : []
@@ -79,7 +81,7 @@ struct DoorRow: Encodable, Sendable {
         }
         self.marks = isOpen ? marks : []
         calls = (isToday ? collectors : []).compactMap { one in
-            one.phone.map { Call(who: one.text, number: $0, shown: PhoneNumber.spaced($0)) }
+            (one.phone ?? listed[one.id]).map { Call(who: one.text, number: $0, shown: PhoneNumber.spaced($0)) }
         }
     }
 
