@@ -303,6 +303,10 @@ extension Permission {
         "seeGroups", ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads + [.curator])
     public static let manageGroups = Permission("manageGroups", wholeSchool: heads + [.curator])
     public static let managePeople = Permission("managePeople", wholeSchool: [.curator, .secretary])
+    /// Add a member of staff. Whoever does not also hold `administer` adds only subject teachers.
+    public static let addTeachers: Permission = Permission("addTeachers", wholeSchool: heads + [.curator, .secretary, .operatorOfSystem])
+    /// The list of a class with birthdays and the contacts that the school holds (ID-11).
+    public static let seeClassList: Permission = Permission("seeClassList", ownClass: [.classTeacher], wholeSchool: heads + [.secretary])
     public static let issueInvitations = Permission(
         "issueInvitations", ownClass: [.classTeacher], wholeSchool: [.curator])
     /// Print the invitations of a coming class's newcomers: the curator, and of the others only who will lead it.
@@ -364,7 +368,7 @@ extension Permission {
         askRefund, seeRefunds, confirmRefund, manageSubsidies, seeCertificate, seeTimetable,
         seeMenu, seeHome, seeFeed, chooseAlerts, shareAccess, representChild, seeOneself, enterLessons, topUpAtDesk, sellAtTill,
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,
-        manageGroups, managePeople,
+        manageGroups, managePeople, addTeachers, seeClassList,
         issueInvitations, inviteNewcomers, administer, seeConsents,
         answerQuestions,
         askTransfer, confirmTransfers, seeArrivals, setPin, keepContracts, keepParticulars, connectModules,

@@ -26,7 +26,8 @@ def test_a_pupil_is_entered_moved_dismissed_and_taken_back(visitor):
     page.locator("#leaving summary").click()
     page.get_by_role("button", name="Выбыл", exact=True).click()
     row = page.get_by_role("listitem").filter(has_text=surname)
-    row.get_by_role("button", name="Вернуть").click()
+    row.get_by_role("link", name="Вернуть").click()
+    page.get_by_role("button", name="Вернуть").click()
     expect(page.get_by_role("heading", name=re.compile(surname))).to_be_visible()
 
 

@@ -69,6 +69,7 @@ PAGES = {
         "/identity/children/{child}/contract/print", "/identity/invitations", "/identity/classes/{class}/invitations", "/identity/transfers",
         "/identity/staff", "/identity/people/{parent}/roles", "/identity/audit", "/identity/guesses", "/identity/consents", "/identity/consent-texts",
         "/identity/schools/{school}/privacy", "/identity/people/{child}/health-consent", "/identity/people/{child}/parents/{parent}/rights",
+        "/identity/people/{child}/parents/{parent}/contacts",
         "/identity/schools/{school}/orders", "/identity/schools/{school}/alphabetical-book",
         "/identity/schools/{school}/study-certificates?q=иван", "/identity/schools/{school}/letterhead",
         "/identity/schools/{school}/buildings",

@@ -26,7 +26,7 @@ struct GiveRole: Sendable {
     /// - Throws: ``AppointmentRefused``.
     @discardableResult
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
-        if let refused = try Appointment.of(by, at: school, about: personID, in: transaction).refusal(of: role) { throw refused }
+        if let refused = try Appointment.of(by, at: school, about: personID, in: transaction).refusal(toGive: role) { throw refused }
         let kind = try transaction.first("select kind from person where id = \(personID) and not ended for update", as: String.self)
         guard let kind else { throw AppointmentRefused.nobody }
         guard kind != "pupil" else { throw AppointmentRefused.pupil }

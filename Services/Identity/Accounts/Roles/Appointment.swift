@@ -28,6 +28,15 @@ struct Appointment: Sendable {
         return Self.height(of: role) <= height ? nil : .above
     }
 
+    /// The same for giving a role: the secretary and the deputy heads also make others subject teachers.
+    ///
+    /// That lets them neither take the role away nor hand out a way into the teacher's account.
+    func refusal(toGive role: Role) -> AppointmentRefused? {
+        let refused: AppointmentRefused? = refusal(of: role)
+        guard refused == .notYours, role == .subjectTeacher, !own.isDisjoint(with: [.secretary, .deputyHead]) else { return refused }
+        return isOneself ? .oneself : nil
+    }
+
     /// Whether he could have given all these roles. Only then may he hand out a way into the account that holds them.
     func reaches(_ roles: [Role]) -> Bool { roles.allSatisfy { refusal(of: $0) == nil } }
 

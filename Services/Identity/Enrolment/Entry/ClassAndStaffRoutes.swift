@@ -23,21 +23,23 @@ struct ClassAndStaffRoutes: Sendable {
             again: { try await classesPage($0, errors: $1) }
         ) { try await openClass($0) }
         book.post("/identity/classes/{class}/end", .managePeople, about: .schoolClass(parameter: "class")) { try await closeClass($0) }
-        book.page("/identity/schools/{school}/staff/new", .administer, about: school) { try await staffPage($0) }
+        book.page("/identity/schools/{school}/staff/new", .addTeachers, about: school, inputs: EntryRoutes.added) {
+            try await staffPage($0)
+        }
         book.form(
-            "/identity/schools/{school}/staff/new", .administer, about: school, inputs: Self.staff.and(Cabinet.spellingInputs),
+            "/identity/schools/{school}/staff/new", .addTeachers, about: school, inputs: Self.staff.and(Cabinet.spellingInputs),
             again: { try await staffPage($0, errors: $1) }
         ) { try await enterStaff($0) }
     }
 
     private func classesPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ClassesPage {
         let id = try visit.uuid("school")
-        let found = try await cabinet.database.read { transaction -> (String, [ListedClass])? in
+        let found = try await cabinet.database.read { transaction -> (String, [ListedClass], StaffLinks)? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
-            return (school, try ListedClass.of(id, in: transaction))
+            return (school, try ListedClass.of(id, in: transaction), try StaffLinks(visit, in: transaction))
         }
-        guard let (school, classes) = found else { throw Problem.notFound }
-        return ClassesPage(visit, school: (id, school), classes, form: try await FormRenderer(for: visit, errors: errors))
+        guard let (school, classes, links) = found else { throw Problem.notFound }
+        return ClassesPage(visit, school: (id, school), classes, links: links, form: try await FormRenderer(for: visit, errors: errors))
     }
 
     private func openClass(_ visit: Visit) async throws -> Answer {
@@ -78,16 +80,17 @@ struct ClassAndStaffRoutes: Sendable {
         let viewer = visit.viewer.personID
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let name = form.name(askedAbout: Self.staff.namesake)
-        let found = try await cabinet.database.read { transaction -> (String, [Role], [ListedClass], [Namesake])? in
-            guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
-            let namesakes = try name.map { try Namesake.find($0, kind: "staff", at: id, in: transaction) } ?? []
-            return (
-                school, try Appointment.of(viewer, at: id, about: nil, in: transaction).roles, try ListedClass.of(id, in: transaction),
-                namesakes
-            )
+        let added: UUID? = visit.query(EntryRoutes.added)
+        return try await cabinet.database.read { tx -> StaffEntryPage in
+            guard let school = try tx.first("select name from school where id = \(id)", as: String.self) else { throw Problem.notFound }
+            let namesakes = try name.map { try Namesake.find($0, kind: "staff", at: id, in: tx) } ?? []
+            let appointment: Appointment = try Appointment.of(viewer, at: id, about: nil, in: tx)
+            let hiring: TeacherHiring? =
+                appointment.roles.isEmpty ? try TeacherHiring(at: id, added: added, by: appointment, visit, in: tx) : nil
+            return StaffEntryPage(
+                visit, school: (id, school), givable: hiring == nil ? appointment.roles : [.subjectTeacher],
+                classes: try ListedClass.of(id, in: tx), form: form, namesakes: namesakes, hiring: hiring)
         }
-        guard let (school, roles, classes, namesakes) = found else { throw Problem.notFound }
-        return StaffEntryPage(visit, school: (id, school), givable: roles, classes: classes, form: form, namesakes: namesakes)
     }
 
     private func enterStaff(_ visit: Visit) async throws -> Answer {
@@ -112,8 +115,13 @@ struct ClassAndStaffRoutes: Sendable {
             number: number, posts: posts, namesake: Namesake.Answer(reader[inputs.namesake]), by: visit.viewer.personID, now: visit.now)
         let outbox = cabinet.outbox
         do {
-            let id = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
-            return .seeOther(Routes.address("/identity/people/{person}/roles", id))
+            let next: String = try await cabinet.database.transaction { tx -> String in
+                let id: UUID = try command.run(in: tx, outbox)
+                return try Appointment.of(command.by, at: command.schoolID, about: nil, in: tx).roles.isEmpty
+                    ? Routes.address("/identity/schools/{school}/staff/new", command.schoolID, query: ["added": id])
+                    : Routes.address("/identity/people/{person}/roles", id)
+            }
+            return .seeOther(next)
         } catch let refused as EntryRefused {
             throw FieldErrors(refused, visit)
         } catch let refused as AppointmentRefused {

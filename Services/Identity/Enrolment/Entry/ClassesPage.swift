@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Web
@@ -10,6 +11,9 @@ struct ClassesPage: Page {
         let id: UUID
         let name: String
         let pupils: String
+        let boysAndGirls: String
+        /// The printable list with birthdays, for a reader who may open it.
+        let list: String?
         let teachers: String?
         let people: String
         let add: String
@@ -21,12 +25,21 @@ struct ClassesPage: Page {
     let school: String
     let action: String
     let buildings: String
+    /// The pupils of all classes, with the numbers of boys and girls.
+    let total: String
     let classes: [SchoolClass]
     let isEmpty: Bool
     let empty: StateBlock
     let classField: Field
 
-    init(_ visit: Visit, school: (id: UUID, name: String), _ found: [ListedClass], form: FormRenderer) {
+    init(_ visit: Visit, school: (id: UUID, name: String), _ found: [ListedClass], links: StaffLinks, form: FormRenderer) {
+        func boysAndGirls(_ classes: [ListedClass]) -> String {
+            let boys: Int = classes.reduce(0) { $0 + $1.pupils - $1.girls }
+            let girls: Int = classes.reduce(0) { $0 + $1.girls }
+            return visit.trn(boys, "%d boy", "%d boys") + ", " + visit.trn(girls, "%d girl", "%d girls")
+        }
+        let pupils: Int = found.reduce(0) { $0 + $1.pupils }
+        total = visit.trn(pupils, "%d pupil", "%d pupils") + ": " + boysAndGirls(found)
         title = visit.tr("Classes")
         self.school = school.name
         action = Routes.address("/identity/schools/{school}/classes", school.id)
@@ -34,6 +47,9 @@ struct ClassesPage: Page {
         classes = found.map { item in
             SchoolClass(
                 id: item.id, name: item.name.description, pupils: visit.trn(item.pupils, "%d pupil", "%d pupils"),
+                boysAndGirls: boysAndGirls([item]),
+                list: links.powers.may(.seeClassList, at: school.id, inClass: item.id)
+                    ? Routes.address("/identity/classes/{class}/list", item.id) : nil,
                 teachers: item.teachers.isEmpty ? nil : item.teachers.joined(separator: ", "),
                 people: Routes.address("/identity/people", query: ["q": item.name.compact]),
                 add: Routes.address("/identity/schools/{school}/pupils/new", school.id, query: ["class": item.id]), mayClose: item.isIdle)

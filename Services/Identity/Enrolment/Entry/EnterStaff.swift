@@ -27,6 +27,7 @@ struct EnterStaff: Sendable {
     /// - Returns: the person's identifier.
     /// - Throws: ``EntryRefused`` or ``AppointmentRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> UUID {
+        if try isOneself(in: transaction) { throw AppointmentRefused.oneself }
         let id = try returning(in: transaction) ?? enter(in: transaction, outbox)
         for post in posts {
             try GiveRole(
@@ -34,6 +35,13 @@ struct EnterStaff: Sendable {
             ).run(in: transaction, outbox)
         }
         return id
+    }
+
+    /// Returns whether somebody who may add only teachers is entering his own name, which would make him a second account.
+    private func isOneself(in tx: borrowing Transaction) throws -> Bool {
+        guard try Appointment.of(by, at: schoolID, about: nil, in: tx).roles.isEmpty else { return false }
+        let own: PersonName? = try tx.record("select surname, given_name, patronymic from person where id = \(by)") { try $0.name() }
+        return own?.full.folded == name.full.folded
     }
 
     /// Returns the ID of the former staff member who is being rehired; nil for a new person.

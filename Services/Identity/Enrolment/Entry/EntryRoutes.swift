@@ -10,6 +10,7 @@ import Web
 /// The routes that add, correct, dismiss and re-admit one person at a time; imports have their own routes.
 struct EntryRoutes: Sendable {
     static let pupil = PupilInputs()
+    static let returning: ReturnInputs = ReturnInputs()
     static let correction = CorrectionInputs()
     /// The pupil whom the form before this one has entered.
     static let added = Input.identifier("added")
@@ -36,7 +37,12 @@ struct EntryRoutes: Sendable {
             again: { try await dataPage($0, errors: $1) }
         ) { try await dismiss($0) }
         book.page("/identity/schools/{school}/leavers", .keepOrders, about: school) { try await leaversPage($0) }
-        book.post("/identity/schools/{school}/leavers/{person}/return", .managePeople, about: school) { try await takeBack($0) }
+        let back: String = "/identity/schools/{school}/leavers/{person}/return"
+        book.page(back, .managePeople, about: school) { try await ReturnPage(for: $0, cabinet.database) }
+        book.form(
+            back, .managePeople, about: school, inputs: Self.returning,
+            again: { try await ReturnPage(for: $0, cabinet.database, errors: $1) }
+        ) { try await takeBack($0) }
         ParentRoutes(cabinet: cabinet).add(to: &book)
     }
 
@@ -176,17 +182,27 @@ struct EntryRoutes: Sendable {
     }
 
     private func takeBack(_ visit: Visit) async throws -> Answer {
+        var classID: UUID?
+        var day: Day?
+        do {
+            (classID, day) = try await visit.formReader().read(Self.returning.schoolClass, Self.returning.since)
+        } catch is Problem {
+            // A program may send anything that is no form: it names no class and no day.
+        }
         let command = TakePupilBack(
-            personID: try visit.uuid("person"), schoolID: try visit.uuid("school"), by: visit.viewer.personID, now: visit.now)
+            personID: try visit.uuid("person"), schoolID: try visit.uuid("school"), by: visit.viewer.personID, now: visit.now,
+            classID: classID, earlierDay: day == visit.today ? nil : day)
         let outbox = cabinet.outbox
         do {
             try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             return .seeOther(Routes.address("/identity/people/{person}", command.personID))
-        } catch EntryRefused.noSuchClass {
-            let words = visit.tr("The class is closed. Enter the pupil anew and choose another: the account comes back with him.")
+        } catch EntryRefused.noSuchClass where classID == nil {
+            let words = visit.tr("The class is closed. Press «Take back» and choose another.")
             return .page(try await leaversPage(visit, refusal: words), .conflict)
         } catch EntryRefused.notOfThisSchool {
             throw Problem.notFound
+        } catch let refused as EntryRefused {
+            throw FieldErrors(refused, visit)
         }
     }
 }

@@ -18,6 +18,7 @@ struct ParentRoutes: Sendable {
             path, .managePeople, about: pupil, inputs: Self.inputs, again: { try await ParentsPage(for: $0, cabinet.database, errors: $1) }
         ) { try await enter($0) }
         book.post("/identity/people/{person}/parents/{parent}/end", .managePeople, about: pupil) { try await remove($0) }
+        ContactRoutes(cabinet: cabinet).add(to: &book)
         ParentRightsRoutes(cabinet: cabinet).add(to: &book)
     }
 

@@ -16,6 +16,8 @@ struct ParentsPage: Page {
         let removal: Confirmation?
         /// The page on which the office ends the parent's rights, or cancels that entry.
         let rights: String
+        /// The page of the contacts that the school holds; nil for a parent without rights.
+        let contacts: String?
     }
 
     /// A parent of the same name, about whom the form asks.
@@ -36,6 +38,8 @@ struct ParentsPage: Page {
     let former: [Parent]
     /// The URL of the family's invitations; nil if the user may not issue them.
     let invitations: String?
+    /// Who issues them, for a user who may not.
+    let inviters: String?
     let question: String?
     let candidates: [Candidate]
     let person: PersonFields
@@ -71,7 +75,8 @@ struct ParentsPage: Page {
         let inputs = ParentRoutes.inputs
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let asked = form.name(askedAbout: inputs.namesake)
-        let (pupil, listed, namesakes, invited) = try await database.read { tx -> (PersonName, [Listed], [KnownParent], UUID?) in
+        let (pupil, listed, namesakes, invited, curators) = try await database.read {
+            tx -> (PersonName, [Listed], [KnownParent], UUID?, String?) in
             guard let pupil = try Directory.child(id, in: tx), !pupil.hasLeft, let name = pupil.name else { throw Problem.notFound }
             let listed = try tx.records(
                 """
@@ -89,7 +94,8 @@ struct ParentsPage: Page {
                 try Directory.decide(visit.viewer, .issueInvitations, about: .schoolClass(home), on: visit.today, in: tx) == .allowed
                     ? home : nil
             }
-            return (name, listed, try asked.map { try KnownParent.called($0, at: pupil.schoolID, in: tx) } ?? [], invited)
+            let curators: String? = invited == nil ? try WhoMay.invite(at: [pupil.schoolID], visit, in: tx) : nil
+            return (name, listed, try asked.map { try KnownParent.called($0, at: pupil.schoolID, in: tx) } ?? [], invited, curators)
         }
         title = visit.tr("Parents")
         child = pupil.full
@@ -99,6 +105,7 @@ struct ParentsPage: Page {
         parents = listed.filter { !$0.hasEnded }.map { Self.parent($0, of: id, visit) }
         former = listed.filter(\.hasEnded).map { Self.parent($0, of: id, visit) }
         invitations = invited.map { Routes.address("/identity/classes/{class}/invitations", $0, query: ["family": id]) }
+        inviters = curators.map { $0 + " " + visit.tr("The class teacher can also invite the family.") }
         question = errors[inputs.namesake]
         candidates = namesakes.map {
             Candidate(id: $0.id, name: $0.name.full, what: visit.tr("Children: %@", $0.children.joined(separator: "; ")))
@@ -124,6 +131,8 @@ struct ParentsPage: Page {
         return Parent(
             name: parent.name.full, what: facts.compactMap(\.self).joined(separator: ", "),
             address: Routes.address("/identity/people/{person}", parent.id), removal: parent.isByHand && !parent.hasEnded ? removal : nil,
-            rights: Routes.address("/identity/people/{person}/parents/{parent}/rights", child, parent.id))
+            rights: Routes.address("/identity/people/{person}/parents/{parent}/rights", child, parent.id),
+            contacts: parent.hasEnded || parent.endsFrom.map { $0 <= visit.today } == true
+                ? nil : Routes.address("/identity/people/{person}/parents/{parent}/contacts", child, parent.id))
     }
 }

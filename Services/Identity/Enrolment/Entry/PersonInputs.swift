@@ -92,6 +92,18 @@ struct ParentInputs: Inputs {
     let namesake = Input.namesake
 }
 
+/// The contacts that the school holds for a parent. An empty field removes one, and a missing field keeps it.
+struct ContactInputs: Inputs {
+    let phone: Input<String?> = Input.phone
+    let email: Input<String?> = Input.email
+}
+
+/// The form that takes a leaver back; without its fields he returns today to his last class.
+struct ReturnInputs: Inputs {
+    let schoolClass: Input<UUID?> = Input.identifier("class", .tr("Class")).optional
+    let since: Input<Day?> = Input.firstDay
+}
+
 extension Input<String?> {
     fileprivate static var phone: Input {
         Input<String>.line("phone", .tr("Mobile phone"), maximumLength: 40).assisted(type: "tel")

@@ -19,8 +19,8 @@ struct NamesakeQuestion: Encodable, Sendable {
 
     /// Nil when nothing is asked.
     ///
-    /// - Parameter page: the address that a namesake's link leads to.
-    init?(_ visit: Visit, _ question: String?, _ found: [Namesake], page: (UUID) -> String) {
+    /// - Parameter page: the address that a namesake's link leads to; nil where the reader has no such page.
+    init?(_ visit: Visit, _ question: String?, _ found: [Namesake], page: (UUID) -> String?) {
         guard let question, !found.isEmpty else { return nil }
         wrong = question
         candidates = found.map { person in

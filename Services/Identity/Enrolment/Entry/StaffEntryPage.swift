@@ -14,7 +14,7 @@ struct StaffEntryPage: Page {
     }
 
     let title: String
-    let section = "staff"
+    let section: String
     let school: String
     let action: String
     let person: PersonFields
@@ -25,12 +25,16 @@ struct StaffEntryPage: Page {
     let classField: Field
     let subjectField: Field
     let namesakes: NamesakeQuestion?
+    /// Present for a reader who may add only subject teachers.
+    let hiring: TeacherHiring?
 
     init(
         _ visit: Visit, school: (id: UUID, name: String), givable: [Role], classes: [ListedClass], form: FormRenderer,
-        namesakes: [Namesake]
+        namesakes: [Namesake], hiring: TeacherHiring?
     ) {
-        title = visit.tr("New member of staff")
+        self.hiring = hiring
+        title = hiring == nil ? visit.tr("New member of staff") : visit.tr("New teacher")
+        section = hiring == nil ? "staff" : visit.sections.contains("people") ? "people" : "school"
         self.school = school.name
         action = Routes.address("/identity/schools/{school}/staff/new", school.id)
         let inputs = ClassAndStaffRoutes.staff
@@ -43,7 +47,7 @@ struct StaffEntryPage: Page {
         classField = form.field(inputs.className, among: classes.map { (value: $0.name.compact, title: $0.name.description) }, blank: "—")
         subjectField = form.field(inputs.subjects).askingAboutSpelling
         self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes) {
-            Routes.address("/identity/people/{person}/roles", $0)
+            hiring == nil ? Routes.address("/identity/people/{person}/roles", $0) : nil
         }
     }
 }

@@ -64,6 +64,7 @@ struct PersonalRecord: Sendable {
                 .init("t.new_email", "E-mail that waits to be confirmed"), .init("t.email_from_school", "E-mail from the school"),
                 .init("t.language", "Language"), .init("t.signature", "Signature in messages"),
                 .init("nullif(trim(replace(t.roster_line, '|', ' ')), '')", "Phone and e-mail in the school's lists"),
+                .init("nullif(trim(concat_ws(' ', t.replaced_phone, t.replaced_email)), '')", "The same before the school corrected them"),
             ], end: .blanked),
         PersonalRecord(
             table: "login", about: ["person_id"], title: "Login",

@@ -38,6 +38,7 @@ struct NewOrderPage: Page {
     let papers: [Field]
     /// The number of an existing order of another kind; resubmitting the form adds the lines to that order.
     let joined: String?
+    let closedPeriods: ClosedPeriodsNote
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
         let visit = form.visit
@@ -51,6 +52,7 @@ struct NewOrderPage: Page {
         (title, self.school, back, self.kind, self.from) = (visit.tr(kind.title), school.name, school.orders, kind.rawValue, from)
         action = Routes.address("/identity/schools/{school}/orders/new", school.id)
         joined = inputs.line.paper.asked(in: form)
+        closedPeriods = ClosedPeriodsNote(at: school.id, watching: inputs.line.effective.name)
         explanation = Self.explanation(kind, visit)
         let isAll = form.reader == nil && visit.isAsked(WaitingLinesPage.all)
         let rows = try tx.records(

@@ -180,6 +180,8 @@ struct OrderLinePage: Page {
     let fields: [Field]
     /// The number of an existing order of another kind; resubmitting the form adds the line to that order.
     let joined: String?
+    /// Nil where the day cannot be corrected.
+    let closedPeriods: ClosedPeriodsNote?
     let cancellation: String
     let cancelling: Cancelling?
     let isOfYearChange: Bool
@@ -211,6 +213,7 @@ struct OrderLinePage: Page {
         let histories = try PupilHistories(of: [stored.personID], locking: false, in: tx)
         let open = try histories.openClasses(in: tx)
         let mayRedate = histories.changed[stored.personID]?.canRedate(stored, open: open) ?? false
+        closedPeriods = mayRedate ? ClosedPeriodsNote(at: school.id, watching: inputs.effective.name, insteadOf: stored.effectiveOn) : nil
         let offered: [Field?] = [
             mayRedate
                 ? form.field(

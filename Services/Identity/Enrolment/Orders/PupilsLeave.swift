@@ -64,24 +64,33 @@ struct DismissPupil: Sendable {
     }
 }
 
-/// Re-admits a pupil who has left into the pupil's former class.
+/// Re-admits a pupil who has left.
 struct TakePupilBack: Sendable {
     let personID: UUID
     let schoolID: UUID
     let by: UUID
     let now: Date
+    /// Nil for the pupil's last class.
+    var classID: UUID?
+    /// The first day back, if earlier than today.
+    var earlierDay: Day?
 
-    /// - Throws: ``EntryRefused``: his class may be there no more.
+    /// - Throws: ``EntryRefused``: the class may be there no more, or the day be before he left.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let place = try transaction.first(
             """
-            select c.grade, c.letter from pupil u join person p on p.id = u.person_id left join class c on c.id = u.class_id and not c.ended
+            select c.id, c.grade, c.letter, (select max(k.until_on) + 1 from past_class k where k.person_id = u.person_id)
+            from pupil u join person p on p.id = u.person_id
+                left join class c on c.id = coalesce(\(classID)::uuid, u.class_id) and c.school_id = u.school_id and not c.ended
+                    and u.class_id is not null
             where u.person_id = \(personID) and u.school_id = \(schoolID) and u.ended and p.roster_number is not null for update of u
-            """, as: Int?.self, String?.self)
+            """, as: UUID?.self, Int?.self, String?.self, Day?.self)
         guard let place else { throw EntryRefused.notOfThisSchool }
-        guard let grade = place.0, let letter = place.1 else { throw EntryRefused.noSuchClass }
+        guard let home = place.0, let grade = place.1, let letter = place.2 else { throw EntryRefused.noSuchClass }
+        if let earlierDay, let left = place.3, earlierDay < left { throw EntryRefused.returnsBeforeLeaving }
         let movements = try Movements(of: [personID], in: transaction)
-        try transaction.execute("update pupil set ended = false, version = version + 1 where person_id = \(personID)")
+        try transaction.execute("update pupil set ended = false, class_id = \(home), version = version + 1 where person_id = \(personID)")
+        if let earlierDay { _ = try PupilDates(of: personID).begin(.on(earlierDay), in: transaction) }
         try transaction.execute(
             """
             update person set ended = false, ended_at = null, ended_by = null, version = version + 1, rights_number = rights_number + 1

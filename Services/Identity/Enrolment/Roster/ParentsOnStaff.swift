@@ -84,7 +84,7 @@ struct ParentsOnStaff {
         return try tx.rows(
             """
             update contact c set phone = null, email = null, email_confirmed = false, email_from_school = false, roster_line = '',
-                version = version + 1
+                replaced_phone = null, replaced_email = null, version = version + 1
             where c.person_id = any(\(own)) and not exists (select from login l where l.person_id = c.person_id)
             returning c.person_id
             """, as: UUID.self)

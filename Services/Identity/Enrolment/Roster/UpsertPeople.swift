@@ -100,6 +100,8 @@ struct UpsertPeople {
 }
 
 /// Phones and e-mail addresses as the roster has them; what people changed themselves since stays (ID-24).
+///
+/// A cell that repeats what the office has corrected since changes nothing.
 struct UpsertContacts {
     let entries: [(person: UUID, contact: RosterContact)]
     /// Of a list that is brought on a page: it leaves the contacts of whoever has to do with another school too.
@@ -115,19 +117,27 @@ struct UpsertContacts {
             try transaction.rows(
                 """
                 insert into contact as c (person_id, phone, email, email_from_school, roster_line)
-                select t.id, case when t.lacks_phone then known.phone else nullif(t.phone, '') end,
-                    case when t.lacks_email then known.email else nullif(t.email, '') end,
-                    case when t.lacks_email then coalesce(known.email_from_school, false) else t.email <> '' end,
-                    concat(case when t.lacks_phone then split_part(known.roster_line, '|', 1) else t.phone end, '|',
-                        case when t.lacks_email then split_part(known.roster_line, '|', 2) else t.email end)
+                select t.id, case when kept.phone then known.phone else nullif(t.phone, '') end,
+                    case when kept.email then known.email else nullif(t.email, '') end,
+                    case when kept.email then coalesce(known.email_from_school, false) else t.email <> '' end,
+                    concat(case when kept.phone then split_part(known.roster_line, '|', 1) else t.phone end, '|',
+                        case when kept.email then split_part(known.roster_line, '|', 2) else t.email end)
                 from unnest(\(entries.map(\.person))::uuid[], \(entries.map { $0.contact.phone ?? "" })::text[],
                             \(entries.map { $0.contact.email ?? "" })::text[],
                             \(entries.map(\.contact.lacksPhone))::boolean[], \(entries.map(\.contact.lacksEmail))::boolean[])
                     as t (id, phone, email, lacks_phone, lacks_email)
                 left join lateral (select * from contact where person_id = t.id offset 0) known on true
+                cross join lateral (
+                    select t.lacks_phone or t.phone is not distinct from known.replaced_phone as phone,
+                        t.lacks_email or t.email is not distinct from known.replaced_email as email) kept
                 on conflict (person_id) do update set phone = excluded.phone, email = excluded.email,
                     email_from_school = excluded.email_from_school,
                     email_confirmed = c.email_confirmed and c.email is not distinct from excluded.email,
+                    phone_is_own = c.phone_is_own and c.phone is not distinct from excluded.phone,
+                    replaced_phone = case when split_part(c.roster_line, '|', 1) = split_part(excluded.roster_line, '|', 1)
+                        then c.replaced_phone end,
+                    replaced_email = case when split_part(c.roster_line, '|', 2) = split_part(excluded.roster_line, '|', 2)
+                        then c.replaced_email end,
                     roster_line = excluded.roster_line, version = c.version + 1
                 where c.roster_line is distinct from excluded.roster_line
                 returning c.person_id

@@ -164,9 +164,10 @@ struct RegisterByCode: Sendable {
         touched.people.insert(personID)
         try transaction.execute(
             """
-            insert into contact as c (person_id, phone, language) values (\(personID), \(checked.phone?.text), \(language))
+            insert into contact as c (person_id, phone, phone_is_own, language)
+            values (\(personID), \(checked.phone?.text), \(checked.phone != nil), \(language))
             on conflict (person_id) do update set phone = coalesce(excluded.phone, c.phone), language = excluded.language,
-                version = c.version + 1
+                phone_is_own = c.phone_is_own or excluded.phone_is_own, version = c.version + 1
             """)
         if let email = checked.email {
             // ID-14: an address that somebody typed counts when its letter has been answered.

@@ -24,17 +24,21 @@ struct ClassList: Sendable {
     }
 
     let id: UUID
+    let schoolID: UUID
     let className: ClassName
     let school: String
     let classTeachers: [PersonName]
     let pupils: [Pupil]
 
     init(of id: UUID, on day: Day, in tx: borrowing Transaction) throws {
-        let found = try tx.record("select k.grade, k.letter, s.name from class k join school s on s.id = k.school_id where k.id = \(id)") {
-            try (name: $0.className(), school: $0["name", as: String.self])
+        let found = try tx.record(
+            "select k.grade, k.letter, k.school_id, s.name from class k join school s on s.id = k.school_id where k.id = \(id)"
+        ) {
+            try (name: $0.className(), school: $0["name", as: String.self], schoolID: $0["school_id", as: UUID.self])
         }
         guard let found else { throw Problem.notFound }
         self.id = id
+        schoolID = found.schoolID
         className = found.name
         school = found.school
         classTeachers = try tx.records(

@@ -22,15 +22,17 @@ struct ClassListPage: Page {
 
     static let template = "class-list/show"
     let title: String
-    let section = "class"
+    let section: String
     let count: String
     let pupils: [Pupil]
     let pdf: String
     let xlsx: String
-    /// The URL of the page with the class's other printable documents.
+    /// The URL of the page with the class's other printable documents, or for the secretary that of the school's classes.
     let back: String
+    let backTitle: String
 
-    init(_ list: ClassList, _ visit: Visit) {
+    init(_ list: ClassList, leadsClass: Bool, _ visit: Visit) {
+        section = leadsClass ? "class" : "people"
         title = visit.tr("List of class %@", list.className.text)
         count = visit.trn(list.pupils.count, "%d pupil", "%d pupils")
         pupils = list.pupils.map { pupil in
@@ -44,6 +46,10 @@ struct ClassListPage: Page {
         }
         pdf = Routes.address("/identity/classes/{class}/list.pdf", list.id)
         xlsx = Routes.address("/identity/classes/{class}/list.xlsx", list.id)
-        back = Routes.address("/journal/classes/{class}/papers", list.id)
+        back =
+            leadsClass
+            ? Routes.address("/journal/classes/{class}/papers", list.id)
+            : Routes.address("/identity/schools/{school}/classes", list.schoolID)
+        backTitle = leadsClass ? visit.tr("Papers of the class") : visit.tr("Classes")
     }
 }

@@ -9,6 +9,7 @@ struct ListedClass: Sendable, Equatable {
     let id: UUID
     let name: ClassName
     let pupils: Int
+    let girls: Int
     let teachers: [String]
     /// Whether the class has no pupils, no staff, and no pending transfer or order into it.
     let isIdle: Bool
@@ -17,6 +18,8 @@ struct ListedClass: Sendable, Equatable {
         try transaction.records(
             """
             select c.id, c.grade, c.letter, (select count(*) from pupil u where u.class_id = c.id and not u.ended) as pupils,
+                (select count(*) from pupil u
+                    where u.class_id = c.id and not u.ended and (select gender from person where id = u.person_id) = 'female') as girls,
                 coalesce((select array_agg(p.surname || ' ' || p.given_name || coalesce(' ' || p.patronymic, '')
                         order by \(SQL.nameOrder(of: "p")))
                     from role_held r join person p on p.id = r.person_id
@@ -30,7 +33,8 @@ struct ListedClass: Sendable, Equatable {
             let pupils = try row["pupils", as: Int.self]
             let isFree = try row["is_free", as: Bool.self]
             return try ListedClass(
-                id: row["id"], name: row.className(), pupils: pupils, teachers: row["teachers"], isIdle: isFree && pupils == 0)
+                id: row["id"], name: row.className(), pupils: pupils, girls: row["girls"], teachers: row["teachers"],
+                isIdle: isFree && pupils == 0)
         }.sorted { $0.name < $1.name }
     }
 }

@@ -15,6 +15,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     case beforeEarlierClass
     case atFormerSchool
     case leavesBeforeComing
+    case returnsBeforeLeaving
     /// A newcomer who waits for his first day cannot leave.
     case hasNotCome
     /// The office has ended this parent's rights to the child.
@@ -24,7 +25,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         switch self {
         case .noSuchClass, .schoolClosed, .gradeUnknown, .classNotEmpty, .classKnown: "class"
         case .numberTaken: "number"
-        case .firstDayNeeded, .beforeEarlierClass, .atFormerSchool: "since"
+        case .firstDayNeeded, .beforeEarlierClass, .atFormerSchool, .returnsBeforeLeaving: "since"
         case .keptElsewhere, .rightsEnded: "surname"
         case .leavesBeforeComing, .hasNotCome: "left"
         case .namesakes, .notOfThisSchool: "namesake"
@@ -49,6 +50,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .atFormerSchool:
             "On this day the pupil was still at the former school. Write a later day, or ask that school to correct the day of withdrawal in its order."
         case .leavesBeforeComing: "The pupil came to the class on this day or later. Write a later day."
+        case .returnsBeforeLeaving: "The pupil had not left yet on this day. Write the first day away or a later one."
         case .hasNotCome: "This child has not come yet. Strike him out of the newcomers, or cancel his admission."
         case .rightsEnded: "The school has ended this person's rights to the child. If that was wrong, cancel the entry."
         }

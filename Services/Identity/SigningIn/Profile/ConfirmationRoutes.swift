@@ -15,6 +15,8 @@ struct ConfirmationPage: Page {
     let email: String
     let isDone: Bool
     let isOver: Bool
+    /// Asked for an address that the school's office has typed.
+    let password: Field?
 }
 
 /// What there is to confirm, shown at the first sign-in and from the profile (ID-14, ID-16).
@@ -43,19 +45,21 @@ struct OwnAddressPage: Page {
 
 /// Addresses are confirmed: by the link of the letter without signing in, and the letter once more from the profile.
 struct ConfirmationRoutes: Sendable {
+    private struct Link: Sendable {
+        let found: LetterToken.Found
+        let needsPassword: Bool
+    }
+
+    private static let password = Input.raw("password")
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         book.open(.get, "/identity/confirmation/{token}") { visit in
-            let (token, now) = (try visit.parameter("token"), visit.now)
-            let found = try await cabinet.database.read { try LetterToken.look(token, .confirm, now: now, in: $0) }
-            return answer(visit, token, email: found?.email, isDone: false)
+            let link: Link? = try await link(visit)
+            return answer(visit, try visit.parameter("token"), email: link?.found.email, asksPassword: link?.needsPassword == true)
         }
-        book.open(.post, "/identity/confirmation/{token}") { visit in
-            let (token, now, outbox) = (try visit.parameter("token"), visit.now, cabinet.outbox)
-            let email = try await cabinet.database.transaction { try ConfirmAddress(token: token, now: now).run(in: $0, outbox) }
-            return answer(visit, token, email: email, isDone: true)
-        }
+        book.open(.post, "/identity/confirmation/{token}", inputs: Self.password.conditional) { try await confirm($0) }
         book.page("/identity/profile/confirmation", .seeOneself, about: .oneself, inputs: SignInRoutes.returnPath) {
             try await own($0, notice: nil)
         }
@@ -74,12 +78,44 @@ struct ConfirmationRoutes: Sendable {
         }
     }
 
-    private func answer(_ visit: Visit, _ token: String, email: String?, isDone: Bool) -> Answer {
-        .page(
+    private func link(_ visit: Visit) async throws -> Link? {
+        let token: String = try visit.parameter("token")
+        return try await cabinet.database.read { tx -> Link? in
+            guard let found = try LetterToken.look(token, .confirm, now: visit.now, in: tx) else { return nil }
+            return Link(found: found, needsPassword: try ConfirmAddress.needsPassword(found, in: tx))
+        }
+    }
+
+    private func confirm(_ visit: Visit) async throws -> Answer {
+        let token: String = try visit.parameter("token")
+        let link: Link? = try await link(visit)
+        if let link, link.needsPassword {
+            let typed: String = try await visit.formReader()[Self.password] ?? ""
+            do {
+                try await OwnPassword(personID: link.found.personID, password: typed, now: visit.now)
+                    .prove(cabinet.database, cabinet.bench, field: Self.password.name)
+            } catch let refused as ProfileRefused {
+                let wrong: String? = refused.fields[Self.password.name].map(visit.sentence)
+                return answer(visit, token, email: link.found.email, asksPassword: true, wrong: wrong)
+            }
+        }
+        let command = ConfirmAddress(token: token, now: visit.now, isProved: link?.needsPassword == true)
+        let email: String? = try await cabinet.database.transaction { [outbox = cabinet.outbox] in try command.run(in: $0, outbox) }
+        return answer(visit, token, email: email, isDone: true)
+    }
+
+    private func answer(
+        _ visit: Visit, _ token: String, email: String?, isDone: Bool = false, asksPassword: Bool = false, wrong: String? = nil
+    ) -> Answer {
+        let password: Field = .password(
+            Self.password.name, visit.tr("Your current password"),
+            hint: visit.tr("The school entered this address, so only your password can confirm it."), wrong: wrong)
+        return .page(
             ConfirmationPage(
                 title: visit.tr("Confirming the address"), action: Routes.address("/identity/confirmation/{token}", token),
-                email: email.map(EmailAddress.masked) ?? "", isDone: isDone && email != nil, isOver: email == nil),
-            email == nil ? .gone : .ok
+                email: email.map(EmailAddress.masked) ?? "", isDone: isDone && email != nil, isOver: email == nil,
+                password: asksPassword ? password : nil),
+            email == nil ? .gone : wrong == nil ? .ok : .unprocessableContent
         ).with(.cacheControl, "no-store")
     }
 

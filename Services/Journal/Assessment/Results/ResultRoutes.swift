@@ -122,6 +122,10 @@ package enum ResultRoutes {
         book.page("/journal/periods", .closePeriods, about: .anySchool, inputs: PeriodsPage.query.ofPage) {
             try await PeriodsPage(for: $0, database)
         }
+        book.page(
+            "/journal/schools/{school}/closed-periods/part", .keepOrders, about: .school(parameter: "school"),
+            inputs: ClosedPeriodsPart.query
+        ) { try await ClosedPeriodsPart(for: $0, database) }
         let period: any Inputs = PeriodsPage.query.ofForm
         book.post("/journal/schools/{school}/closings", .closePeriods, about: .school(parameter: "school"), inputs: period) {
             try await periods.close($0)

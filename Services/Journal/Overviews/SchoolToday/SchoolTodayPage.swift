@@ -33,6 +33,8 @@ struct SchoolTodayPage: Page {
     /// The address of Identity's fragment with warnings on two-factor sign-in and changed bank details.
     /// Nil unless the user administers the school.
     let warnings: String?
+    /// The address of Identity's form that adds a teacher.
+    let newTeacher: String
     /// The school's identifier, where the reader sees the list of what it still needs.
     let needs: UUID?
     /// The list of what is unready for the new school year; nil outside the season of its change.
@@ -125,6 +127,7 @@ extension SchoolTodayPage {
         schools = links.count < 2 ? nil : LinkRow(visit.tr("Schools"), links)
         search = SchoolSearchForm(id)
         warnings = read.administers ? Routes.address("/identity/schools/{school}/warnings", id) : nil
+        newTeacher = Routes.address("/identity/schools/{school}/staff/new", id)
         needs = read.seesNeeds ? id : nil
         let unready = Part(
             title: visit.tr("Not ready for the new year yet"),

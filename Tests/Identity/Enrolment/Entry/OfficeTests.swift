@@ -1,0 +1,179 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Support
+import Testing
+
+@testable import Identity
+
+@Suite("The secretary's work", .database(School.migrations)) struct OfficeTests {
+    private let school: School = School(database: TestDatabase.current.database)
+    private let today: Day = SchoolZone.moscow.day(of: Date())
+    private let corrected: [String: String] = ["phone": "8 916 555-44-33", "email": "office@example.org"]
+
+    /// Runs a story in which Зуева is the secretary, and hands on her browser and the school's path.
+    private func story(_ tell: @escaping @Sendable (Browser, TestClient, String) async throws -> Void) async throws {
+        try await school.open()
+        try await school.store(.secretary, of: "S3", at: "demo")
+        let place: String = "/identity/schools/\(try await school.place(coded: "demo").text)"
+        try await school.withPages { client in try await tell(school.signedIn("S3", at: client), client, place) }
+    }
+
+    private func form(of parent: String, child: String = "P1") async throws -> String {
+        "/identity/people/\(try await school.id(child).text)/parents/\(try await school.id(parent).text)/contacts"
+    }
+
+    /// Where Notifier is told to reach a person.
+    private func reached(_ number: String) async throws -> [String?] {
+        let id: UUID = try await school.id(number)
+        let contact: ContactChanged? = try await school.database.read { try PeopleFacts.contacts(.ids([id]), in: $0).first }
+        return [contact?.phone, contact?.email]
+    }
+
+    private func confirmLastLetter(_ client: TestClient, _ form: [String: String] = [:]) async throws -> HTTPResponse.Status {
+        let link: String = try #require(try await school.askedLetters().last { $0.kind == .confirmAddress }?.link)
+        return try await Browser(client).post("/identity/confirmation/\(link.split(separator: "/").last ?? "")", form).status
+    }
+
+    @Test("ID-11: notifications follow a correction, which is audited and outlasts the old list") func correction() async throws {
+        try await story { secretary, _, _ in
+            let path: String = try await form(of: "G1")
+            try await expect(secretary.get(path).body.contains("value=\"olga@example.org\""))
+            try await expectEqual(secretary.post(path, ["phone": "12"]).status, .unprocessableContent)
+            try await school.forget()
+            for _ in 1...2 { try await expectEqual(secretary.post(path, corrected).status, .seeOther) }
+            try await expectEqual(reached("G1"), ["+79165554433", "office@example.org"])
+            try await expectEqual(school.take(ListedPhoneChanged.self).map(\.phone), ["+79165554433"])
+            try await expectEqual(
+                school.database.rows("select by_person_id from audit where action = 'contacts-corrected'", as: UUID.self),
+                [try await school.id("S3")])
+            try await school.open()
+            try await expectEqual(reached("G1"), ["+79165554433", "office@example.org"])
+            try await school.open(School.files.map { ($0.name, $0.text.replacing("+79160000001", with: "+79160000011")) })
+            try await expectEqual(reached("G1"), ["+79160000011", "office@example.org"])
+            try await expectEqual(secretary.post(path, ["phone": ""]).status, .seeOther)
+            try await expectEqual(reached("G1"), [nil, "office@example.org"])
+        }
+    }
+
+    @Test("ID-11: what a parent entered or confirmed is neither shown nor changed") func ownContacts() async throws {
+        try await story { secretary, _, _ in
+            _ = try await school.register(school.registration(code: school.code(for: "G1", child: "P1", in: "7Б")))
+            let token: String = String(try await school.link(.confirmAddress).split(separator: "/").last ?? "")
+            _ = try await school.database.transaction { try ConfirmAddress(token: token, now: school.now).run(in: $0, school.outbox) }
+            let path: String = try await form(of: "G1")
+            for page in [try await secretary.get(path).body, try await secretary.get(path + ".json").body] {
+                expect(page.contains("000-00-01") && !page.contains("000-00-09") && !page.contains("olga.v@"))
+            }
+            // Typing her own number first does not make it the school's.
+            try await expectEqual(secretary.post(path, ["phone": "+79160000009"]).status, .seeOther)
+            try await expectEqual(secretary.post(path, corrected).status, .seeOther)
+            try await school.open()
+            try await expectEqual(reached("G1"), ["+79160000009", "olga.v@example.org"])
+            try await expect(secretary.get(path).body.contains("555-44-33"))
+        }
+    }
+
+    @Test("ID-15: the mailbox that the office typed gives no way into the account") func noTakeover() async throws {
+        try await story { secretary, client, _ in
+            let mother: Browser = try await school.signedIn("G1", at: client)
+            try await expectEqual(secretary.post(form(of: "G1"), corrected).status, .seeOther)
+            _ = try await mother.post("/identity/profile/confirmation")
+            try await expectEqual(confirmLastLetter(client, ["password": "guessed"]), .unprocessableContent)
+            let recovery = AskForRecovery(text: "office@example.org", address: "10.0.0.1", now: Date())
+            _ = try await recovery.run(school.database, school.letters)
+            try await expect(school.askedLetters().allSatisfy { $0.kind != .recoverAccess })
+            try await expectEqual(confirmLastLetter(client, ["password": "gz7mtk4q"]), .ok)
+            try await expectEqual(school.profile("G1")?.isEmailConfirmed, true)
+        }
+    }
+
+    @Test("A shared parent is only read; another child's parent and other staff get nothing") func limits() async throws {
+        try await story { secretary, client, _ in
+            try await expectEqual(secretary.post(form(of: "G3"), corrected).status, .notFound)
+            try await expectEqual(school.signedIn("S2", at: client).get(form(of: "G1")).status, .notFound)
+            try await school.open([("school.csv", "school,name,time_zone,modules,password_signs\nother,Другая,Europe/Moscow,canteen,no\n")])
+            try await school.store(.nurse, of: "G1", at: "other")
+            let page: String = try await secretary.get(form(of: "G1")).body
+            expect(page.contains("000-00-01") && !page.contains("name=\"phone\""))
+            try await expectEqual(secretary.post(form(of: "G1"), corrected).status, .conflict)
+            try await expectEqual(reached("G1"), ["+79160000001", "olga@example.org"])
+        }
+    }
+
+    @Test("SC-06: the secretary and a deputy head add a subject teacher, no other role, and never themselves")
+    func teachers() async throws {
+        try await story { secretary, client, place in
+            let path: String = place + "/staff/new"
+            let teacher: [String: String] = ["surname": "Кедрова Юлия Олеговна", "role": "subjectTeacher", "subject": "Химия"]
+            try await expect(secretary.get("/identity/people").body.contains(path))
+            try await expect(!secretary.get(path).body.contains("value=\"curator\""))
+            for role in ["classTeacher", "curator", "cashier"] {
+                try await expectEqual(
+                    secretary.post(path, teacher.merging(["role": role, "class": "7Б"]) { $1 }).status, .unprocessableContent)
+            }
+            let own: String = try await school.id("S3").text
+            for (name, namesake) in [("Зуева Вера Львовна", own), ("Зуева Вера Львовна", "other"), ("Зуева Вера Ивановна", own)] {
+                let tried: Browser.Seen = try await secretary.post(path, teacher.merging(["surname": name, "namesake": namesake]) { $1 })
+                expect(tried.status == .unprocessableContent && tried.body.contains("role=\"alert\""))
+            }
+            let next: String = try await secretary.visit(secretary.post(path, teacher).location ?? "").body
+            expect(next.contains("Кедрова Юлия Олеговна теперь") && next.contains("Савина Инна Петровна"))
+            try await expectEqual(
+                school.database.rows(
+                    "select r.role from role_held r join person p on p.id = r.person_id where p.surname = 'Кедрова'", as: String.self),
+                ["subjectTeacher"])
+
+            try await school.store(.deputyHead, of: "G3", at: "demo")
+            let deputy: Browser = try await school.signedIn("G3", at: client)
+            let hired: Browser.Seen = try await deputy.post(path, teacher.merging(["surname": "Лосев Фёдор Ильич"]) { $1 })
+            try await expect(deputy.visit(hired.location ?? "").body.contains("Дать учителю группы и часы"))
+            try await expectEqual(school.signedIn("S2", at: client).get(path).status, .notFound)
+        }
+    }
+
+    @Test("The secretary counts boys and girls, prints a class's list, and is told who gives a password") func reading() async throws {
+        try await story { secretary, client, place in
+            let list: String = "/identity/classes/\(try await school.classID("7Б").text)/list"
+            let classes: String = try await secretary.get(place + "/classes").body.replacing("\u{a0}", with: " ")
+            for text in ["2 мальчика, 1 девочка", "1 мальчик, 1 девочка", "1 мальчик, 0 девочек", list] {
+                #expect(classes.contains(text), "\(text)")
+            }
+            let page: String = try await secretary.get(list).body
+            expect(page.contains("марта 2013") && !page.contains("/papers"))
+            try await expectEqual(secretary.get(list + ".xlsx").status, .ok)
+            try await expect(!school.signedIn("S1", at: client).get(place + "/classes").body.contains(list))
+
+            try await school.give("G1", login: "olga")
+            let mother: String = try await secretary.get("/identity/people/\(school.id("G1").text)").body
+            #expect(mother.contains("пароль выдаёт куратор школы: Савина Инна Петровна"))
+            for path in ["\(try await school.id("G2").text)", "\(try await school.id("P1").text)/parents"] {
+                try await expect(secretary.get("/identity/people/" + path).body.contains("Приглашения выдаёт куратор школы: Савина"))
+            }
+        }
+    }
+
+    @Test("A leaver returns on the named day into the named class") func leaver() async throws {
+        try await story { secretary, _, place in
+            let anna: UUID = try await school.id("P1")
+            let third: UUID = try await school.classID("3А")
+            let path: String = "\(place)/leavers/\(anna.text)/return"
+            _ = try await secretary.post("/identity/people/\(anna.text)/leaving", ["left": (today - 10).iso])
+            let page: String = try await secretary.get(path).body
+            expect(page.contains("name=\"since\"") && page.contains("closed-periods/part"))
+            for (day, home, field) in [(today - 11, third, "since"), (today + 1, third, "since"), (today - 4, UUID.v7(), "class")] {
+                try await expect(secretary.post(path, ["since": day.iso, "class": home.text]).body.contains("id=\"\(field)-wrong\""))
+            }
+            try await expectEqual(secretary.post(path, ["since": (today - 4).iso, "class": third.text]).status, .seeOther)
+            let stays = try await school.database.read { try Directory.stays(ofPupils: [anna], in: $0) }
+            expectEqual(stays.map(\.until), [today - 11, nil])
+            expect(stays.last?.from == today - 4 && stays.last?.classID == third)
+            try await expectEqual(
+                school.database.rows("select effective_on from order_line where person_id = \(anna) and kind = 'enrolment'", as: Day.self),
+                [today - 4])
+        }
+    }
+}
