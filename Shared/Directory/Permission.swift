@@ -326,6 +326,10 @@ extension Permission {
     /// MS-09: announce something to a school; whoever has a class, to his class.
     public static let writeAnnouncements = Permission(
         "writeAnnouncements", ownClass: [.classTeacher], wholeSchool: heads + [.secretary])
+    /// MS-04: write to a child's parents as a member of staff. A tutor who has a class, to those of his class.
+    public static let writeToFamily: Permission = Permission(
+        "writeToFamily", ownGroups: [.subjectTeacher], ownClass: [.classTeacher, .tutor],
+        wholeSchool: heads + [.secretary, .curator, .socialPedagogue, .psychologist, .nurse, .librarian])
     /// SE-22: news and events of an organisation, which everybody may read; the operator also speaks for authorities without a cabinet.
     public static let publishNews = Permission("publishNews", wholeSchool: heads + [.secretary, .operatorOfSystem])
     /// Who of a school wrote to whom, and never what.
@@ -366,7 +370,7 @@ extension Permission {
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,
         manageGroups, managePeople,
         issueInvitations, inviteNewcomers, administer, seeConsents,
-        answerQuestions,
+        answerQuestions, writeToFamily,
         askTransfer, confirmTransfers, seeArrivals, setPin, keepContracts, keepParticulars, connectModules,
         seeFamily, seeLooks, mergeAccounts, seeServices, subscribeServices, manageServices, chargeServices,
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,

@@ -26,9 +26,7 @@ struct AddressBook: Sendable {
     private let pupil: UUID?
 
     /// The roles that may write to every family of the school.
-    private static let ofEverybody: Set<Role> = [
-        .director, .deputyHead, .secretary, .curator, .socialPedagogue, .psychologist, .nurse, .librarian,
-    ]
+    private static let ofEverybody: Set<Role> = Set(Permission.writeToFamily.roles.filter { $0.value == .wholeSchool }.keys)
     /// The kinds of extracurricular group, which have a gradebook apart from the school's (MS-03).
     static let further: Set<GroupKind> = [.club, .course, .supplementary]
 

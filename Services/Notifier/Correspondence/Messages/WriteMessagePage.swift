@@ -65,8 +65,9 @@ struct WriteMessagePage: Page {
 extension WriteMessagePage {
     /// The audience whose people are shown one by one.
     private static let opened = Input.line("open", maximumLength: 100)
-    static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened).and(teacher)
+    static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened).and(teacher).and(parent)
     private static let teacher = WantedTeacher()
+    private static let parent: WantedParent = WantedParent()
     /// With more audiences than this, a group's people are listed only when it is opened.
     private static let maximumExpanded = 12
     /// How many of the school's groups are never collapsed, besides opened ones and each child's teachers.
@@ -128,7 +129,8 @@ extension WriteMessagePage {
             }
             let book = try AddressBook(of: reader, beginningWith: visit.chosenChild, at: visit.now, in: tx)
             let opened = visit.query(WriteMessagePage.opened)
-            let ticked: Set<String> = try ticked.union(WriteMessagePage.teacher.recipients(for: visit, in: tx))
+            var ticked: Set<String> = try ticked.union(WriteMessagePage.teacher.recipients(for: visit, in: tx))
+            if let parent = try WriteMessagePage.parent.recipient(in: book, for: visit, in: tx) { ticked.insert(parent) }
             subject = visit.queryReader[WriteMessagePage.teacher.taught]
             let shown = book.entries.filter { entry in
                 let key = entry.audience.key
@@ -145,7 +147,9 @@ extension WriteMessagePage {
                 let audience = entry.audience
                 let key = entry.audience.key
                 let isShown = boxes[audience] != nil
-                let people = boxes[audience] ?? []
+                let listed: [Box] = boxes[audience] ?? []
+                // A class's parents scroll in a small box, which would hide the chosen ones.
+                let people: [Box] = audience.people == .guardians ? listed.filter(\.isTicked) + listed.filter { !$0.isTicked } : listed
                 if isShown, people.isEmpty { continue }
                 let isFurther = places.groups[audience.place].map { AddressBook.further.contains($0.kind) } ?? false
                 let whole = Box(
