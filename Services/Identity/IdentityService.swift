@@ -31,7 +31,8 @@ import Web
 
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
-            DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
+            DirectoryParts.hearing(queue: "identity.directory", groups: true), WhenPartIsTransferred.hearing,
+            WhenChildrenAreLookedAt.hearing,
             WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
             WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing,
             WhenYearIsFollowed.hearing, MailSetting.hearing, ClosingPreview.hearing,

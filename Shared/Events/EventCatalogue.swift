@@ -94,7 +94,7 @@ public enum EventCatalogue {
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
                 CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
                 AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, MealEntitlementChanged.self,
-                SupplyAccountChanged.self, MailSettingReported.self, SchoolBalancesReported.self,
+                SupplyAccountChanged.self, MailSettingReported.self, SchoolBalancesReported.self, GroupChanged.self,
             ]
         ),
         (

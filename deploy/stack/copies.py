@@ -33,7 +33,7 @@ def of_directory(service: str) -> list[Copy]:
     if service != "ledger":
         copies.append(same("person", "surname, given_name, ended", "id, {} from identity.person"))
         copies.append(same("person", "list_numbers, is_registered", "id, {} from identity.directory_person"))
-    if service in ("access", "notifier"):
+    if service in ("access", "identity", "notifier"):
         copies.append(same("group", "school_id, title, ended", "id, {} from journal.study_group"))
     return copies
 
