@@ -39,6 +39,9 @@ struct AccessRoutes {
             let digest: String = UUID.derived(from: child, html).text
             return LivePoll(digest == visit.liveCursor ? [] : [ServerEvent("change", html)], cursor: digest)
         }
+        book.page("/access/children/{child}/overview", .seePupilPage, about: .child(parameter: "child")) { visit in
+            try await database.read { try PupilAtEntrance(for: visit, in: $0) }
+        }
         PassageForm(database: database, outbox: outbox).add(to: &book)
         GuardRoutes(parts: parts).add(to: &book)
         DeviceDesk(database: database, outbox: outbox, addresses: DeviceAddresses(parts), broker: broker, users: users).add(to: &book)

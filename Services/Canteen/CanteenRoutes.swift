@@ -92,6 +92,9 @@ struct CanteenRoutes {
         let ofSchool = RouteSubject.school(parameter: "school")
         book.page("/canteen/schools/{school}/today", .seeSchoolToday, about: ofSchool) { try await SchoolMealsPage(for: $0, database) }
         book.page("/canteen/schools/{school}/today/line", .seeSchoolToday, about: ofSchool) { try await SchoolMealsLine(for: $0, database) }
+        book.page("/canteen/children/{child}/overview", .seePupilPage, about: .child(parameter: "child")) { visit in
+            try await database.read { try PupilAtMeals(for: visit, in: $0) }
+        }
         book.page("/canteen/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
             try await CanteenNeeds.page(for: $0, database)
         }

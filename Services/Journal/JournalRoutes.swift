@@ -54,6 +54,9 @@ struct JournalRoutes {
             try await PeopleOfClass.answer($0, database)
         }
         gradebook.add(to: &book, "/journal/classes/{class}/lessons/{day}/{number}", about: .schoolClass(parameter: "class"))
+        book.page("/journal/children/{child}/overview", .seePupilPage, about: .child(parameter: "child")) { visit in
+            try await database.read { try PupilAtLessons(for: visit, in: $0) }
+        }
         book.page("/journal/children/{child}/remarks", .enterLessons, about: .child(parameter: "child"), inputs: RemarkPage.query) {
             try await RemarkPage(for: $0, database)
         }

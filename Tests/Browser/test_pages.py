@@ -77,11 +77,12 @@ PAGES = {
         "/identity/modules", "/identity/terminals", "/access/devices", "/access/schools/{school}/visitor-term", "/notifier/messages", "/notifier/fates", "/notifier/fates?all=1",
         "/notifier/applications", "/notifier/applications/{parent}"],
     "tutor": ["/"],
-    "nurse": ["/"],
+    "nurse": ["/", "/identity/people/{child}"],
     "operator": ["/", "/access/devices", "/canteen/tills", "/identity/terminals", "/notifier/news/new"],
     "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/journal/schools/{school}/subjects", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
                  "/notifier/messages/log", "/notifier/messages/hours", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
     "deputyHead": [
+        "/identity/people/{child}",
         "/journal/school", "/journal/schools/{school}/absent", "/journal/schools/{school}/teachers", "/journal/schools/{school}/search?q=7",
         "/canteen/schools/{school}/today", "/ledger/schools/{school}/today", "/notifier/decisions", "/canteen/categories",
         "/journal/timetable", "/journal/substitutions", "/journal/schools/{school}/substitutions?class={class}",

@@ -266,6 +266,11 @@ import Web
                 for id in [anna, UUID()] {
                     for path in ["/identity/people/\(id.text)", "/identity/classes/\(id == anna ? seventh.text : id.text)/invitations"] {
                         let seen = try await stranger.get(path, accept: "application/json")
+                        // A cashier reads his school's diets, so a pupil's page opens to him, without parents or the office's data.
+                        if login == "cashier", path == "/identity/people/\(anna.text)" {
+                            expect(seen.status == .ok && seen.body.contains("\"facts\":[]") && seen.body.contains("\"parents\":[]"))
+                            continue
+                        }
                         #expect(seen.status == .notFound, "\(login) \(path)")
                         bodies.insert(seen.body)
                     }

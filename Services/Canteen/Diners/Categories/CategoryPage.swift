@@ -43,6 +43,8 @@ struct CategoryPage: Page {
 
     static let template = "categories/show"
     static let given = Input.identifier("given").optional
+    /// The pupil for whom the form of a new document opens.
+    static let pupil: Input<UUID?> = Input.identifier("pupil").optional
     let title: String
     let section = "categories"
     let id: UUID
@@ -187,8 +189,11 @@ extension CategoryPage.Giving {
         // By surname, so that typing its first letters finds him.
         let choices = pupils.sortedByName { NameOrder($0.name, id: $0.id) }
             .map { (value: $0.id, title: "\($0.name?.full ?? $0.pupilCode), \($0.className?.text ?? "")") }
+        let asked: UUID? = form.visit.query(CategoryPage.pupil)
+        let chosen: UUID? = pupils.first { $0.id == asked }?.id
         self.init(
-            isOpen: isOpen, child: form.field(inputs.child, among: choices, blank: "—"), document: form.field(inputs.kind),
+            isOpen: isOpen || chosen != nil, child: form.field(inputs.child, chosen, among: choices, blank: "—"),
+            document: form.field(inputs.kind),
             number: form.field(inputs.number), from: form.field(inputs.from, today), until: form.field(inputs.until),
             lists: Routes.address("/canteen/schools/{school}/category-lists", category.schoolID, query: ["about": category.id]))
     }

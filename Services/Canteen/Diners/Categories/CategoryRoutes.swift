@@ -28,7 +28,7 @@ struct CategoryRoutes {
         ) { try await form.make($0) }
         book.page(
             "/canteen/schools/{school}/categories/{category}", .keepMealCategories, about: school,
-            inputs: Input.saved.and(CategoryPage.given)
+            inputs: Input.saved.and(CategoryPage.given, CategoryPage.pupil)
         ) { try await CategoryPage(for: $0, database) }
         book.form(
             "/canteen/schools/{school}/categories/{category}", .keepMealCategories, about: school, inputs: CategoryForm.changing,

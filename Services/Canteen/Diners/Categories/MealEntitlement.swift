@@ -45,6 +45,11 @@ struct MealEntitlement: Sendable, Equatable {
             in: transaction)
     }
 
+    /// Returns a child's documents in all categories of a school, oldest first.
+    static func all(of child: UUID, at school: UUID, in transaction: borrowing Transaction) throws -> [MealEntitlement] {
+        try found("person_id = \(child) and school_id = \(school) and not ended order by valid_from, id", in: transaction)
+    }
+
     /// Returns a document by its id; nil if it belongs to another category or was deleted.
     static func one(_ id: UUID, in category: UUID, in transaction: borrowing Transaction) throws -> MealEntitlement? {
         try found("id = \(id) and category_id = \(category) and not ended", in: transaction).first

@@ -77,7 +77,7 @@ struct PeoplePage: Page {
     }
 }
 
-/// One person for the curator.
+/// An adult's card for the office, or a pupil's page for all staff who may see something of him.
 struct PersonPage: Page {
     static let template = "people/show"
 
@@ -120,6 +120,31 @@ struct PersonPage: Page {
     /// What else the reader may look at or do about the person.
     let links: [ProfileSafety.Link]
     let hasLinks: Bool
+    /// Those of the links that are open to the reader, and are not among a pupil's actions.
+    var furtherLinks: [ProfileSafety.Link] = []
+    var pupil: PupilOverview?
+
+    /// A pupil's page for a reader who has none of the office's data.
+    init(_ visit: Visit, naming card: PersonCard, _ overview: PupilOverview) {
+        title = card.name.full
+        section = ""
+        isKept = false
+        id = card.id
+        name = card.name.full
+        what = visit.what(card.kind, className: card.className, roles: [])
+        facts = []
+        relatives = nil
+        parents = nil
+        login = nil
+        lastSeen = nil
+        mustChange = false
+        canSetPassword = false
+        refusal = nil
+        safety = PersonSafetyPart()
+        links = []
+        hasLinks = false
+        pupil = overview
+    }
 
     init(
         _ visit: Visit, _ card: PersonCard, _ safety: PersonSafety, mayPassword: Bool,
@@ -181,6 +206,7 @@ struct PersonPage: Page {
         links = (isKept ? places : ofHeads)
             .compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
         hasLinks = !links.isEmpty
+        furtherLinks = links
     }
 }
 

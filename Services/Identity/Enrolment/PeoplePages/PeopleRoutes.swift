@@ -23,7 +23,7 @@ struct PeopleRoutes: Sendable {
         return isPupil == true ? .child(id) : .school(school)
     }
 
-    /// The same, and for a head a pupil of his school.
+    /// Any present pupil, about whom the permission decides; of anybody else the same as `person`.
     private static let card: RouteSubject = .resolved { visit, transaction in
         let id: UUID = try visit.uuid("person")
         let viewer: UUID = visit.viewer.personID
@@ -64,7 +64,7 @@ struct PeopleRoutes: Sendable {
                     mayConnect: mayConnect, isCurator: !curated.isEmpty, hasMergings: hasMergings == true)
             }
         }
-        book.page("/identity/people/{person}", .keepOrders, about: Self.card) { visit in
+        book.page("/identity/people/{person}", .seePupilPage, about: Self.card) { visit in
             try await page(visit)
         }
         book.post("/identity/people/{person}/password", .managePeople, about: Self.person) { visit in
@@ -104,36 +104,50 @@ struct PeopleRoutes: Sendable {
         }
     }
 
-    /// Returns a pupil's card to read; nil for an adult, and where the reader keeps the pupil's school.
-    private static func cardForHead(of id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> PersonPage? {
+    func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
+        let id: UUID = try visit.uuid("person")
         let viewer: UUID = visit.viewer.personID
-        let own: UUID? = try tx.first(
-            "select school_id from pupil where person_id = \(id) and not ended", as: UUID.self)
-        guard let own, try !SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx).contains(own) else { return nil }
-        guard let card = try PersonCard.read(id, at: [own], in: tx) else { throw Problem.notFound }
-        let safety: PersonSafety = try PersonSafety.read(id, for: viewer, in: tx)
-        let admission: PupilAdmission? = try PupilAdmission(of: id, at: [own], in: tx)
-        var page: PersonPage = PersonPage(visit, card, safety, mayPassword: false, isKept: false, admission: admission)
-        page.orders = try PupilOrders(of: id, at: [own], visit, in: tx)
-        page.formerParents = try FormerParent.all(at: [own], of: id, in: tx).map { FormerParentLine($0, visit) }
+        return try await cabinet.database.read { tx -> PersonPage in
+            if visit.subject == .child(id) { return try pupilPage(of: id, visit, refusal: refusal, in: tx) }
+            let mine: [UUID] = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx)
+            guard let card = try PersonCard.read(id, at: mine, in: tx) else { throw Problem.notFound }
+            return try keptPage(card, PersonSafety.read(id, for: viewer, in: tx), visit, refusal: refusal, in: tx)
+        }
+    }
+
+    /// Returns a pupil's page: its first screen for all its readers, the office's data for the heads, and his access for those who keep it.
+    private func pupilPage(of id: UUID, _ visit: Visit, refusal: String?, in tx: borrowing Transaction) throws -> PersonPage {
+        let links: StaffLinks = try StaffLinks(visit, pupils: [id], in: tx)
+        guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+        let schools: [UUID] = [child.schoolID]
+        guard let card = try PersonCard.read(id, at: schools, in: tx) else { throw Problem.notFound }
+        let overview: PupilOverview = try PupilOverview(of: child, born: card.birthDate, links, visit, in: tx)
+        guard overview.showsOffice else { return PersonPage(visit, naming: card, overview) }
+        let safety: PersonSafety = try PersonSafety.read(ofPupil: id, mayAppoint: links.powers.may(.administer, id), in: tx)
+        let admission: PupilAdmission? = try PupilAdmission(of: id, at: schools, in: tx)
+        var page: PersonPage =
+            links.powers.may(.managePeople, id)
+            ? try keptPage(card, safety, visit, refusal: refusal, admission: admission, in: tx)
+            : PersonPage(visit, card, safety, mayPassword: false, isKept: false, admission: admission)
+        page.orders = try PupilOrders(of: id, at: schools, visit, in: tx)
+        page.formerParents = try FormerParent.all(at: schools, of: id, in: tx).map { FormerParentLine($0, visit) }
+        page.pupil = overview
+        var omitted: [String] = overview.actions.map(\.address)
+        if let home = card.classID, !links.powers.may(.issueInvitations, id) {
+            omitted.append(Routes.address("/identity/classes/{class}/invitations", home))
+        }
+        page.furtherLinks.removeAll { omitted.contains($0.address) }
         return page
     }
 
-    func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
-        let id = try visit.uuid("person")
-        let viewer = visit.viewer.personID
-        if let card = try await cabinet.database.read({ try Self.cardForHead(of: id, visit, in: $0) }) { return card }
-        let found = try await cabinet.database.read {
-            transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?, PupilAdmission?, [FormerParent])? in
-            let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
-            guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
-            let safety = try PersonSafety.read(id, for: viewer, in: transaction)
-            let obstacle = try OutOfReach.of(id, for: viewer, in: transaction)
-            let admission: PupilAdmission? = card.kind == .pupil ? try PupilAdmission(of: id, at: mine, in: transaction) : nil
-            let former: [FormerParent] = card.kind == .pupil ? try FormerParent.all(at: mine, of: id, in: transaction) : []
-            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction), admission, former)
-        }
-        guard let (card, obstacle, safety, orders, admission, former) = found else { throw Problem.notFound }
+    /// Returns the card of somebody whose data and access the reader keeps.
+    private func keptPage(
+        _ card: PersonCard, _ safety: PersonSafety, _ visit: Visit, refusal: String?, admission: PupilAdmission? = nil,
+        in tx: borrowing Transaction
+    ) throws -> PersonPage {
+        let id: UUID = card.id
+        let viewer: UUID = visit.viewer.personID
+        let obstacle: OutOfReach? = try OutOfReach.of(id, for: viewer, in: tx)
         let mayPassword = obstacle == nil && id != viewer
         let shared =
             obstacle == .shared && card.login != nil
@@ -145,11 +159,8 @@ struct PeopleRoutes: Sendable {
             ? visit.tr(
                 "A curator does not reset the password or second step of a director or an operator. They use «Forgotten the password?» and their recovery codes, or ask whoever runs the server."
             ) : nil
-        var page = PersonPage(
+        return PersonPage(
             visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal,
             hasPortal: cabinet.snils != nil && obstacle == nil, admission: admission)
-        page.orders = orders
-        page.formerParents = former.map { FormerParentLine($0, visit) }
-        return page
     }
 }

@@ -24,6 +24,13 @@ struct PersonSafety: Sendable, Equatable {
             deletionDue: try DeletionState.read(personID, in: transaction).open?.dueAt,
             mayAppoint: !administered.isDisjoint(with: try SchoolsOf.person(personID, in: transaction)))
     }
+
+    /// Reads the same of a pupil, who has no roles.
+    static func read(ofPupil id: UUID, mayAppoint: Bool, in tx: borrowing Transaction) throws -> PersonSafety {
+        PersonSafety(
+            roles: [], factor: try SecondFactor.read(of: id, in: tx), consents: try ConsentsOf.read(id, in: tx),
+            deletionDue: try DeletionState.read(id, in: tx).open?.dueAt, mayAppoint: mayAppoint)
+    }
 }
 
 /// The same on the page of a person.
@@ -44,6 +51,16 @@ struct PersonSafetyPart: Encodable, Sendable {
     let endGuesses: String?
     let consents: [Consent]
     let deletion: String?
+
+    /// Says nothing, for a reader who may know none of it.
+    init() {
+        places = []
+        factor = nil
+        endFactor = nil
+        endGuesses = nil
+        consents = []
+        deletion = nil
+    }
 
     init(_ visit: Visit, _ id: UUID, _ safety: PersonSafety, mayHelp: Bool, showsAccess: Bool = true) {
         var names: [String] = []

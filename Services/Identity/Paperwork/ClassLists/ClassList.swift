@@ -18,6 +18,7 @@ struct ClassList: Sendable {
     }
 
     struct Pupil: Sendable {
+        let id: UUID
         let name: PersonName
         let birthDate: Day?
         let parents: [Parent]
@@ -65,7 +66,8 @@ struct ClassList: Sendable {
             """
         ) { row in
             let child: UUID = try row["id"]
-            return try Pupil(name: row.name(), birthDate: row["birth_on"], parents: parents.filter { $0.child == child }.map(\.parent))
+            return try Pupil(
+                id: child, name: row.name(), birthDate: row["birth_on"], parents: parents.filter { $0.child == child }.map(\.parent))
         }
     }
 
@@ -90,18 +92,5 @@ struct ClassList: Sendable {
             title: visit.tr("List of class %@", className.text), school: school,
             period: visit.tr("School year %@", "\(year)/\(String(year + 1).suffix(2))"), asOf: visit.today,
             parts: [.init(orientation: .landscape, blocks: blocks, signatures: [signature])])
-    }
-}
-
-extension RosterContact {
-    /// SQL for the contacts of the person `p` as the school's lists gave them, in fingerprint form.
-    ///
-    /// They may be stored with an account that was merged into `p`.
-    static var listed: SQL {
-        """
-        (select t.roster_line from contact t
-            where t.person_id = any(p.id || array(select id from person where merged_into = p.id)) and t.roster_line <> ''
-            order by t.person_id <> p.id, t.person_id limit 1)
-        """
     }
 }

@@ -18,6 +18,7 @@ struct ClassListPage: Page {
         let name: String
         let birthDate: String?
         let parents: [Parent]
+        let pupilPage: String
     }
 
     static let template = "class-list/show"
@@ -40,7 +41,7 @@ struct ClassListPage: Page {
                     Parent(
                         name: $0.name.full, relation: $0.relation, telephone: $0.contact.phone,
                         phone: $0.contact.phone.map(PhoneNumber.spaced), email: $0.contact.email)
-                })
+                }, pupilPage: Routes.address("/identity/people/{person}", pupil.id))
         }
         pdf = Routes.address("/identity/classes/{class}/list.pdf", list.id)
         xlsx = Routes.address("/identity/classes/{class}/list.xlsx", list.id)

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -27,13 +28,20 @@ struct WhoLooked: Sendable {
     let childID: UUID
     let days: ClosedRange<Day>
 
+    /// A pupil's page and its fragments are each noted by their own service, so that none can be opened unseen. Together they are
+    /// one line, which counts the part that was opened most often.
     func read(in transaction: borrowing Transaction) throws -> [Look] {
         try transaction.records(
             """
             select l.day_on, l.viewer_id, p.surname, p.given_name, p.patronymic, l.permission, l.service, l.as_guardian, l.roles,
                    l.first_at, l.last_at, l.times
-            from look l left join person p on p.id = l.viewer_id
-            where l.child_id = \(childID) and l.day_on between \(days.lowerBound) and \(days.upperBound)
+            from (
+                select day_on, viewer_id, permission, as_guardian, max(roles) as roles, min(first_at) as first_at,
+                    max(last_at) as last_at, max(times) as times,
+                    case when permission = \(Permission.seePupilPage.name) then 'identity' else look.service end as service
+                from look where child_id = \(childID) and day_on between \(days.lowerBound) and \(days.upperBound)
+                group by 1, 2, 3, 4, 9) l
+            left join person p on p.id = l.viewer_id
             order by l.day_on desc, l.last_at desc, l.viewer_id, l.permission limit \(Self.most)
             """
         ) { row in
@@ -67,6 +75,7 @@ enum LookSection {
         "seeAbsenceNotes": "Attendance", "seeAbsenceFiles": "Attendance", "seeCards": "Cards", "blockCards": "Cards",
         "seeLoans": "Library", "keepLibrary": "Library", "managePeople": "Data of the person",
         "keepCertificates": "Certificate", "seeWhoIsInside": "Passages", "seeClassPresence": "Attendance",
+        "seePupilPage": "The pupil's page",
     ]
     private static let byService = [
         "journal": "Diary", "ledger": "Money", "canteen": "Meals", "access": "Passages", "notifier": "The day",

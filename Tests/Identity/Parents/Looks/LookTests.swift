@@ -15,6 +15,26 @@ import Testing
         try await school.database.transaction { try WhenChildrenAreLookedAt.record([report], in: $0) }
     }
 
+    @Test("BY-10: a pupil's page with its fragments is one look, and a fragment that is opened alone is one too")
+    func pupilPage() async throws {
+        try await school.open()
+        let anna: UUID = try await school.id("P1")
+        let teacher: UUID = try await school.id("S2")
+        let day: Day = try #require(Day("2026-11-18"))
+        let noon: Date = SchoolZone.moscow.date(day, .midnight.adding(minutes: 720))
+        let look: ChildLook = ChildLook(
+            viewerID: teacher, childID: anna, permission: "seePupilPage", asGuardian: false, firstAt: noon, lastAt: noon, times: 1)
+        func times() async throws -> [Int] {
+            try await school.database.read { try WhoLooked(childID: anna, days: day...day).read(in: $0) }.map(\.times)
+        }
+        try await record([look], from: "canteen")
+        try await expectEqual(times(), [1], "a fragment alone")
+        for service in ["identity", "journal", "access"] { try await record([look], from: service) }
+        try await expectEqual(times(), [1], "the page and its three fragments")
+        try await record([look], from: "access")
+        try await expectEqual(times(), [2], "one of them once more")
+    }
+
     @Test("BY-10: looks of a day are one line with its first and last moment; the role is that of the day")
     func lines() async throws {
         try await school.open()

@@ -46,6 +46,21 @@ import Web
         }
     }
 
+    @Test("FM-1: a pupil's page names the subject at risk to his class teacher, and not to a teacher of one subject")
+    func riskOnPupilPage() async throws {
+        try await school.story { [school, masha] client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let classTeacher: Browser = try await school.reader(school.classTeacher, client)
+            let fragment: String = "/journal/children/\(school.masha.text)/overview"
+            try await expect(!classTeacher.get(fragment).body.contains("Риск двойки"))
+            try await expectEqual(teacher.post(lesson("2026-11-18/2"), [masha: "2"]).status, .seeOther)
+            let shown: String = try await classTeacher.get(fragment).body
+            expect(shown.contains("Риск двойки") && shown.contains("Биология 2"))
+            let withheld: Browser.Seen = try await teacher.get(fragment, accept: "application/json")
+            expect(withheld.status == .ok && withheld.body.contains("\"risks\":[]") && !withheld.body.contains("\"state\""))
+        }
+    }
+
     @Test("FM-1: the class teacher is warned of a «2» until the period's mark is set") func riskEnds() async throws {
         try await school.story { [school, home, masha] client in
             let teacher = try await school.reader(school.biologist, client)

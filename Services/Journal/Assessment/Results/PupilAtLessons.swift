@@ -1,0 +1,87 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Where a pupil is today, and which subjects he risks failing: a fragment of his page for staff. Each part has its own permission.
+package struct PupilAtLessons: Page {
+    package static let template: String = "results/overview"
+    package let title: String
+    package let section: String = ""
+    /// Whether he is at school; nil while nothing is known on a day without lessons.
+    private(set) var state: String? = nil
+    /// The lesson that is on or comes next, or that there is none.
+    private(set) var lesson: String? = nil
+    /// «Может не успеть за 2 четверть»; nil without a risk.
+    private(set) var riskTitle: String? = nil
+    private(set) var risks: [Tag] = []
+    /// The address of his marks.
+    private(set) var results: String? = nil
+    /// Whether the reader may see nothing of this.
+    private(set) var isHidden: Bool = true
+
+    package init(for visit: Visit, in tx: borrowing Transaction) throws {
+        let id: UUID = try visit.uuid("child")
+        let powers: Powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
+        guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+        title = visit.tr("Today")
+        let seesPresence: Bool = powers.may(.seeClassPage, id)
+        guard seesPresence || powers.may(.enterLessons, id), let home = child.classID, let record = try Directory.schoolClass(home, in: tx)
+        else { return }
+        isHidden = false
+        let today: ClassToday = try ClassToday.of(record, on: visit.today, visit.zone, in: tx)
+        let time: TimeOfDay = visit.zone.timeOfDay(of: visit.now)
+        if let day = today.pupils.first(where: { $0.child.id == id })?.day {
+            state = seesPresence ? Self.state(of: day, at: time, withReason: powers.may(.seeAbsenceNotes, id), visit) : nil
+            lesson = Self.lesson(of: day, at: time, among: today.timetable.slots(of: home, on: visit.today), in: home, visit)
+        } else if seesPresence {
+            state = visit.tr("Began the day at the former school")
+        }
+        guard powers.may(.seeMarks, id) else { return }
+        results = Routes.address("/journal/children/{child}/results", id)
+        // Whether too few marks are a risk depends on how many his classmates have.
+        let found: TermRisks = try TermRisks.of(today.members.map(\.id), in: record, today.timetable.calendar, today: visit.today, in: tx)
+        risks = (found.byPupil[id] ?? []).map { risk in
+            let missed: String? = risk.missed.map { visit.trn($0, "%d lesson missed", "%d lessons missed") }
+            let cause: String = missed ?? visit.trn(risk.count, "%d mark", "%d marks")
+            return Tag.alarm("\(risk.subject) \(risk.average?.text(visit.language) ?? "(\(cause))")")
+        }
+        riskTitle = risks.isEmpty ? nil : visit.tr("At risk of failing %@", StudyPeriods.accusative(found.period.title(visit)))
+    }
+
+    private static func state(of day: PupilDay, at time: TimeOfDay, withReason: Bool, _ visit: Visit) -> String? {
+        switch day.place(at: time) {
+        case .here(let since): return since.map { visit.tr("At school since %@", $0.text) } ?? visit.tr("At school now")
+        case .left(let at): return visit.tr("Exit at %@", at.text)
+        case .finished: return visit.tr("Seen at school today")
+        case .missing: return visit.tr("Not at school, nobody knows why")
+        case .atHome: return visit.tr("At home")
+        case .unknown: return day.lessons.isEmpty ? nil : visit.tr("Attendance is not noted yet")
+        case .excused:
+            let note: AbsenceNote? = day.notes.first
+            let written: String? = note.map { "\(AbsenceWords.reason($0.reason, visit)), \(AbsenceWords.term(of: $0, visit))" }
+            let ill: String? = day.lessons.contains { $0.reason == .illness } ? visit.tr("ill") : nil
+            guard withReason, let reason = day.trip(at: time) ?? note?.trip ?? written ?? ill else {
+                return visit.tr("Not at school, the reason is known")
+            }
+            let words: String = visit.tr("Not at school: %@", reason)
+            return note?.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
+        }
+    }
+
+    private static func lesson(
+        of day: PupilDay, at time: TimeOfDay, among slots: [SchoolTimetable.Slot], in home: UUID, _ visit: Visit
+    ) -> String {
+        guard let last = day.lessons.last else { return visit.tr("No lessons today.") }
+        guard let lesson = day.lessons.first(where: { time < $0.ends }) else { return visit.tr("Lessons ended at %@.", last.ends.text) }
+        // A lesson of the class that he leaves today is not among the slots, and goes by its number alone.
+        let slot: SchoolTimetable.Slot? = slots.first { $0.key(in: home, on: visit.today) == lesson.key }
+        let parts: [String?] = [visit.tr("lesson %@", lesson.number), slot?.subject, slot?.room.map { visit.tr("room %@", $0) }]
+        let what: String = parts.compactMap(\.self).joined(separator: ", ")
+        return lesson.starts <= time
+            ? visit.tr("By the timetable, until %@: %@", lesson.ends.text, what)
+            : visit.tr("By the timetable, from %@: %@", lesson.starts.text, what)
+    }
+}
