@@ -120,7 +120,7 @@ def test_the_guard_sees_who_is_inside_at_once(visitor, demo, family, gate):
     page = visitor("guard").go("/access/inside")
     child = family[-1]
     surname = demo.ask(f"select surname from access.directory_person where id = '{child['id']}'")[0][0]
-    name = page.get_by_role("link", name=re.compile(f"{surname} {child['given']}"))
+    name = page.locator("details[data-class]").get_by_role("link", name=re.compile(f"{surname} {child['given']}"))
     page.evaluate("document.querySelectorAll('main details').forEach(one => one.open = true)")
     is_inside = name.count() > 0
     page.evaluate("document.documentElement.dataset.untouched = 'yes'")

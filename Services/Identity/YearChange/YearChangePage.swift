@@ -22,6 +22,7 @@ struct YearChangePage: Page {
         let name: String
         let passed: String
         let failed: String
+        let pupilPage: String
     }
 
     let title: String
@@ -102,7 +103,7 @@ struct YearChangePage: Page {
             return Awaiting(
                 id: pupil.id, name: "\(labels.label(of: pupil.id, pupil.name)), \(pupil.className)",
                 passed: order(pupil.isFinishing ? .graduation : .promotion),
-                failed: order(.repeating))
+                failed: order(.repeating), pupilPage: Routes.address("/identity/people/{person}", pupil.id))
         }
         orders = day == nil ? nil : Routes.address("/identity/schools/{school}/orders", school)
         beginning = change.isBegun ? nil : Routes.address("/identity/schools/{school}/year-change", school)

@@ -37,6 +37,7 @@ struct CardsPage: Page {
     let title: String
     let section = "cards"
     let name: String
+    let pupilPage: String
     let className: String
     let accent: String
     let address: String
@@ -80,6 +81,7 @@ extension CardsPage {
         guard let record = read.record else { throw Problem.notFound }
         title = visit.tr("Cards")
         name = record.listedName
+        pupilPage = Routes.address("/identity/people/{person}", child)
         className = record.className?.description ?? ""
         accent = record.accent.rawValue
         let address = Routes.address("/access/children/{child}/cards", child)

@@ -26,6 +26,8 @@ struct GateLog: Sendable {
         let isTakenBack: Bool
         /// The URL to correct the passage, or of a refused pupil's cards; nil for a head, who only reads.
         let address: String?
+        /// The address of the page of a pupil of this school.
+        var pupilPage: String?
     }
 
     struct Entry: Sendable {
@@ -136,10 +138,8 @@ struct GateLog: Sendable {
             let day = visit.zone.day(of: entry.occurredAt)
             let direction: String? = entry.direction == .entered ? visit.tr("way in") : entry.direction == .left ? visit.tr("way out") : nil
             var address: String? = Routes.address("/access/schools/{school}/passages/{passage}", school, entry.id)
-            if entry.reason != nil {
-                let own = person.flatMap { $0.isPupil && !$0.hasLeft && !$0.isFinishingDay ? $0.id : nil }
-                address = own.map { Routes.address("/access/children/{child}/cards", $0) }
-            }
+            let own: UUID? = person.flatMap { $0.isPupil && !$0.hasLeft && !$0.isFinishingDay ? $0.id : nil }
+            if entry.reason != nil { address = own.map { Routes.address("/access/children/{child}/cards", $0) } }
             var refusal: String? = Self.refusal(of: entry, for: visit)
             if let said = refusal, entry.reason == RefusalReason.earlyLeave.rawValue,
                 let void = lapsed.first(where: { $0.personID == entry.person && $0.day == day })
@@ -157,7 +157,8 @@ struct GateLog: Sendable {
                 group: person.flatMap(visit.group(of:)), way: [direction, entry.place].compactMap(\.self).joined(separator: ", "),
                 refusal: refusal,
                 correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) },
-                isTakenBack: entry.isTakenBack, address: isGuard ? address : nil)
+                isTakenBack: entry.isTakenBack, address: isGuard ? address : nil,
+                pupilPage: own.map { Routes.address("/identity/people/{person}", $0) })
         }
     }
 

@@ -12,6 +12,8 @@ struct InsideList: Encodable, Sendable, Equatable {
         let since: String
         /// Where a pupil's cards are; nil for the staff, and for a reader who does not keep cards.
         let address: String?
+        /// The address of the page of a pupil of this school.
+        var pupilPage: String?
     }
 
     struct Group: Encodable, Sendable, Equatable {
@@ -102,12 +104,7 @@ extension InsideList {
         let classes = byClass.sorted { ($0.key ?? ClassName(grade: 99, letter: "")) < ($1.key ?? ClassName(grade: 99, letter: "")) }.map {
             name, pupils in
             let inside = pupils.compactMap { pupil in
-                read.inside[pupil.id].map {
-                    Somebody(
-                        name: pupil.listedName, since: since($0, pupil.id),
-                        address: read.keepsCards && !read.gone.contains { $0.id == pupil.id }
-                            ? Routes.address("/access/children/{child}/cards", pupil.id) : nil)
-                }
+                read.inside[pupil.id].map { Somebody(pupil, since: since($0, pupil.id), gone: read.gone, keepsCards: read.keepsCards) }
             }
             let outside: [LearningDay] = pupils.filter { read.inside[$0.id] == nil }.compactMap { pupil in
                 pupil.classID.map { calendar.learningDay(today, of: $0, pupil: pupil.id) }
@@ -163,6 +160,17 @@ extension InsideList {
     {
         let gated: Set<UUID> = Set(try Device.gates(of: school.id, in: tx).map { school.buildingID(named: $0.buildingID) })
         return Set(pupils.filter { !gated.contains(school.buildingID(of: $0)) }.compactMap(\.className)).sorted()
+    }
+}
+
+extension InsideList.Somebody {
+    /// - Parameter gone: the pupils who only finish their day here, and whose pages belong to another school already.
+    fileprivate init(_ pupil: ChildRecord, since: String, gone: [ChildRecord], keepsCards: Bool) {
+        let isOwn: Bool = !gone.contains { $0.id == pupil.id }
+        self.init(
+            name: pupil.listedName, since: since,
+            address: keepsCards && isOwn ? Routes.address("/access/children/{child}/cards", pupil.id) : nil,
+            pupilPage: isOwn ? Routes.address("/identity/people/{person}", pupil.id) : nil)
     }
 }
 

@@ -20,6 +20,7 @@ struct ByHandPage: Page {
         let ways: [Way]
         /// The URL where a pupil gets a temporary card; nil for staff.
         let cards: String?
+        var pupilPage: String?
     }
 
     static let template = "visitors/by-hand"
@@ -104,10 +105,12 @@ extension ByHandPage {
             let isCertain: Bool = earlier == nil && (since == nil) == (read.entered[person.id] == nil)
             let ways = isCertain ? [since == nil ? into : out] : [into, out]
             let sighting: String? = read.inside.sightings[person.id]?.words(for: visit)
+            let isOwnPupil: Bool = person.isPupil && !person.isFinishingDay
             return Somebody(
                 id: person.id.text, name: visit.name(person),
                 state: sighting ?? since.map { visit.tr("at school since %@", visit.format.time($0)) }, ways: ways,
-                cards: person.isPupil && !person.isFinishingDay ? Routes.address("/access/children/{child}/cards", person.id) : nil)
+                cards: isOwnPupil ? Routes.address("/access/children/{child}/cards", person.id) : nil,
+                pupilPage: isOwnPupil ? Routes.address("/identity/people/{person}", person.id) : nil)
         }
         hasFound = !found.isEmpty
     }

@@ -9,6 +9,7 @@ struct DocumentPage: Page {
     static let template = "categories/document"
     let title: String
     let section = "categories"
+    let pupilPage: String?
     let category: String
     let back: String
     let address: String
@@ -25,12 +26,13 @@ extension DocumentPage {
         let inputs = DocumentForm.inputs
         let school = try visit.uuid("school")
         let id = try visit.uuid("category")
-        let (category, one, child) = try await database.read { tx in
+        let (category, one, links, child) = try await database.read { tx in
             guard let category = try MealCategory.one(id, of: school, in: tx) else { throw Problem.notFound }
             let one = try DocumentForm.document(in: category, visit, in: tx)
-            return (category, one, try Directory.child(one.personID, in: tx))
+            return try (category, one, StaffLinks(visit, pupils: [one.personID], in: tx), Directory.child(one.personID, in: tx))
         }
         title = child.map { $0.name?.full ?? $0.pupilCode } ?? visit.tr("Document")
+        pupilPage = links.pupil(one.personID)
         (self.category, back, address) = (category.title, category.address, one.address)
         document = form.field(inputs.kind, one.documentKind)
         number = form.field(inputs.number, one.documentNumber)

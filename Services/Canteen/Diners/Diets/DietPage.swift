@@ -27,8 +27,9 @@ struct DietPage: Page {
     let title: String
     let section = "meals"
     let name: String
-    /// The pupil's surname, name and class; only for the nurse, who sees many children of the same first name.
+    /// The pupil's surname, name and class; only for the staff, who see many children of the same first name.
     let pupil: String?
+    let pupilPage: String?
     let accent: String
     let diets: [Row]
     let hasDiets: Bool
@@ -51,6 +52,7 @@ extension DietPage {
         let isNurse: Bool
         let isWithheld: Bool
         let risks: [Risk]
+        let pupilPage: String?
     }
 
     /// Returns today's dishes and the buffet's products that match an allergy, then those never checked.
@@ -87,19 +89,19 @@ extension DietPage {
             let diets =
                 try own.contains(child)
                 ? Diet.forFamily(of: child, on: visit.today, in: tx) : Diet.of([child], on: visit.today, in: tx)[child] ?? []
-            func may(_ permission: Permission, _ tx: borrowing Transaction) throws -> Bool {
-                try Directory.decide(visit.viewer, permission, about: .child(child), on: visit.today, in: tx) == .allowed
-            }
+            let links: StaffLinks = try StaffLinks(visit, pupils: [child], in: tx)
             return try Reading(
                 child: record, diets: diets, people: Directory.people(Array(Set(diets.map(\.saidBy))), in: tx),
-                mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx),
-                isWithheld: HealthConsent.isTakenBack(for: child, in: tx), risks: Self.risks(for: record, diets, visit, in: tx))
+                mayChange: links.powers.may(.setDiet, child), isNurse: links.powers.may(.confirmDiets, child),
+                isWithheld: HealthConsent.isTakenBack(for: child, in: tx), risks: Self.risks(for: record, diets, visit, in: tx),
+                pupilPage: links.pupil(child))
         }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Diet and allergies")
         name = read.child.name?.given ?? read.child.pupilCode
-        pupil =
-            read.isNurse ? [read.child.name?.listed, read.child.className?.description].compactMap(\.self).joined(separator: ", ") : nil
+        let naming: [String?] = [read.child.name?.listed, read.child.className?.description]
+        pupil = read.pupilPage == nil ? nil : naming.compactMap(\.self).joined(separator: ", ")
+        pupilPage = read.pupilPage
         risks = read.risks
         accent = read.child.accent.rawValue
         address = Routes.address("/canteen/children/{child}/diet", child)

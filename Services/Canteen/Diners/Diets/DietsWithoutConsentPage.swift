@@ -13,6 +13,7 @@ struct DietsWithoutConsentPage: Page {
         let className: String
         /// Where a paper consent is recorded; nil for a user who may not do that.
         let address: String?
+        let pupilPage: String
     }
 
     static let template: String = "diets/without-consent"
@@ -33,7 +34,8 @@ struct DietsWithoutConsentPage: Page {
             return children.filter { lacking.contains($0.id) }.map { child in
                 Pupil(
                     name: child.listedName, className: child.className?.text ?? "",
-                    address: mayRecord ? Routes.address("/identity/people/{person}/health-consent", child.id) : nil)
+                    address: mayRecord ? Routes.address("/identity/people/{person}/health-consent", child.id) : nil,
+                    pupilPage: Routes.address("/identity/people/{person}", child.id))
             }
         }
         count = pupils.count

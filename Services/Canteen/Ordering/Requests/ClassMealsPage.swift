@@ -36,6 +36,7 @@ struct ClassMealsPage: Page {
         let name: String
         let notes: [Tag]
         let cells: [Cell]
+        var pupilPage: String?
     }
 
     struct ComingClass: Encodable, Sendable, Equatable {
@@ -170,7 +171,7 @@ extension ClassMealsPage {
                         isOpen: isOpen && place?.isForClassToSay == true && place?.isKeptHome == false && place?.absence?.isInTime != true,
                         isServed: place != nil,
                         reason: place.flatMap { Self.familyWord($0, visit) })
-                })
+                }, pupilPage: read.links.pupil(pupil.id))
         }
     }
 
@@ -204,6 +205,7 @@ extension ClassMealsPage {
         let neighbours: (before: Day?, after: Day?)
         let rules: OrderRules
         let places: Places
+        let links: StaffLinks
         /// The coming pupils to whom the reader has no right yet; she reads their names and ticks alone.
         let unmet: Set<UUID>
         /// Each child's available money, by Ledger's latest events; children with no known account have no entry.
@@ -246,6 +248,7 @@ extension ClassMealsPage {
             rules = try OrderRules.of(record.schoolID, in: tx)
             let roll: MealRoll = try MealRoll(of: isOfOthers ? [] : [record], at: record.schoolID, on: day, in: tx)
             places = try Places(of: roll, in: tx)
+            links = try StaffLinks(visit, pupils: roll.pupils.map(\.id), in: tx)
             let coming: [ChildRecord] = day > today ? roll.pupils.filter { roll.coming.contains($0.id) } : []
             let isForSchool: Bool =
                 try !coming.isEmpty

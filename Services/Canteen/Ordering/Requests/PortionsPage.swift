@@ -55,6 +55,7 @@ struct Portions: Encodable, Sendable, Equatable {
         let what: String
         /// A text naming the child's dishes that match an allergy or were never checked.
         let dishes: String?
+        var pupilPage: String?
     }
 
     let deadline: String
@@ -114,12 +115,14 @@ extension Portions {
         }
         let own = Dictionary(grouping: ordered, by: \.child.id)
         var seen: Set<UUID> = []
-        specials = ordered.filter { !$0.diets.isEmpty && seen.insert($0.child.id).inserted }.map { place in
+        let special: [Place] = ordered.filter { !$0.diets.isEmpty && seen.insert($0.child.id).inserted }
+        let links: StaffLinks? = special.isEmpty ? nil : try StaffLinks(visit, pupils: special.map(\.child.id), in: tx)
+        specials = special.map { place in
             Special(
                 name: [place.child.listedName, place.schoolClass?.name.text].compactMap(\.self).joined(
                     separator: ", "),
                 what: place.diets.map { $0.words(visit) }.joined(separator: "; "),
-                dishes: Self.touched(own[place.child.id] ?? [], visit))
+                dishes: Self.touched(own[place.child.id] ?? [], visit), pupilPage: links?.pupil(place.child.id))
         }
         hasSpecials = !specials.isEmpty
         hasPortions = !meals.isEmpty

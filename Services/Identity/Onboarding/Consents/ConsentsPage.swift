@@ -167,6 +167,7 @@ struct ClassConsentsPage: Page {
         let name: String
         /// Where the office records a paper consent; nil for other readers.
         let paper: String?
+        let pupilPage: String
         let cells: [ConsentCell]
     }
 
@@ -184,6 +185,7 @@ struct ClassConsentsPage: Page {
             Pupil(
                 id: pupil.id, name: labels.label(of: pupil.id, pupil.name),
                 paper: isOffice ? Routes.address("/identity/people/{person}/health-consent", pupil.id) : nil,
+                pupilPage: Routes.address("/identity/people/{person}", pupil.id),
                 cells: visit.consentCells(columns) { purpose in
                     let state = pupil.lines.first { $0.purpose == purpose }?.state ?? .open
                     return (visit.tr(state.text), !state.holds)

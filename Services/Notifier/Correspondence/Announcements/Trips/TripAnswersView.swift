@@ -12,6 +12,7 @@ struct TripAnswersView: Encodable, Sendable {
         /// What the family has yet to pay.
         let unpaid: String?
         let isPaid: Bool
+        let pupilPage: String?
     }
 
     /// One of the three, as a list and as a stretch of the bar, which is as long as there are pupils.
@@ -52,7 +53,7 @@ struct TripAnswersView: Encodable, Sendable {
 }
 
 extension TripAnswersView {
-    init(_ roll: TripRoll, _ form: FormRenderer) {
+    init(_ roll: TripRoll, _ links: StaffLinks, _ form: FormRenderer) {
         let visit: Visit = form.visit
         let trip: Trip = roll.trip
         let price: Money = trip.plan.price
@@ -63,7 +64,7 @@ extension TripAnswersView {
             roll.staff.leads && trip.question.mayRemind(at: visit.now) && !trip.announcement.isWithdrawn
         let prints: Bool = !trip.isCancelled && !roll.pupils.isEmpty
         self.init(
-            total: roll.pupils.count, shares: Self.shares(of: roll, visit),
+            total: roll.pupils.count, shares: Self.shares(of: roll, links, visit),
             sum: owing > 0 ? "\(owing) × \(visit.format.money(price)) = \(visit.format.money(price * owing))" : nil,
             paid: owing > 0 ? visit.tr("paid so far: %@", visit.format.money(paid)) : nil,
             reminder: mayRemind && !roll.pupils(.silent).isEmpty
@@ -85,20 +86,20 @@ extension TripAnswersView {
                 : nil)
     }
 
-    private static func shares(of roll: TripRoll, _ visit: Visit) -> [Share] {
+    private static func shares(of roll: TripRoll, _ links: StaffLinks, _ visit: Visit) -> [Share] {
         let all: [(standing: TripConsent.Standing, key: String, title: String)] = [
             (.agreed, "agreed", visit.tr("They agreed")), (.refused, "refused", visit.tr("They refused")),
             (.silent, "silent", visit.tr("They have not answered")),
         ]
         var start = 0
         return all.map { standing, key, title in
-            let rows: [Row] = roll.pupils(standing).map { row(of: $0, roll, visit) }
+            let rows: [Row] = roll.pupils(standing).map { row(of: $0, roll, links, visit) }
             defer { start += rows.count }
             return Share(key: key, title: title, count: rows.count, start: start, rows: rows)
         }
     }
 
-    private static func row(of pupil: TripRoll.Pupil, _ roll: TripRoll, _ visit: Visit) -> Row {
+    private static func row(of pupil: TripRoll.Pupil, _ roll: TripRoll, _ links: StaffLinks, _ visit: Visit) -> Row {
         let owed: Money = pupil.consent.owed(for: roll.trip)
         let paid: Money = pupil.payment?.paid ?? .zero
         let rest: String = visit.format.money(owed - paid)
@@ -112,7 +113,7 @@ extension TripAnswersView {
             note: pupil.consent.isWithdrawnLate ? signature.map { visit.tr("after the deadline: %@", $0) } : signature,
             contact: pupil.consent.standing == .agreed ? contact : nil,
             unpaid: paid < owed ? unpaid : nil,
-            isPaid: owed > .zero && paid >= owed)
+            isPaid: owed > .zero && paid >= owed, pupilPage: links.pupil(pupil.record.id))
     }
 
     private static func paper(for roll: TripRoll, _ form: FormRenderer) -> PaperForm {

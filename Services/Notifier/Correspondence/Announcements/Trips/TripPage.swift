@@ -49,6 +49,7 @@ extension TripPage {
         let trip: Trip
         let family: TripFamily
         let roll: TripRoll?
+        let links: StaffLinks
         let isTold: Bool
         let author: String?
         let leader: String?
@@ -70,6 +71,8 @@ extension TripPage {
             self.trip = trip
             self.family = family
             roll = try staff.map { try TripRoll(of: trip, for: $0, at: visit.now, in: tx) }
+            let listed: [UUID] = roll?.pupils.map(\.record.id) ?? []
+            links = listed.isEmpty ? StaffLinks(visit, powers: powers) : try StaffLinks(visit, pupils: listed, in: tx)
             author = try Directory.person(told.writtenBy, in: tx)?.name.full
             leader = try trip.question.ledBy.flatMap { try Directory.person($0, in: tx) }?.name.full
             leaders = try staff != nil && trip.mayChange(at: visit.now) ? LeaderForm.Choice(for: told, viewer, in: tx) : nil
@@ -111,7 +114,8 @@ extension TripPage {
             children: read.family.children.map {
                 TripChildView($0, of: read.family, on: trip, $0.record.id == refused ? sent : fresh, words)
             },
-            answers: read.roll.map { TripAnswersView($0, refused == nil && !isOfLeader ? sent : fresh) }, leader: read.leader,
+            answers: read.roll.map { TripAnswersView($0, read.links, refused == nil && !isOfLeader ? sent : fresh) },
+            leader: read.leader,
             leaderForm: read.leaders.map {
                 LeaderForm($0, at: Routes.address("/notifier/trips/{trip}/leader", trip.id), isOfLeader ? sent : fresh)
             })
