@@ -8,15 +8,18 @@ import Web
 enum WhoMay {
     /// Returns who gives a person a one-time password, or the invitation if the person has no login.
     ///
-    /// - Parameter schools: the reader's schools; only their curators are named.
-    static func letIn(_ person: UUID, isRegistered: Bool, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws -> String
-    {
-        let own: [UUID] = try SchoolsOf.person(person, in: tx).filter(schools.contains)
-        guard isRegistered else { return try invite(at: own, visit, in: tx) }
+    /// - Parameter schools: the reader's schools, or a pupil's own; only their curators are named.
+    static func letIn(_ card: PersonCard, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws -> String {
+        let isAdult: Bool = card.kind != .pupil
+        let own: [UUID] = isAdult ? try SchoolsOf.person(card.id, in: tx).filter(schools.contains) : schools
+        guard card.login != nil else {
+            return try visit.tr("Has not registered yet: an invitation is needed.") + " " + invite(at: own, visit, in: tx)
+        }
         let byMail: String = visit.tr(
             "With a confirmed e-mail address, «Forgotten the password?» on the sign-in page gives a new password.")
-        let obstacle: Bool = try !SchoolsOf.shared([person], beyond: own, in: tx).isEmpty || isAboveCurators(person, in: tx)
-        let curators: String? = obstacle ? nil : try names(of: [.curator], at: own, besides: person, in: tx)
+        let isBeyondCurators: Bool =
+            try isAdult && (!SchoolsOf.shared([card.id], beyond: own, in: tx).isEmpty || isAboveCurators(card.id, in: tx))
+        let curators: String? = isBeyondCurators ? nil : try names(of: [.curator], at: own, besides: card.id, in: tx)
         let helper: String =
             curators.map { visit.tr("A one-time password is given by the school's curator: %@.", $0) }
             ?? visit.tr("A one-time password for this person is given by whoever runs the server.")

@@ -111,7 +111,7 @@ struct PeopleRoutes: Sendable {
             if visit.subject == .child(id) { return try pupilPage(of: id, visit, refusal: refusal, in: tx) }
             let mine: [UUID] = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx)
             guard let card = try PersonCard.read(id, at: mine, in: tx) else { throw Problem.notFound }
-            return try keptPage(card, PersonSafety.read(id, for: viewer, in: tx), visit, refusal: refusal, in: tx)
+            return try keptPage(card, PersonSafety.read(id, for: viewer, in: tx), at: mine, visit, refusal: refusal, in: tx)
         }
     }
 
@@ -127,7 +127,7 @@ struct PeopleRoutes: Sendable {
         let admission: PupilAdmission? = try PupilAdmission(of: id, at: schools, in: tx)
         var page: PersonPage =
             links.powers.may(.managePeople, id)
-            ? try keptPage(card, safety, visit, refusal: refusal, admission: admission, in: tx)
+            ? try keptPage(card, safety, at: schools, visit, refusal: refusal, admission: admission, in: tx)
             : PersonPage(visit, card, safety, mayPassword: false, isKept: false, admission: admission)
         page.orders = try PupilOrders(of: id, at: schools, visit, in: tx)
         page.formerParents = try FormerParent.all(at: schools, of: id, in: tx).map { FormerParentLine($0, visit) }
@@ -142,7 +142,7 @@ struct PeopleRoutes: Sendable {
 
     /// Returns the card of somebody whose data and access the reader keeps.
     private func keptPage(
-        _ card: PersonCard, _ safety: PersonSafety, _ visit: Visit, refusal: String?, admission: PupilAdmission? = nil,
+        _ card: PersonCard, _ safety: PersonSafety, at schools: [UUID], _ visit: Visit, refusal: String?, admission: PupilAdmission? = nil,
         in tx: borrowing Transaction
     ) throws -> PersonPage {
         let id: UUID = card.id
@@ -159,8 +159,9 @@ struct PeopleRoutes: Sendable {
             ? visit.tr(
                 "A curator does not reset the password or second step of a director or an operator. They use «Forgotten the password?» and their recovery codes, or ask whoever runs the server."
             ) : nil
+        let helpers: String? = obstacle == .notHisCurator ? try WhoMay.letIn(card, at: schools, visit, in: tx) : nil
         return PersonPage(
-            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal,
+            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal ?? helpers,
             hasPortal: cabinet.snils != nil && obstacle == nil, admission: admission)
     }
 }
