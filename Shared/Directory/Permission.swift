@@ -214,6 +214,17 @@ extension Permission {
     /// Asked with the subject where it is about one: `.group(id, teaching: "Алгебра")`.
     public static let enterLessons = Permission(
         "enterLessons", ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads)
+    /// Open a pupil's page, whose parts each check their own permission. It names him, so it is not the accountant's (D-05).
+    public static let seePupilPage: Permission = Permission(
+        "seePupilPage", ownGroups: [.subjectTeacher], ownClass: [.classTeacher],
+        wholeSchool: heads + [.curator, .secretary, .socialPedagogue, .psychologist, .nurse, .tutor, .gateGuard, .kitchen, .cashier])
+    /// Open a class's page, whose parts each check their own permission.
+    public static let seeClassPage: Permission = Permission(
+        "seeClassPage", ownClass: [.classTeacher], wholeSchool: heads + [.secretary, .socialPedagogue, .psychologist])
+    /// Open the page of any teacher of a school. Asked about `.child` with the reader's own identifier, it opens his own page.
+    public static let seeTeacherPage: Permission = Permission("seeTeacherPage", wholeSchool: heads + [.curator, .secretary], staff: true)
+    /// ID-11: correct the telephone and the address that the school holds for a pupil's parent.
+    public static let correctContacts: Permission = Permission("correctContacts", wholeSchool: [.curator, .secretary])
     /// Who of a class is here, who is missing and why, and how much was missed.
     public static let seeClassToday = Permission("seeClassToday", ownClass: [.classTeacher], wholeSchool: heads)
     /// The head's first page: a school's day in totals. Of meals and money it shows counts and sums, never a child (AC-06, D-05).
@@ -292,6 +303,10 @@ extension Permission {
         "seeGroups", ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads + [.curator])
     public static let manageGroups = Permission("manageGroups", wholeSchool: heads + [.curator])
     public static let managePeople = Permission("managePeople", wholeSchool: [.curator, .secretary])
+    /// Add a member of staff. Whoever does not also hold `administer` adds only subject teachers.
+    public static let addTeachers: Permission = Permission("addTeachers", wholeSchool: heads + [.curator, .secretary, .operatorOfSystem])
+    /// The list of a class with birthdays and the contacts that the school holds (ID-11).
+    public static let seeClassList: Permission = Permission("seeClassList", ownClass: [.classTeacher], wholeSchool: heads + [.secretary])
     public static let issueInvitations = Permission(
         "issueInvitations", ownClass: [.classTeacher], wholeSchool: [.curator])
     /// Print the invitations of a coming class's newcomers: the curator, and of the others only who will lead it.
@@ -315,6 +330,10 @@ extension Permission {
     /// MS-09: announce something to a school; whoever has a class, to his class.
     public static let writeAnnouncements = Permission(
         "writeAnnouncements", ownClass: [.classTeacher], wholeSchool: heads + [.secretary])
+    /// MS-04: write to a child's parents as a member of staff. A tutor who has a class, to those of his class.
+    public static let writeToFamily: Permission = Permission(
+        "writeToFamily", ownGroups: [.subjectTeacher], ownClass: [.classTeacher, .tutor],
+        wholeSchool: heads + [.secretary, .curator, .socialPedagogue, .psychologist, .nurse, .librarian])
     /// SE-22: news and events of an organisation, which everybody may read; the operator also speaks for authorities without a cabinet.
     public static let publishNews = Permission("publishNews", wholeSchool: heads + [.secretary, .operatorOfSystem])
     /// Who of a school wrote to whom, and never what.
@@ -353,9 +372,9 @@ extension Permission {
         askRefund, seeRefunds, confirmRefund, manageSubsidies, seeCertificate, seeTimetable,
         seeMenu, seeHome, seeFeed, chooseAlerts, shareAccess, representChild, seeOneself, enterLessons, topUpAtDesk, sellAtTill,
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,
-        manageGroups, managePeople,
+        manageGroups, managePeople, addTeachers, seeClassList,
         issueInvitations, inviteNewcomers, administer, seeConsents,
-        answerQuestions,
+        answerQuestions, writeToFamily,
         askTransfer, confirmTransfers, seeArrivals, setPin, keepContracts, keepParticulars, connectModules,
         seeFamily, seeLooks, mergeAccounts, seeServices, subscribeServices, manageServices, chargeServices,
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,
@@ -374,6 +393,7 @@ extension Permission {
         keepOrders, changeYear, keepArchive, exportSchool,
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
         payCertificates,
+        seePupilPage, seeClassPage, seeTeacherPage, correctContacts,
     ]
 
     /// Whether using it about a child is a look at the child (BY-10). Choosing one's own letters and reading one's own messages is
