@@ -4,7 +4,7 @@ public import Events
 /// The permission that each of the staff's sections needs, and the section at which each role begins.
 public enum RoleSections {
     public static let ofSchools: [(section: String, permission: Permission)] = [
-        ("gradebook", .enterLessons), ("timetable", .seeTimetable), ("substitutions", .manageTimetable), ("class", .seeClassPresence),
+        ("gradebook", .enterLessons), ("timetable", .seeTimetable), ("substitutions", .manageTimetable), ("class", .seeClassPage),
         ("groups", .seeGroups), ("till", .sellAtTill), ("menu", .editMenu),
         ("class-meals", .requestClassMeals), ("diets", .confirmDiets), ("gate", .seeWhoIsInside), ("desk", .topUpAtDesk),
         ("cards", .manageCards), ("library-desk", .keepLibrary), ("class-books", .seeClassBooks),

@@ -47,6 +47,8 @@ struct RequestRoutes {
         book.get("/canteen/classes/{class}/today", .requestClassMeals, about: ofClass) {
             try await EatersOfToday.answer($0, database, pages)
         }
+        // The same fragment for those who see each pupil's orders but make none: the heads.
+        book.get("/canteen/classes/{class}/eaters", .seeMeals, about: ofClass) { try await EatersOfToday.answer($0, database, pages) }
         book.page("/canteen/classes/{class}/eaten", .confirmClassMeals, about: ofClass, inputs: CanteenInputs.day.and(CanteenInputs.meal)) {
             try await EatenPage(for: $0, database)
         }

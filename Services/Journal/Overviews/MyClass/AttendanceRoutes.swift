@@ -9,9 +9,9 @@ enum AttendanceRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = ClassForms(database: database, outbox: outbox)
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
-        book.get("/journal/my-class", .seeClassPresence, about: .anySchool) { try await MyClassPage.answer($0, database) }
+        book.get("/journal/my-class", .seeClassPage, about: .anySchool) { try await MyClassPage.answer($0, database) }
         book.page(
-            "/journal/classes/{class}/today", .seeClassPresence, about: schoolClass,
+            "/journal/classes/{class}/today", .seeClassPage, about: schoolClass,
             inputs: ClassForms.inputs.pupil.and(ClassForms.Done.input)
         ) { try await ClassTodayPage(for: $0, database) }
         book.page("/journal/classes/{class}/missed", .seeAttendance, about: schoolClass, inputs: MissedPage.Span.input) {

@@ -3,15 +3,16 @@ import Events
 import Files
 import Foundation
 import JournalCore
-import JournalPortfolio
 import Kernel
 import Postgres
 import Web
 
-/// «Мой класс»: who is here, who is missing and why, and what parents wait to have confirmed.
+/// A class's page: who is here, who is missing and why, what parents wait to have confirmed, and today's lessons and meals.
 struct ClassTodayPage: Page {
     struct Note: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the pupil's page; nil for a user who may not open it.
+        let profile: String?
         let when: String
         let why: String
         let words: String?
@@ -23,6 +24,8 @@ struct ClassTodayPage: Page {
 
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the pupil's page; nil for a user who may not open it.
+        let profile: String?
         let detail: String
         /// The address of the pupil's absence notes, or of his results in the list of pupils at risk.
         /// Empty for a user who may open neither.
@@ -34,6 +37,8 @@ struct ClassTodayPage: Page {
     /// A discrepancy between gate, register and notes in a pupil's day, with the button that resolves it (BY-08).
     struct Trouble: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the pupil's page; nil for a user who may not open it.
+        let profile: String?
         let words: String
         let address: String
         let button: String
@@ -48,7 +53,7 @@ struct ClassTodayPage: Page {
         let title: String
         let count: Int
         let pupils: [Pupil]
-        /// Whether the list is unfolded when the page opens.
+        /// Whether the list needs attention.
         let isOpen: Bool
     }
 
@@ -79,9 +84,16 @@ struct ClassTodayPage: Page {
     let maySettle: Bool
     /// The pupils who are at school by the class teacher's word, each with the button that takes it back.
     let sightings: [Trouble]
+    /// The pupils who are not among ``troubles``, by where they are.
     let parts: [Part]
+    /// All pupils by where they are; one part on a day without lessons.
+    let table: [Part]
+    /// Whether the table leads to each pupil's absence notes.
+    let showsNotes: Bool
+    let lessons: [LessonOfToday]
+    let actions: [LinkRow.Link]
     let isFree: Bool
-    /// The address of Canteen's page of the class's meals today; nil for a user who does not order them.
+    /// The address of Canteen's fragment with the class's meals today; nil for a user who may not see them.
     let meals: String?
     /// The pupils who are at risk of failing the period.
     let risks: Part?
@@ -95,72 +107,90 @@ extension ClassTodayPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (record, today, files, mayReason, hasMeals, risks, achieved, sight) = try await database.read { tx in
-            guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            let today = try ClassToday.of(record, on: visit.today, visit.zone, in: tx)
-            return (
-                record, today, try AttachedFile.on(today.waiting.map(\.id), in: tx),
-                try Directory.decide(visit.viewer, .giveReasons, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed,
-                try Self.hasMeals(record, visit, in: tx),
-                try TermRisks.of(today.members.map(\.id), in: record, today.timetable.calendar, today: visit.today, in: tx),
-                try ClassPortfolioPage.waiting(of: today.members.map(\.id), in: tx), try ClassSight(of: visit, at: schoolClass, in: tx)
-            )
-        }
+        let read: ClassReading = try await database.read { try ClassReading(visit, in: $0) }
+        let today: ClassToday = read.today
+        let sight: ClassSight = read.sight
         let time = visit.zone.timeOfDay(of: visit.now)
-        title = record.name.description
+        title = read.record.name.description
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
-        let waiting: [AbsenceNote] = sight == .presence ? [] : today.waiting
-        notes = waiting.map { Self.note($0, of: names[$0.personID] ?? "", files: files[$0.id], schoolClass, visit) }
+        notes = read.notes.map { Self.note($0, of: names[$0.personID] ?? "", read, visit) }
         hasNotes = !notes.isEmpty
-        restrictedNotes = sight == .presence ? [] : today.restricted.map { Self.warning(about: $0, of: names[$0.personID] ?? "", visit) }
+        restrictedNotes = sight < .absences ? [] : today.restricted.map { Self.warning(about: $0, of: names[$0.personID] ?? "", visit) }
         confirmation =
-            mayReason && notes.count > 1 ? Routes.address("/journal/classes/{class}/absence-notes/confirmation", schoolClass) : nil
-        let unclear: [(child: ChildRecord, day: PupilDay)] = today.pupils.filter { $0.day.discrepancy(at: time) != nil }
-        troubles = unclear.compactMap { Self.trouble($0.child, $0.day, at: time, schoolClass, visit) }
-        hasTroubles = !troubles.isEmpty
-        sightings = Self.sightings(in: today, schoolClass, visit)
-        maySettle = mayReason
-        let placed = today.pupils.map { (child: $0.child, day: $0.day, place: $0.day.place(at: time)) }
-        let above = Set(unclear.map(\.child.id))
-        func part(_ id: String, _ title: String, isOpen: Bool, _ fits: (PupilDay.Place) -> Bool) -> Part? {
-            let pupils = placed.filter { fits($0.place) && !above.contains($0.child.id) }.map { pupil in
-                Pupil(
-                    name: pupil.child.listedName,
-                    detail: sight == .presence && [.excused, .atHome].contains(pupil.place)
-                        ? "" : Self.detail(pupil.day, pupil.place, at: time, visit),
-                    address: sight == .presence || names[pupil.child.id] == nil
-                        ? "" : Routes.address("/journal/children/{child}/absence", pupil.child.id),
-                    sighting: mayReason && pupil.day.awaitsEntry(at: time)
-                        ? Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", schoolClass, pupil.child.id) : nil)
-            }
-            return pupils.isEmpty ? nil : Part(id: id, title: title, count: pupils.count, pupils: pupils, isOpen: isOpen)
+            read.mayReason && notes.count > 1 ? Routes.address("/journal/classes/{class}/absence-notes/confirmation", schoolClass) : nil
+        let unclear: [(child: ChildRecord, day: PupilDay)] = today.pupils.filter {
+            sight >= .presence && $0.day.discrepancy(at: time) != nil
         }
+        troubles = unclear.compactMap { Self.trouble($0.child, $0.day, at: time, read, visit) }
+        hasTroubles = !troubles.isEmpty
+        sightings = sight >= .presence ? Self.sightings(read, visit) : []
+        maySettle = read.mayReason
         isFree = today.isFree(on: visit.today)
         gateGap = AbsenceWords.gateGap(today, visit)
-        needsCheck = AttendanceChecks.dueSince(in: today, at: visit.now, visit.zone) != nil
-        parts = [
+        needsCheck = sight >= .presence && AttendanceChecks.dueSince(in: today, at: visit.now, visit.zone) != nil
+        let above: Set<UUID> = Set(unclear.map(\.child.id))
+        parts = Self.parts(of: today.pupils.filter { !above.contains($0.child.id) }, read, visit)
+        let listed: Set<UUID> = isFree ? [] : Set(today.pupils.map(\.child.id))
+        let others: [Pupil] = today.members.filter { !listed.contains($0.id) }.map { Self.pupil($0, detail: "", read) }
+        let rest: Part = Part(
+            id: "others", title: isFree ? visit.tr("Pupils") : visit.tr("Began the day at another school"), count: others.count,
+            pupils: others, isOpen: true)
+        table = (isFree ? [] : Self.parts(of: today.pupils, unclear: above, read, visit)) + (others.isEmpty ? [] : [rest])
+        showsNotes = sight >= .absences
+        lessons = read.lessons
+        actions = ClassActions.all(for: read.record, read.links.powers, visit)
+        meals = read.meals
+        risks = read.risks.flatMap { Self.part($0, read, visit) }
+        let places: [PupilDay.Place] = today.pupils.map { $0.day.place(at: time) }
+        let present = places.count { if case .here = $0 { true } else { false } }
+        here = places.allSatisfy { [.unknown, .excused, .atHome].contains($0) } ? nil : "\(present)"
+        all = visit.trn(places.count, "of %d pupil", "of %d pupils")
+        absent = AbsenceWords.count(today, visit)
+        atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
+        reason =
+            read.mayReason
+            ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
+        links = .ofClass(schoolClass, current: "today", sight: sight, visit)
+        achievements = Self.waitingAchievements(read.achievements, visit)
+    }
+
+    /// Groups pupils by where they are, the absent first.
+    ///
+    /// - Parameter unclear: the pupils whose day has a discrepancy, and whose buttons therefore stand beside it.
+    private static func parts(
+        of pupils: [(child: ChildRecord, day: PupilDay)], unclear: Set<UUID> = [], _ read: ClassReading, _ visit: Visit
+    ) -> [Part] {
+        let time: TimeOfDay = visit.zone.timeOfDay(of: visit.now)
+        let placed = pupils.map { (child: $0.child, day: $0.day, place: $0.day.place(at: time)) }
+        func part(_ id: String, _ title: String, isOpen: Bool, _ fits: (PupilDay.Place) -> Bool) -> Part? {
+            let rows: [Pupil] = placed.filter { fits($0.place) }.map { one in
+                let needed: ClassSight = one.place == .excused || one.place == .atHome ? .absences : .presence
+                var row: Pupil = pupil(one.child, detail: read.sight < needed ? "" : detail(one.day, one.place, at: time, visit), read)
+                if read.mayReason, one.day.awaitsEntry(at: time), !unclear.contains(one.child.id) {
+                    row.sighting = Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", read.record.id, one.child.id)
+                }
+                return row
+            }
+            return rows.isEmpty ? nil : Part(id: id, title: title, count: rows.count, pupils: rows, isOpen: isOpen)
+        }
+        return [
             part("missing", visit.tr("Missing, nobody knows why"), isOpen: true) { $0 == .missing },
             part("excused", visit.tr("Away with a reason"), isOpen: true) { $0 == .excused },
             part("left", visit.tr("Went out"), isOpen: true) { if case .left = $0 { true } else { false } },
             part("here", visit.tr("Here"), isOpen: false) { if case .here = $0 { true } else { false } },
             part("finished", visit.tr("Came, their lessons are over"), isOpen: false) { $0 == .finished },
             part("home", visit.tr("At home"), isOpen: false) { $0 == .atHome },
-            part("unknown", visit.tr("Not noted yet"), isOpen: gateGap != nil) { $0 == .unknown },
+            part("unknown", visit.tr("Not noted yet"), isOpen: read.today.gateDataMissingSince(at: time) != nil) { $0 == .unknown },
         ].compactMap(\.self)
-        meals = hasMeals ? Routes.address("/canteen/classes/{class}/today", schoolClass) : nil
-        self.risks = sight == .everything ? Self.part(risks, today.members, visit) : nil
-        let present = placed.count { if case .here = $0.place { true } else { false } }
-        here = placed.allSatisfy { [.unknown, .excused, .atHome].contains($0.place) } ? nil : "\(present)"
-        all = visit.trn(placed.count, "of %d pupil", "of %d pupils")
-        absent = AbsenceWords.count(today, visit)
-        atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
-        reason =
-            mayReason
-            ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
-        links = .ofClass(schoolClass, current: "today", sight: sight, visit)
-        achievements = sight == .everything ? Self.waitingAchievements(achieved, visit) : nil
+    }
+
+    private static func pupil(_ child: ChildRecord, detail: String, _ read: ClassReading) -> Pupil {
+        let hasNotes: Bool = read.sight >= .absences && read.today.members.contains { $0.id == child.id }
+        return Pupil(
+            name: child.listedName, profile: read.links.pupil(child.id), detail: detail,
+            address: hasNotes ? Routes.address("/journal/children/{child}/absence", child.id) : "")
     }
 
     private static func waitingAchievements(_ count: Int, _ visit: Visit) -> String? {
@@ -173,26 +203,20 @@ extension ClassTodayPage {
             AbsenceWords.term(of: note, visit), AbsenceWords.reason(note.reason, visit))
     }
 
-    private static func note(_ note: AbsenceNote, of name: String, files: [AttachedFile]?, _ schoolClass: UUID, _ visit: Visit) -> Note {
-        Note(
-            name: name, when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit),
+    private static func note(_ note: AbsenceNote, of name: String, _ read: ClassReading, _ visit: Visit) -> Note {
+        let files: [AttachedFile]? = read.files[note.id]
+        return Note(
+            name: name, profile: read.links.pupil(note.personID), when: AbsenceWords.term(of: note, visit),
+            why: AbsenceWords.reason(note.reason, visit),
             words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now),
             files: (files ?? []).map {
                 $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", note.personID, note.id), for: visit)
             }, hasFiles: files != nil,
-            confirmation: Routes.address("/journal/classes/{class}/absence-notes/{note}/confirmation", schoolClass, note.id))
+            confirmation: Routes.address("/journal/classes/{class}/absence-notes/{note}/confirmation", read.record.id, note.id))
     }
 
-    /// Whether the school uses the canteen module and the user may order the class's meals.
-    private static func hasMeals(_ record: ClassRecord, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
-        guard let modules = try Directory.school(record.schoolID, in: tx)?.modules, modules.isEmpty || modules.contains("canteen") else {
-            return false
-        }
-        return try Directory.decide(visit.viewer, .requestClassMeals, about: .schoolClass(record.id), on: visit.today, in: tx) == .allowed
-    }
-
-    private static func part(_ risks: TermRisks, _ children: [ChildRecord], _ visit: Visit) -> Part? {
-        let pupils = children.compactMap { child -> Pupil? in
+    private static func part(_ risks: TermRisks, _ read: ClassReading, _ visit: Visit) -> Part? {
+        let pupils = read.today.members.compactMap { child -> Pupil? in
             guard let own = risks.byPupil[child.id] else { return nil }
             let words = own.map { risk in
                 let missed: String? = risk.missed.map { visit.trn($0, "%d lesson missed", "%d lessons missed") }
@@ -200,7 +224,7 @@ extension ClassTodayPage {
                 return "\(risk.subject) \(risk.average?.text(visit.language) ?? "(\(cause))")"
             }
             return Pupil(
-                name: child.listedName, detail: words.joined(separator: "; "),
+                name: child.listedName, profile: read.links.pupil(child.id), detail: words.joined(separator: "; "),
                 address: Routes.address("/journal/children/{child}/results", child.id))
         }
         guard !pupils.isEmpty else { return nil }
@@ -208,7 +232,9 @@ extension ClassTodayPage {
         return Part(id: "marks", title: title, count: pupils.count, pupils: pupils, isOpen: false)
     }
 
-    private static func trouble(_ child: ChildRecord, _ day: PupilDay, at now: TimeOfDay, _ schoolClass: UUID, _ visit: Visit) -> Trouble? {
+    private static func trouble(_ child: ChildRecord, _ day: PupilDay, at now: TimeOfDay, _ read: ClassReading, _ visit: Visit) -> Trouble?
+    {
+        let schoolClass: UUID = read.record.id
         guard let found = day.discrepancy(at: now) else { return nil }
         let labels: [String] = day.labels(of: day.lessonsConcerned(at: now))
         let numbers: String = labels.joined(separator: ", ")
@@ -222,7 +248,7 @@ extension ClassTodayPage {
             case .absentWithoutReason: (visit.tr("absent without a note: %@", lessons), visit.tr("Is ill"))
             }
         return Trouble(
-            name: child.listedName, words: words,
+            name: child.listedName, profile: read.links.pupil(child.id), words: words,
             address: Routes.address("/journal/classes/{class}/pupils/{pupil}/settlement", schoolClass, child.id), button: button,
             other: found.kind == .absentWithoutReason
                 ? Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": child.id], fragment: "reason") : nil,
@@ -230,12 +256,12 @@ extension ClassTodayPage {
                 ? Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", schoolClass, child.id) : nil)
     }
 
-    private static func sightings(in today: ClassToday, _ schoolClass: UUID, _ visit: Visit) -> [Trouble] {
-        today.pupils.compactMap { child, day in
+    private static func sightings(_ read: ClassReading, _ visit: Visit) -> [Trouble] {
+        read.today.pupils.compactMap { child, day in
             day.seenAt.map { time in
                 Trouble(
-                    name: child.listedName, words: visit.tr("noted at %@", time.text),
-                    address: Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting/removal", schoolClass, child.id),
+                    name: child.listedName, profile: read.links.pupil(child.id), words: visit.tr("noted at %@", time.text),
+                    address: Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting/removal", read.record.id, child.id),
                     button: visit.tr("Undo the record"), other: nil)
             }
         }

@@ -24,12 +24,25 @@ struct AbsentPupilsPage: Page {
         let atHome: String
         let address: String
         let isOpen: Bool
+        /// The same pupils, each with the address of his page.
+        let linked: Names
+    }
+
+    struct Names: Encodable, Sendable, Equatable {
+        let missing: [LinkedName]
+        let excused: [LinkedName]
+        let gone: [LinkedName]
+        let unheard: [LinkedName]
+        let unclear: [LinkedName]
+        let atHome: [LinkedName]
     }
 
     static let template = "school/absent"
     let title: String
-    let section = "school"
+    let section: String
+    /// The address of the head's first page, or of the list of classes for other readers.
     let back: String
+    let backTitle: String
     let summary: String
     /// Each shift's attendance of the day; nil unless several shifts have lessons.
     let shifts: [String]?
@@ -52,12 +65,19 @@ extension AbsentPupilsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
         let grade = visit.query(Self.grade)
-        let present = try await database.read { tx in
+        let (present, links) = try await database.read { tx -> ([ClassPresence], StaffLinks) in
             let classes = try Directory.classes(ofSchool: school, in: tx).filter { grade == nil || $0.name.grade == grade }
-            return ClassPresence.of(classes, try ClassToday.of(classes, on: visit.today, visit.zone, in: tx), visit)
+            let present: [ClassPresence] = ClassPresence.of(classes, try ClassToday.of(classes, on: visit.today, visit.zone, in: tx), visit)
+            let named: [ChildRecord] = present.flatMap {
+                Array([$0.missing, $0.excused, $0.gone, $0.unclear, Self.unheard(in: $0), Self.atHome(in: $0)].joined())
+            }
+            return (present, try StaffLinks(visit, pupils: named.map(\.id), in: tx))
         }
+        let isHead: Bool = links.powers.may(.seeSchoolToday, at: school)
+        section = isHead ? "school" : "class"
         title = grade.map { visit.tr("Who is absent: grade %@", $0) } ?? visit.tr("Who is absent")
-        back = SchoolTodayPage.address(school)
+        back = isHead ? SchoolTodayPage.address(school) : "/journal/my-class"
+        backTitle = isHead ? visit.tr("The school today") : visit.tr("Classes today")
         let presence: SchoolPresence? = SchoolPresence(present, of: school, visit)
         gateGap = presence?.gateGap
         shifts = presence?.shifts
@@ -67,17 +87,24 @@ extension AbsentPupilsPage {
         everybody = grade == nil ? nil : Self.address(school)
         let ordered = present.sorted { ($1.missing.count, $0.record.name) < ($0.missing.count, $1.record.name) }
         classes = ordered.enumerated().map { place, one in
-            Row(
+            let seesUnclear: Bool = links.powers.may(.seeClassPresence, at: school, inClass: one.record.id)
+            let names: Names = Names(
+                missing: LinkedName.list(one.missing, links), excused: LinkedName.list(one.excused, links),
+                gone: LinkedName.list(one.gone, links), unheard: LinkedName.list(Self.unheard(in: one), links),
+                unclear: seesUnclear ? LinkedName.list(one.unclear, links) : [], atHome: LinkedName.list(Self.atHome(in: one), links))
+            return Row(
                 name: one.record.name.text, share: ClassPresence.share(of: [one], visit),
                 ofOtherShift: one.ofOtherShift == 0 ? nil : one.ofOtherShift,
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
-                missing: one.missing.map(\.listedName).joined(separator: ", "),
-                excused: one.excused.map(\.listedName).joined(separator: ", "),
-                gone: one.gone.isEmpty ? nil : one.gone.map(\.listedName).joined(separator: ", "),
-                unheard: [0, one.all].contains(one.unheard.count) ? nil : one.unheard.map(\.listedName).joined(separator: ", "),
-                unclear: one.unclear.isEmpty ? nil : one.unclear.map(\.listedName).joined(separator: ", "),
-                atHome: one.atHome.count == one.size ? "" : one.atHome.map(\.listedName).joined(separator: ", "),
-                address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty)
+                missing: Self.text(names.missing) ?? "", excused: Self.text(names.excused) ?? "", gone: Self.text(names.gone),
+                unheard: Self.text(names.unheard), unclear: Self.text(names.unclear), atHome: Self.text(names.atHome) ?? "",
+                address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty, linked: names)
         }
     }
+
+    private static func unheard(in one: ClassPresence) -> [ChildRecord] { one.unheard.count == one.all ? [] : one.unheard }
+
+    private static func atHome(in one: ClassPresence) -> [ChildRecord] { one.atHome.count == one.size ? [] : one.atHome }
+
+    private static func text(_ names: [LinkedName]) -> String? { names.isEmpty ? nil : names.map(\.name).joined(separator: ", ") }
 }

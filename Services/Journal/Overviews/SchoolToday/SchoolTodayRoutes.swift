@@ -22,7 +22,7 @@ package enum SchoolTodayRoutes {
         book.page("/journal/schools/{school}/needs", .seeSchoolNeeds, about: school) {
             try await LessonNeeds.page(for: $0, database)
         }
-        book.page("/journal/schools/{school}/absent", .seeSchoolToday, about: school, inputs: AbsentPupilsPage.grade) {
+        book.page("/journal/schools/{school}/absent", .seeClassPage, about: school, inputs: AbsentPupilsPage.grade) {
             try await AbsentPupilsPage(for: $0, database)
         }
         book.page("/journal/schools/{school}/teachers", .seeSchoolToday, about: school, inputs: TeachersProgressPage.query(at: .school)) {

@@ -5,7 +5,9 @@ import Web
 
 /// How much of a class's attendance pages a user may see.
 package enum ClassSight: Comparable {
-    /// Who is here and who is not, without reasons: the psychologist.
+    /// Who is here and who is not: the secretary.
+    case absentees
+    /// Also the times of entries and the discrepancies, but no reasons: the psychologist.
     case presence
     /// Also parents' notes, reasons and missed lessons: the social pedagogue.
     case absences
@@ -16,6 +18,6 @@ package enum ClassSight: Comparable {
         func may(_ permission: Permission) throws -> Bool {
             try Directory.decide(visit.viewer, permission, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed
         }
-        self = try may(.seeClassToday) ? .everything : may(.seeAbsenceNotes) ? .absences : .presence
+        self = try may(.seeClassToday) ? .everything : may(.seeAbsenceNotes) ? .absences : may(.seeClassPresence) ? .presence : .absentees
     }
 }

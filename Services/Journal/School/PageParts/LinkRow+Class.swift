@@ -6,7 +6,7 @@ extension LinkRow {
     package static func ofClass(_ schoolClass: UUID, current: String, sight: ClassSight = .everything, _ visit: Visit) -> LinkRow {
         func link(_ page: String, _ title: String, _ address: String) -> Link { Link(title, address, isCurrent: page == current) }
         let tabs: [(needs: ClassSight, link: Link)] = [
-            (.presence, link("today", visit.tr("Today"), Routes.address("/journal/classes/{class}/today", schoolClass))),
+            (.absentees, link("today", visit.tr("Today"), Routes.address("/journal/classes/{class}/today", schoolClass))),
             (.absences, link("missed", visit.tr("Missed lessons"), Routes.address("/journal/classes/{class}/missed", schoolClass))),
             (.everything, link("releases", visit.tr("Releases"), Routes.address("/journal/classes/{class}/releases", schoolClass))),
             (

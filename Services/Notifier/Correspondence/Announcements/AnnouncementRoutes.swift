@@ -14,7 +14,7 @@ struct AnnouncementRoutes: Sendable {
         let catalogue = catalogue
         let writing = WriteAnnouncement(database: database, copies: copies, whenWithdrawn: whenWithdrawn)
         book.page("/notifier/announcements", .readMessages, about: .oneself) { try await AnnouncementsPage(for: $0, database, catalogue) }
-        book.page("/notifier/announcements/new", .writeAnnouncements, about: .anySchool) {
+        book.page("/notifier/announcements/new", .writeAnnouncements, about: .anySchool, inputs: WriteAnnouncement.inputs.classes) {
             try await WriteAnnouncementPage(for: $0, database)
         }
         book.form(

@@ -39,7 +39,7 @@ extension WriteAnnouncementPage {
         let inputs = WriteAnnouncement.inputs
         let places = try await database.read { try AnnouncementPlaces(of: visit.viewer, in: $0) }
         let people = form.reader.map { $0[inputs.people] ?? [] } ?? [.guardians]
-        let chosen = form.reader?[inputs.classes] ?? []
+        let chosen = (form.reader ?? visit.queryReader)[inputs.classes] ?? []
         let only = places.classes.count == 1 && places.schools.isEmpty ? places.classes.first : nil
         self.init(
             title: visit.tr("New announcement"),
