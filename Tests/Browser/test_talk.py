@@ -56,6 +56,19 @@ def test_a_mother_asks_the_teacher_and_finds_his_file_by_a_word(visitor, demo, s
     assert saved.value.path().read_text(encoding="utf-8") == "Задача 1"
 
 
+def test_a_class_teacher_finds_a_mother_by_her_child(guardian, teacher_of):
+    """MS-02: the list of the class's parents narrows to the typed name, and Enter there sends nothing."""
+    child = guardian(1).children[0]
+    page = teacher_of(child.school_class, PHONE).go(f"/notifier/messages/new?open=guardians+{child.school_class}")
+    rows = page.locator("details[open] > .close-people--long > .check:visible")
+    everybody = rows.count()
+    field = page.locator("details[open] > [data-narrows] input")
+    field.fill(f"{child.given} {child.surname}".upper())
+    field.press("Enter")
+    expect(rows.first).to_contain_text(child.given)
+    assert rows.count() < everybody and "/messages/new" in page.url
+
+
 def test_a_mother_answers_from_her_mail_in_three_presses(visitor, guardian, teacher_of, demo):
     """MS-14, MS-15: the link, the field and «Отправить»; her reply arrives while the teacher types, and disturbs nothing."""
     mother = guardian(1, where="""exists (select from notifier.contact c where c.person_id = p.id and c.email_from_school and c.email <> '')

@@ -33,6 +33,8 @@ struct WriteMessagePage: Page {
         let note: String?
         /// Whether the section is collapsed under the `others` heading.
         var isFolded = false
+        /// Whether it lists many parents or pupils, and so gets more room and a field that narrows it.
+        var isLong: Bool = false
     }
 
     static let template = "messages/write"
@@ -71,6 +73,8 @@ extension WriteMessagePage {
     private static let maximumExpanded = 12
     /// How many of the school's groups are never collapsed, besides opened ones and each child's teachers.
     private static let unfolded = 3
+    /// The number of people who fit into a group's box without scrolling.
+    private static let shortList: Int = 4
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
@@ -164,7 +168,8 @@ extension WriteMessagePage {
                         ? nil : Routes.address("/notifier/messages/new", query: ["open": key]),
                     isOpen: isOpen,
                     note: audience.people == .pupils && !entry.isWhole && !reader.isPupil
-                        ? visit.tr("If you write to somebody else's child, the parents can read it too.") : nil)
+                        ? visit.tr("If you write to somebody else's child, the parents can read it too.") : nil,
+                    isLong: [.guardians, .pupils].contains(audience.people) && people.count > WriteMessagePage.shortList)
                 sections.append((section, isFurther, audience.people == .teachers))
             }
         }

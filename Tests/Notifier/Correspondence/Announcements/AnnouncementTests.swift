@@ -54,6 +54,16 @@ import Web
         }
     }
 
+    @Test("The class's page opens the form with its class ticked") func chosenClass() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 2)
+        try await school.story { browsers in
+            let director = try await browsers.of(school.person(.director))
+            let own: String = try #require(school.person(.classTeacher).roles[0].classID).text
+            let page: String = try await director.get("/notifier/announcements/new?class=\(own)").body
+            expectEqual(page.matches(of: /name="class" value="([^"]+)" checked/).map { String($0.output.1) }, [own])
+        }
+    }
+
     @Test("A class teacher announces to his class alone; what is wrong stands beside its field, and what was typed stays")
     func classTeacher() async throws {
         let school = TalkingSchool(seed: 2)
