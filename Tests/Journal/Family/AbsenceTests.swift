@@ -248,7 +248,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             #expect(page.contains("<p class=\"big\">1 <small>") && page.contains("отсутствует 1 ученик, причина неизвестна: 1<"))
             let head = try await school.reader(school.director, client)
             let absent: String = try await head.plainPage("/journal/schools/\(school.school.text)/absent")
-            #expect(absent.contains("В школе 1 из 2") && absent.contains("Нужно уточнить:</span> Белова Маша"))
+            #expect(absent.contains("В школе 1 из 2") && absent.contains(/Нужно уточнить:<\/span> <a [^>]+>Белова Маша</))
             // Egor's is set right in time: nobody hears of it.
             let pupils = "/journal/classes/\(school.schoolClass.text)/pupils"
             try await expectEqual(biologist.post("\(pupils)/\(school.egor.text)/settlement").status, .notFound)

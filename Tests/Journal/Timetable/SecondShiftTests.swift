@@ -50,10 +50,11 @@ import Testing
                 (\(UUID.v7()), \(school.school), \(younger), \(friday), true, \(School.noon - 7200)),
                 (\(UUID.v7()), \(school.school), \(younger), \(friday), false, \(School.noon + 3000))
             """)
+        let egor: String = "<a href=\"/identity/people/\(school.egor.text)\">Агапов Егор</a>"
         let sentences: [(hours: Double, page: String, said: [String])] = [
             (0, "today", ["Сейчас в школе: 2", "1-я смена: пришли 1 из 1", "2-я смена не началась", "в другую смену: 2"]),
             (0, "absent", ["2-я смена не началась", "ещё не началась"]),
-            (1, "absent", ["2-я смена: пришли 1 из 2", "нет сведений:</span> Агапов Егор"]),
+            (1, "absent", ["2-я смена: пришли 1 из 2", "нет сведений:</span> " + egor]),
             (1, "today", ["Сейчас в школе: 1", "1-я смена: пришли 1 из 1", "2-я смена: пришли 1 из 2", "5-е классы: 1 из 1"]),
             (9, "today", ["Сегодня пришли 2 из 3", "1-я смена: пришли 1 из 1", "2-я смена: пришли 1 из 2"]),
         ]

@@ -38,6 +38,8 @@ package struct GradebookPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let field: String
         var cells: [Cell]
         /// Of the lessons after the open one.
@@ -278,7 +280,7 @@ extension GradebookPage {
             }
             let wrong = [errors[field]] + further.map { errors[$0.field] }
             return Row(
-                number: index + 1, name: name, field: field,
+                number: index + 1, name: name, profile: read.learners.profile(of: pupil, visit), field: field,
                 cells: grid[0][index], laterCells: grid[1][index],
                 was: was, wasField: inputs.cells.was(field).name, value: value,
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,

@@ -19,6 +19,8 @@ package struct RegisterPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let cells: [GradebookPage.Cell]
         let average: String
         /// The pupil's final mark for the period; empty until it is set.
@@ -107,7 +109,7 @@ extension RegisterPage {
         }
         rows = learners.pupils.enumerated().map { index, pupil in
             Row(
-                number: index + 1, name: pupil.listedName,
+                number: index + 1, name: pupil.listedName, profile: learners.profile(of: pupil, visit),
                 cells: works.map { work in
                     let isReleased =
                         read.releases.release(of: pupil.id, from: read.subject, on: work.day) != nil

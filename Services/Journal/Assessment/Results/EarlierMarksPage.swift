@@ -19,6 +19,8 @@ struct EarlierMarksPage: Page {
     let title: String
     let section = "gradebook"
     let name: String
+    /// The address of the pupil's page, which is open to whoever writes in his gradebooks.
+    let profile: String
     let accent: String
     let back: String
     let address: String
@@ -35,6 +37,7 @@ extension EarlierMarksPage {
         let child = read.child
         title = visit.tr("Marks from another school")
         name = child.listedName
+        profile = Routes.address("/identity/people/{person}", child.id)
         accent = child.accent.rawValue
         back = Routes.address("/journal/children/{child}/remarks", child.id)
         address = Routes.address("/journal/children/{child}/earlier-marks", child.id)

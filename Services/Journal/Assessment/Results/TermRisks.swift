@@ -32,6 +32,9 @@ package struct TermRisks: Sendable {
         if today > period.lastDay, today.year > period.year, today.month >= 7 { return TermRisks(period: period, byPupil: [:]) }
         // The first grade has no marks.
         if record.name.grade == 1 { return TermRisks(period: period, byPupil: [:]) }
+        try transaction.prefetch([
+            AssessmentRules.query(school: record.schoolID), Releases.query(of: pupils, from: period.starts, to: max(today, period.lastDay)),
+        ])
         let rules = try AssessmentRules.of(school: record.schoolID, in: transaction)
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: record.schoolID, in: transaction)
         let timetable: SchoolTimetable = snapshot.timetable(only: record.id)

@@ -10,6 +10,8 @@ import Web
 struct MissedPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        var profile: String?
         let days: String
         let illDays: String
         let lessons: String
@@ -55,7 +57,7 @@ extension MissedPage {
         let today = visit.today
         let span = visit.query(Span.input) ?? .term
         let viewer = visit.viewer
-        let (record, roll, pupils, missed, from, mayReason, sight, word) = try await database.read { tx in
+        let (record, roll, pupils, missed, from, mayReason, sight, word, pages) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
             let begin: Day =
@@ -71,10 +73,12 @@ extension MissedPage {
             let missed = from <= today ? try AbsenceCount.byPupil(in: record, days: from...today, in: tx) : [:]
             // The whole class is read, because namesakes are told apart within the list.
             let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today).union(missed.keys)), in: tx)
+            let pages: StaffLinks = try StaffLinks(visit, pupils: pupils.map(\.id), in: tx)
             return (
                 record, roll, pupils, missed, from,
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed,
-                try ClassSight(of: visit, at: schoolClass, in: tx), timetable.calendar.periodWord(on: today, grade: record.name.grade)
+                try ClassSight(of: visit, at: schoolClass, in: tx), timetable.calendar.periodWord(on: today, grade: record.name.grade),
+                pages
             )
         }
         func address(_ span: Span) -> String {
@@ -100,6 +104,7 @@ extension MissedPage {
             return missed[pupil.id].map {
                 var shown = row(pupil.listedName, $0, mayReason && $0.open > 0 && gone == nil ? reason : nil)
                 shown.gone = gone
+                shown.profile = pages.pupil(pupil.id)
                 return shown
             }
         }

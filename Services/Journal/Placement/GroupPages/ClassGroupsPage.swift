@@ -11,6 +11,7 @@ struct ClassGroupsPage: Page {
     struct Teaching: Encodable, Sendable, Equatable {
         let subject: String
         let teachers: String
+        let linkedTeachers: [LinkedName]
     }
 
     /// One group in the head of a table.
@@ -22,6 +23,9 @@ struct ClassGroupsPage: Page {
         let teachers: String?
         /// The pupils' names, for a reader who may not edit the table.
         let pupils: String
+        /// The same people, each with the address of his page.
+        let linkedTeachers: [LinkedName]
+        let linkedPupils: [LinkedName]
     }
 
     /// One radio button of a pupil's row. None is chosen for a pupil who is in two groups.
@@ -35,6 +39,8 @@ struct ClassGroupsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let field: String
         let wasField: String
         let was: String
@@ -66,6 +72,8 @@ struct ClassGroupsPage: Page {
     static let template = "groups/class"
     let title: String
     let section = "groups"
+    /// The address of the class's page; nil where the reader may not open it.
+    let profile: String?
     let size: String
     let classes: Pager
     let teachings: [Teaching]
@@ -83,11 +91,10 @@ struct ClassGroupsPage: Page {
 extension ClassGroupsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
-        let viewer = visit.viewer
-        let today = visit.today
         let form = try await FormRenderer(for: visit, errors: errors)
-        let read = try await database.read { tx in try Reading(schoolClass, viewer, today, in: tx) }
+        let read = try await database.read { tx in try Reading(schoolClass, visit, in: tx) }
         title = visit.tr("%@: groups", read.record.name.text)
+        profile = read.links.schoolClass(read.record)
         size = visit.trn(read.pupils.count, "%d pupil", "%d pupils")
         let at = read.classes.firstIndex { $0.id == schoolClass } ?? 0
         func address(_ index: Int) -> String? {
@@ -99,7 +106,7 @@ extension ClassGroupsPage {
             visit.tr("The class after"))
         teachings = Dictionary(grouping: read.teachers[schoolClass] ?? [], by: \.subject).sorted { $0.key < $1.key }.map {
             subject, teachers in
-            Teaching(subject: subject, teachers: read.names(of: teachers.map(\.personID)))
+            Teaching(subject: subject, teachers: read.names(of: teachers.map(\.personID)), linkedTeachers: read.linked(teachers))
         }
         hasTeachings = !teachings.isEmpty
         mayManage = read.mayManage
@@ -139,14 +146,15 @@ extension ClassGroupsPage {
             let isLacking: Bool = places.isEmpty && division.isCompulsory && !division.exempt.contains(pupil.id)
             let trouble = isLacking ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil
             return Row(
-                number: number + 1, name: name, field: input.name, wasField: inputs.was.row(input.name).name, was: now,
+                number: number + 1, name: name, profile: read.links.pupil(pupil.id), field: input.name,
+                wasField: inputs.was.row(input.name).name, was: now,
                 places: choices.map { Place(value: $0.value, words: "\(name): \($0.title)", isChosen: $0.value == chosen) },
                 trouble: form.errors[input] ?? trouble)
         }
-        func names(_ fits: ([UUID]) -> Bool) -> String {
+        func pupils(_ fits: ([UUID]) -> Bool) -> [ChildRecord] {
             read.pupils.filter { !division.exempt.contains($0.id) && fits(division.places[$0.id] ?? []) }
-                .map { $0.listedName }.joined(separator: ", ")
         }
+        func names(_ fits: ([UUID]) -> Bool) -> String { pupils(fits).map(\.listedName).joined(separator: ", ") }
         let none = division.isCompulsory ? names { $0.isEmpty } : ""
         let two = names { $0.count > 1 }
         return Division(
@@ -157,7 +165,8 @@ extension ClassGroupsPage {
                     title: group.title, size: division.places.values.count { $0.contains(group.id) },
                     address: read.open.contains(group.id) ? Routes.address("/journal/groups/{group}", group.id) : nil,
                     teachers: teachers.isEmpty ? nil : teachers,
-                    pupils: names { $0.contains(group.id) })
+                    pupils: names { $0.contains(group.id) }, linkedTeachers: read.linked(read.teachers[group.id] ?? []),
+                    linkedPupils: LinkedName.list(pupils { $0.contains(group.id) }, read.links))
             }, rows: rows,
             troubles: [
                 none.isEmpty ? nil : visit.tr("In no group: %@", none), two.isEmpty ? nil : visit.tr("In two groups: %@", two),
@@ -206,6 +215,8 @@ extension ClassGroupsPage {
         /// Who teaches the class and its groups today.
         let teachers: [UUID: [GroupTeacher]]
         private let people: [UUID: PersonRecord]
+        let links: StaffLinks
+        private let teacherLinks: TeacherLinks
         /// Who may be named as a teacher.
         let staff: [PersonRecord]
         /// All subjects in the school's timetable.
@@ -218,7 +229,9 @@ extension ClassGroupsPage {
         /// By subject, the divisions whose lessons the reader can divide.
         let undivided: [String: DivideLessons]
 
-        init(_ schoolClass: UUID, _ viewer: Viewer, _ today: Day, in tx: borrowing Transaction) throws {
+        init(_ schoolClass: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+            let viewer: Viewer = visit.viewer
+            let today: Day = visit.today
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             self.record = record
             begin = try SchoolCalendar.of(school: record.schoolID, in: tx).firstDay(ofYearWith: today)
@@ -227,6 +240,8 @@ extension ClassGroupsPage {
             pupils = try Directory.pupils(of: schoolClass, in: tx)
             divisions = try SchoolDivisions(record.schoolID, only: schoolClass, on: day, in: tx).divisions[schoolClass] ?? []
             teachers = try Directory.teachers(of: [schoolClass] + divisions.flatMap { $0.groups.map(\.id) }, on: day, in: tx)
+            links = try StaffLinks(visit, pupils: pupils.map(\.id), in: tx)
+            teacherLinks = try TeacherLinks(teachers.values.joined().map(\.personID), at: record.schoolID, links, in: tx)
             var undivided: [String: DivideLessons] = [:]
             if try Directory.decide(viewer, .manageTimetable, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed {
                 for division in divisions {
@@ -254,6 +269,13 @@ extension ClassGroupsPage {
         /// The staff, and the present teachers of the lessons whatever their roles.
         func choices(for lessons: DivideLessons) -> [PersonRecord] {
             staff + Set(lessons.lines.flatMap(\.teachers)).subtracting(staff.map(\.id)).sorted().compactMap { people[$0] }
+        }
+
+        func linked(_ teachers: [GroupTeacher]) -> [LinkedName] {
+            let known: [PersonRecord] = Set(teachers.map(\.personID)).compactMap { people[$0] }.sortedByName {
+                NameOrder($0.name, id: $0.id)
+            }
+            return LinkedName.list(known.map { LinkedName($0.name.initials, profile: teacherLinks[$0.id]) })
         }
 
         func names(of people: [UUID]) -> String {

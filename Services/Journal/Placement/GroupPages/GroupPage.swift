@@ -11,6 +11,8 @@ import Web
 struct GroupPage: Page {
     struct Person: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the person's page; nil where the reader may not open it.
+        let profile: String?
         /// The line under the name: a pupil's class or a teacher's subject, and the dates of membership.
         let detail: String
         /// The page where a teacher writes about a pupil; none where the reader may not.
@@ -82,7 +84,7 @@ extension GroupPage {
         let inputs = GroupInputs.joining
         let joining = form.ifSent(visit.path.hasSuffix("/pupils"))
         let home = joining.reader?[inputs.home] ?? visit.query(GroupInputs.offeredClass)
-        let read = try await database.read { tx in try Reading(group, visit.viewer, visit.today, home: home, in: tx) }
+        let read = try await database.read { tx in try Reading(group, visit, home: home, in: tx) }
         let record = read.record
         title = record.kind == .wholeClass ? read.classes[group]?.name.text ?? record.title : record.title
         let homes = record.classIDs.compactMap { read.classes[$0]?.name }.sorted().map(\.text).joined(separator: ", ")
@@ -152,7 +154,8 @@ extension GroupPage {
             let source =
                 teacher.isByTimetable ? visit.tr("by the timetable") : since(teacher.from, teacher.until, visit)
             return Person(
-                name: name, detail: [teacher.subject, source].compactMap(\.self).joined(separator: " · "), remarks: nil,
+                name: name, profile: read.teacherLinks[teacher.personID],
+                detail: [teacher.subject, source].compactMap(\.self).joined(separator: " · "), remarks: nil,
                 leaving: read.mayManage && !teacher.isByTimetable && teacher.until == nil
                     ? leaving(read.record.id, teacher.personID, name, subject: teacher.subject, visit) : nil)
         }
@@ -165,7 +168,7 @@ extension GroupPage {
             let days = stay.flatMap { since($0.from, $0.until, visit) }
             let mayTakeOut = read.mayManage && read.isListed && !read.contracted.contains(pupil.id)
             return Person(
-                name: name,
+                name: name, profile: read.links.pupil(pupil.id),
                 detail: [pupil.className?.text, days].compactMap(\.self).joined(separator: " · "),
                 // Of another school's child nobody here writes remarks.
                 remarks: read.mayWrite && pupil.schoolID == read.record.schoolID
@@ -177,7 +180,8 @@ extension GroupPage {
     private static func formerPupils(_ read: Reading, _ visit: Visit) -> [Person] {
         read.learners.filter { read.mayManage && $0.until.map { $0 < read.day } ?? false }.map {
             Person(
-                name: read.people[$0.personID]?.listedName ?? "…", detail: since($0.from, $0.until, visit) ?? "",
+                name: read.people[$0.personID]?.listedName ?? "…", profile: read.links.pupil($0.personID),
+                detail: since($0.from, $0.until, visit) ?? "",
                 remarks: nil, leaving: nil)
         }
     }
@@ -220,6 +224,8 @@ extension GroupPage {
         let learners: [GroupPeople.Learner]
         let teachers: [GroupPeople.Teacher]
         let people: [UUID: PersonRecord]
+        let links: StaffLinks
+        let teacherLinks: TeacherLinks
         let mayManage: Bool
         /// Whether the reader teaches everybody here.
         let mayWrite: Bool
@@ -240,7 +246,9 @@ extension GroupPage {
         /// Whether pupils are added and taken out by hand.
         let isListed: Bool
 
-        init(_ group: UUID, _ viewer: Viewer, _ today: Day, home: UUID?, in tx: borrowing Transaction) throws {
+        init(_ group: UUID, _ visit: Visit, home: UUID?, in tx: borrowing Transaction) throws {
+            let viewer: Viewer = visit.viewer
+            let today: Day = visit.today
             guard let record = try Directory.group(group, in: tx) else { throw Problem.notFound }
             self.record = record
             let day = max(today, try SchoolCalendar.of(school: record.schoolID, in: tx).firstDay(ofYearWith: today))
@@ -251,6 +259,8 @@ extension GroupPage {
             learners = try GroupPeople.learners(of: [group], in: tx)
             teachers = try GroupPeople.teachers(of: [group], in: tx)
             people = try Directory.people(Array(Set(teachers.map(\.personID) + learners.map(\.personID))), in: tx)
+            links = try StaffLinks(visit, pupils: members.map(\.id) + learners.map(\.personID), in: tx)
+            teacherLinks = try TeacherLinks(teachers.map(\.personID), at: record.schoolID, links, in: tx)
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             let purpose: GroupPurpose? = try GroupPurpose.of(group, in: tx)
             self.purpose = purpose

@@ -9,6 +9,8 @@ import Web
 struct CheckAnswersPage: Page {
     struct Row: FoldedRow, Equatable {
         let pupil: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let question: String
         let answer: String
         /// The right answer as text; nil for an essay, which only the teacher can judge.
@@ -24,6 +26,8 @@ struct CheckAnswersPage: Page {
     let results: String
     let address: String
     let pupil: String?
+    /// The address of the chosen pupil's page; nil where the reader may not open it.
+    let profile: String?
     let rows: [Row]
     let isEmpty: Bool
     /// The URL of the form that allows an extra attempt; nil unless the page shows one pupil's answers.
@@ -39,9 +43,10 @@ extension CheckAnswersPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let chosen = form.reader?[CheckAnswers.person] ?? visit.query(Self.pupil)
-        let (results, files) = try await database.read { tx in
+        let (results, files, links) = try await database.read { tx in
             let results = try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)
-            return (results, try AttachedFile.on(results.questions.map(\.id), in: tx))
+            let links: StaffLinks = try StaffLinks(visit, pupils: results.lines.map(\.pupil.id), in: tx)
+            return (results, try AttachedFile.on(results.questions.map(\.id), in: tx), links)
         }
         let lines = results.lines.filter { chosen == nil || $0.pupil.id == chosen }
         guard !lines.isEmpty || chosen == nil else { throw Problem.notFound }
@@ -50,6 +55,7 @@ extension CheckAnswersPage {
         self.results = assigned.address
         address = Routes.address("/journal/quiz-results/{assigned}/answers", assigned.id)
         pupil = chosen == nil ? nil : lines.first?.pupil.listedName
+        profile = chosen.flatMap(links.pupil)
         let all = results.questions.flatMap { question in
             lines.compactMap { line -> Row? in
                 guard let score = line.best, let points = score.points[question.id] else { return nil }
@@ -59,7 +65,8 @@ extension CheckAnswersPage {
                 let input = CheckAnswers.points(for: question, in: score.attempt)
                 let hint = CheckAnswers.part(of: question, for: answer).map { visit.tr("While this is empty, %@ is counted.", $0) }
                 return Row(
-                    pupil: line.pupil.listedName, question: question.text, answer: question.said(answer) ?? visit.tr("no answer"),
+                    pupil: line.pupil.listedName, profile: links.pupil(line.pupil.id), question: question.text,
+                    answer: question.said(answer) ?? visit.tr("no answer"),
                     right: question.kind == .essay ? nil : question.rightWords,
                     points: form.field(input, points?.whole, label: visit.tr("Points of %@", question.points), hint: hint),
                     pictures: QuestionPicture.forTeacher(files, of: question.id, in: assigned.quiz.id, visit))

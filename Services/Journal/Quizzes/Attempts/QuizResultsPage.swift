@@ -25,6 +25,8 @@ struct QuizResultsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let address: String
         let hasAttempt: Bool
         let cells: [Cell]
@@ -78,11 +80,13 @@ extension QuizResultsPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (results, group, places, lesson) = try await database.read { tx in
+        let (results, group, places, lesson, links) = try await database.read { tx in
             let assigned = try AssignedQuiz.named(visit, in: tx)
+            let results: QuizResults = try QuizResults(assigned, on: visit.today, at: visit.now, in: tx)
             return (
-                try QuizResults(assigned, on: visit.today, at: visit.now, in: tx), try AssignedQuiz.titles([assigned], in: tx)[0],
-                try LessonForMarks(assigned, visit, in: tx), try assigned.lessonID.flatMap { try WrittenLesson.find($0, in: tx) }
+                results, try AssignedQuiz.titles([assigned], in: tx)[0],
+                try LessonForMarks(assigned, visit, in: tx), try assigned.lessonID.flatMap { try WrittenLesson.find($0, in: tx) },
+                try StaffLinks(visit, pupils: results.lines.map(\.pupil.id), in: tx)
             )
         }
         let assigned = results.assigned
@@ -93,12 +97,7 @@ extension QuizResultsPage {
         period = "\(visit.format.moment(assigned.opens, now: visit.now)) – \(visit.format.moment(assigned.closes, now: visit.now))"
         let done = results.lines.filter { $0.best != nil }
         handedIn = visit.tr("Handed in: %@ of %@", done.count, results.lines.count)
-        questions = results.questions.enumerated().map { index, question in
-            let share = results.share(of: question)
-            return Question(
-                number: index + 1, text: question.text, percent: share?.percent ?? 0, share: share.map { "\($0.percent)\u{A0}%" } ?? "–",
-                isBad: share.map { $0.percent < Self.bad } ?? false)
-        }
+        questions = Self.questions(of: results)
         hasQuestions = !questions.isEmpty
         let inputs = GiveMarks.inputs
         rows = results.lines.enumerated().map { index, line in
@@ -106,7 +105,7 @@ extension QuizResultsPage {
             // The first grade has no marks.
             let proposal = line.pupil.className?.grade == 1 ? nil : line.best?.proposal(by: assigned.quiz.steps)
             return Row(
-                number: index + 1, name: line.pupil.listedName,
+                number: index + 1, name: line.pupil.listedName, profile: links.pupil(line.pupil.id),
                 address: Routes.address("/journal/quiz-results/{assigned}/answers", assigned.id, query: ["pupil": line.pupil.id]),
                 hasAttempt: line.best != nil, cells: results.questions.map { Self.cell($0, line.best) }, sum: line.best?.text ?? "",
                 state: Self.state(line, visit), field: input.name, value: form.text(input, line.mark?.value ?? proposal),
@@ -145,6 +144,15 @@ extension QuizResultsPage {
             rows.contains(where: \.isWrong)
             ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
             : lessonField == nil ? form.errors[inputs.lesson] : nil
+    }
+
+    private static func questions(of results: QuizResults) -> [Question] {
+        results.questions.enumerated().map { index, question in
+            let share = results.share(of: question)
+            return Question(
+                number: index + 1, text: question.text, percent: share?.percent ?? 0, share: share.map { "\($0.percent)\u{A0}%" } ?? "–",
+                isBad: share.map { $0.percent < Self.bad } ?? false)
+        }
     }
 
     private static func unwritten(_ marks: [QuizMark], mayWrite: Bool, _ visit: Visit) -> String? {

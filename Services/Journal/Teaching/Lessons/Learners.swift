@@ -130,6 +130,12 @@ package struct Learners: Sendable {
         return kept
     }
 
+    /// Returns the address of a listed pupil's page, without a statement: whoever writes remarks about him may open it.
+    func profile(of pupil: ChildRecord, _ visit: Visit) -> String? {
+        guard hasRemarks, !pupil.hasLeft, pupil.schoolID == school, roll.departure(of: pupil, visit) == nil else { return nil }
+        return Routes.address("/identity/people/{person}", pupil.id)
+    }
+
     /// Returns the heading of their gradebook: `7 «Б» Биология`, `Шахматы`.
     func heading(_ subject: String) -> String { journal?.heading ?? "\(title) \(subject)" }
 

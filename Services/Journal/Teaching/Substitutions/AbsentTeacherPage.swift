@@ -45,6 +45,8 @@ struct AbsentTeacherPage: Page {
 
     static let template = "substitutions/teacher"
     let title: String
+    /// The address of the teacher's page; nil where the reader may not open it.
+    let profile: String?
     let section = "substitutions"
     let days: String
     let count: String
@@ -70,7 +72,11 @@ extension AbsentTeacherPage {
         let school = try visit.uuid("school")
         let id = try visit.uuid("absence")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (planner, absence, days) = try await database.read { tx in try AbsentTeacherReading.read(id, school, in: tx) }
+        let (planner, absence, days, links) = try await database.read { tx -> (Planner, AbsentTeacher, [SchoolDay], StaffLinks) in
+            let (planner, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
+            return (planner, absence, days, try StaffLinks(visit, in: tx))
+        }
+        profile = planner.staff.contains { $0.id == absence.person } ? links.teacher(absence.person, at: school) : nil
         title = planner.name(absence.person)
         address = Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id)
         returning = form.field(SubstitutionForms.firstDayBack, absence.until + 1)
@@ -82,7 +88,7 @@ extension AbsentTeacherPage {
         let shown = taught.count <= Self.maximumDays ? taught : Array(taught.filter { $0 >= visit.today }.prefix(Self.maximumDays))
         let whole: SoleSubstitute = SoleSubstitute(for: absence, days, today: visit.today)
         let obstacles: [UUID: String] = Self.obstacles(whole, planner, visit)
-        sole = SoleSubstituteOffer(whole, planner, visit)
+        sole = SoleSubstituteOffer(whole, planner, visit) { links.teacher($0, at: school) }
         alarm = Self.alarm(whole, hasObstacles: !obstacles.isEmpty, form)
         parts = days.compactMap { day -> DayPart? in
             let lessons = day.lessons(of: absence.person)

@@ -8,6 +8,8 @@ struct SoleSubstituteOffer: Encodable, Sendable, Equatable {
     struct Teacher: Encodable, Sendable, Equatable {
         let id: UUID
         let name: String
+        /// The address of the teacher's page; nil where the reader may not open it.
+        let profile: String?
         let detail: String
         /// The lessons that she cannot hold; nil if she can hold all.
         var clashes: String?
@@ -30,8 +32,9 @@ struct SoleSubstituteOffer: Encodable, Sendable, Equatable {
     let others: [Teacher]
     let appointed: [Teacher]
 
-    init(_ sole: SoleSubstitute, _ planner: Planner, _ visit: Visit) {
-        let candidates: [Candidate] = Self.candidates(sole, planner, visit)
+    /// - Parameter profile: returns the address of a teacher's page.
+    init(_ sole: SoleSubstitute, _ planner: Planner, _ visit: Visit, profile: (UUID) -> String?) {
+        let candidates: [Candidate] = Self.candidates(sole, planner, visit, profile: profile)
         let ranked: [Candidate] = candidates.sorted { $0.rank > $1.rank }
         var first: [Candidate] = Array(ranked.prefix(Self.maximumListed))
         if !first.contains(where: \.teachesSubject), let colleague = ranked.first(where: \.teachesSubject) {
@@ -43,11 +46,12 @@ struct SoleSubstituteOffer: Encodable, Sendable, Equatable {
         appointed = planner.staff.compactMap { person -> Teacher? in
             let hours: Int = SoleSubstitute.countHours(of: sole.given[person.id] ?? [])
             guard hours > 0 else { return nil }
-            return Teacher(id: person.id, name: person.name.initials, detail: visit.trn(hours, "%d lesson", "%d lessons"))
+            return Teacher(
+                id: person.id, name: person.name.initials, profile: profile(person.id), detail: visit.trn(hours, "%d lesson", "%d lessons"))
         }
     }
 
-    private static func candidates(_ sole: SoleSubstitute, _ planner: Planner, _ visit: Visit) -> [Candidate] {
+    private static func candidates(_ sole: SoleSubstitute, _ planner: Planner, _ visit: Visit, profile: (UUID) -> String?) -> [Candidate] {
         guard let first = sole.open.first?.day else { return [] }
         let all: Int = SoleSubstitute.countHours(of: sole.open)
         let subjects: Set<String> = Set(sole.open.map(\.meeting.slot.subject))
@@ -67,7 +71,7 @@ struct SoleSubstituteOffer: Encodable, Sendable, Equatable {
             }
             if cover.left.count > maximumListed { left.append("…") }
             let teacher: Teacher = Teacher(
-                id: person.id, name: person.name.initials, detail: details.joined(separator: " · "),
+                id: person.id, name: person.name.initials, profile: profile(person.id), detail: details.joined(separator: " · "),
                 clashes: left.isEmpty ? nil : left.joined(separator: "; "))
             return Candidate(teacher: teacher, hours: hours, teachesSubject: capable.contains(person.id), hasOwnLessons: own > 0)
         }

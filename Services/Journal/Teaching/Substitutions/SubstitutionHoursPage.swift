@@ -8,6 +8,8 @@ import Web
 struct SubstitutionHoursPage: Page {
     struct Given: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the teacher's page; nil where the reader may not open it.
+        let profile: String?
         let substituted: Int
         let together: Int
         /// The hours that were held.
@@ -15,7 +17,8 @@ struct SubstitutionHoursPage: Page {
         /// The lessons that are assigned and not held; they are in no other figure.
         let assigned: Int
 
-        init(_ name: String, _ hours: SubstitutionHours.Given) {
+        init(_ name: String, _ hours: SubstitutionHours.Given, profile: String? = nil) {
+            self.profile = profile
             (self.name, substituted, together, all) = (name, hours.substituted, hours.together, hours.all)
             assigned = hours.assigned
         }
@@ -23,6 +26,8 @@ struct SubstitutionHoursPage: Page {
 
     struct Missed: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the teacher's page; nil where the reader may not open it.
+        let profile: String?
         let all: Int
         let substituted: Int
         let together: Int
@@ -31,7 +36,8 @@ struct SubstitutionHoursPage: Page {
         /// The lessons whose substitution or cancellation has not happened yet; nil for none.
         let awaited: Int?
 
-        init(_ name: String, _ hours: SubstitutionHours.Missed) {
+        init(_ name: String, _ hours: SubstitutionHours.Missed, profile: String? = nil) {
+            self.profile = profile
             (self.name, all, short) = (name, hours.all, hours.short)
             (substituted, together, cancelled) = (hours.substituted + hours.otherSubject, hours.together, hours.cancelled)
             awaited = hours.awaited == 0 ? nil : hours.awaited
@@ -59,7 +65,11 @@ struct SubstitutionHoursPage: Page {
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
-        let month = try await database.read { try SubstitutionMonth(visit, in: $0) }
+        let (month, links) = try await database.read { tx -> (SubstitutionMonth, TeacherLinks) in
+            let month: SubstitutionMonth = try SubstitutionMonth(visit, in: tx)
+            let teachers: [UUID] = month.given.map(\.id) + month.missed.map(\.id)
+            return (month, try TeacherLinks(teachers, at: school, StaffLinks(visit, in: tx), in: tx))
+        }
         let first = month.first
         let next = month.next
         let before = first - 1
@@ -71,8 +81,8 @@ struct SubstitutionHoursPage: Page {
             visit.tr("Month"), visit.format.month(first, thisYear: visit.today.year),
             before: address(before), visit.tr("The month before"),
             after: address(next), visit.tr("The month after"))
-        given = month.given.map { Given($0.name, $0.hours) }
-        missed = month.missed.map { Missed($0.name, $0.hours) }
+        given = month.given.map { Given($0.name, $0.hours, profile: links[$0.id]) }
+        missed = month.missed.map { Missed($0.name, $0.hours, profile: links[$0.id]) }
         givenAll = given.count > 1 ? Given(visit.tr("All together"), month.hours.allGiven) : nil
         missedAll = missed.count > 1 ? Missed(visit.tr("All together"), month.hours.allMissed) : nil
         hasGiven = !given.isEmpty

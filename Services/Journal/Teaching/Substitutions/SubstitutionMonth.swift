@@ -15,8 +15,8 @@ struct SubstitutionMonth: Sendable {
     /// The first day of the month after it.
     let next: Day
     let hours: SubstitutionHours
-    let given: [(name: String, hours: SubstitutionHours.Given)]
-    let missed: [(name: String, hours: SubstitutionHours.Missed)]
+    let given: [(id: UUID, name: String, hours: SubstitutionHours.Given)]
+    let missed: [(id: UUID, name: String, hours: SubstitutionHours.Missed)]
     let absences: [AbsentTeacher]
     private let planner: Planner
     /// The school's classes by ID, also those that have ended.
@@ -48,8 +48,10 @@ struct SubstitutionMonth: Sendable {
         classes = Dictionary(try Directory.classes(homes.sorted(), in: transaction).map { ($0.id, $0.name) }) { $1 }
         self.planner = planner
         let order = Dictionary(planner.staff.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { $1 })
-        func sorted<Value>(_ all: [UUID: Value]) -> [(name: String, hours: Value)] {
-            all.sorted { (order[$0.key] ?? .max, $0.key) < (order[$1.key] ?? .max, $1.key) }.map { (planner.name($0.key), $0.value) }
+        func sorted<Value>(_ all: [UUID: Value]) -> [(id: UUID, name: String, hours: Value)] {
+            all.sorted { (order[$0.key] ?? .max, $0.key) < (order[$1.key] ?? .max, $1.key) }.map {
+                ($0.key, planner.name($0.key), $0.value)
+            }
         }
         given = sorted(hours.given)
         missed = sorted(hours.missed)
@@ -112,7 +114,7 @@ struct SubstitutionMonth: Sendable {
                 teacher, column("Lessons"), column("Substitutions"), column("Groups together"), column("cancelled"),
                 column("Plan behind by"), column("Ahead or not recorded"),
             ],
-            rows: month.missed.map { name, hours in
+            rows: month.missed.map { _, name, hours in
                 TableRow([
                     .text(name), .number(hours.all), .number(hours.substituted + hours.otherSubject),
                     .number(hours.together), .number(hours.cancelled), .number(hours.short), .number(hours.awaited),

@@ -44,7 +44,7 @@ struct SubstitutionRegister {
         ]
         return DataTable(
             columns: [TableColumn(visit.tr("Teacher"), width: 30)] + titles.map { TableColumn($0, .figure, width: 14) },
-            rows: month.given.map { name, hours in
+            rows: month.given.map { _, name, hours in
                 TableRow([
                     .text(name), .number(hours.substituted), .number(hours.together), .number(hours.all),
                     .number(hours.assigned),

@@ -11,6 +11,8 @@ struct CurriculumPage: Page {
     let title: String
     let section: String = "groups"
     let pupil: String
+    /// The address of the pupil's page; nil where the reader may not open it.
+    let profile: String?
     let address: String
     let back: String
     let saved: String?
@@ -38,6 +40,7 @@ extension CurriculumPage {
         let own: CurriculumReading
         let forms: [StudyForm.Dated]
         let places: [GroupPeople.Learner]
+        let profile: String?
         let seesMarks: Bool
     }
 
@@ -49,6 +52,7 @@ extension CurriculumPage {
             return try Reading(
                 own: own, forms: StudyForm.all(of: own.child.id, at: school, in: tx),
                 places: OwnGroups.of([own.child.id], in: tx).stays(of: own.child.id),
+                profile: StaffLinks(visit, pupils: [own.child.id], in: tx).pupil(own.child.id),
                 seesMarks: Directory.decide(visit.viewer, .seeMarks, about: .schoolClass(own.schoolClass.id), on: visit.today, in: tx)
                     == .allowed)
         }
@@ -56,6 +60,7 @@ extension CurriculumPage {
         let inputs: StudyFormInputs = CurriculumForms.formInputs
         title = visit.tr("The pupil's curriculum")
         pupil = "\(read.own.child.listedName), \(read.own.schoolClass.name.text)"
+        profile = read.profile
         address = Self.address(school, child)
         back = Routes.address("/journal/schools/{school}/curricula", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

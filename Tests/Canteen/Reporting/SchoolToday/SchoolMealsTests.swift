@@ -37,6 +37,12 @@ import Testing
             PagesTests.isWhole(page)
             expect(page.body.contains("<b>1</b> (0)") && page.body.contains("3\u{a0}«Б»") && !page.body.contains("Маша"))
             try await expectEqual(cook.get(address).status, .notFound)
+            // On a class's page the head reads its order, but is not led to the form that makes it.
+            let eaters: String = "/canteen/classes/\(canteen.ownClass.text)/eaters"
+            let order: String = try await head.get(eaters).body
+            expect(order.contains("Сегодня едят") && !order.contains("/meals\""))
+            try await expectEqual(cook.get(eaters).status, .notFound)
+            try await expectEqual(counter.mother().get(eaters).status, .notFound)
 
             // A class that is on a trip has not forgotten to order, nor has the family.
             let place = TripPlaceChanged(

@@ -39,6 +39,8 @@ package struct RemarkPage: Page {
     package let title: String
     package let section = "gradebook"
     let name: String
+    /// The address of the pupil's page, which is open to whoever writes in his gradebooks.
+    let profile: String
     let accent: String
     let address: String
     let formID: String
@@ -95,6 +97,7 @@ extension RemarkPage {
         let cameFrom = slot == nil ? nil : lessonKey
         title = visit.tr("Remarks and comments")
         name = record.listedName
+        profile = Routes.address("/identity/people/{person}", child)
         accent = record.accent.rawValue
         address =
             own.map { Routes.address("/journal/children/{child}/remarks/{remark}", child, $0.id) }

@@ -9,6 +9,8 @@ struct DebtsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         /// The debt's subject and grade: `Алгебра, 7 класс`.
         let detail: String
         /// The decision that concluded the year: `Переведён в 8 класс условно, протокол № 7 от 27.05.2027`.
@@ -48,11 +50,12 @@ extension DebtsPage {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
         let refused = errors == nil ? nil : try visit.uuid("result")
-        let (record, pupils, debts, lines) = try await database.read { tx in
+        let (record, pupils, debts, lines, links) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             let pupils = try Directory.pupils(ofSchool: school, in: tx)
             let debts = try Debt.of(pupils.map(\.id), SchoolCalendar.of(school: school, in: tx), today: visit.today, in: tx)
-            return (record, pupils, debts, try PupilOrders(of: pupils.map(\.id), school: school, in: tx))
+            let links: StaffLinks = try StaffLinks(visit, pupils: debts.map(\.personID), in: tx)
+            return (record, pupils, debts, try PupilOrders(of: pupils.map(\.id), school: school, in: tx), links)
         }
         let byID = Dictionary(pupils.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
         title = visit.tr("Subjects to retake")
@@ -65,7 +68,7 @@ extension DebtsPage {
             let dates = [debt.term.since, debt.term.lastDay].map { visit.format.date($0, thisYear: 0) }
             return Row(
                 id: "debt-\(debt.id.text)", name: "\(pupil.listedName), \(pupil.className?.description ?? "")",
-                detail: "\(debt.subject), " + visit.tr("Grade %@", debt.grade),
+                profile: links.pupil(pupil.id), detail: "\(debt.subject), " + visit.tr("Grade %@", debt.grade),
                 decision: lines.concluding(debt.year, of: pupil.id)?.decision(about: pupil, grade: debt.grade, visit),
                 term: isRunning ? visit.tr("A debt since %@.", dates[0]) + " " + visit.tr("The last day is %@.", dates[1]) : nil,
                 attempts: Self.attempts(debt, visit), warning: isLate ? visit.tr("The attempt is after the last day") : nil,

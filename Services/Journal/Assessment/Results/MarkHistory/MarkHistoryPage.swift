@@ -38,6 +38,8 @@ struct MarkHistoryPage: Page {
     let title: String
     let section: String
     let name: String
+    /// The address of the pupil's page; nil unless the history is opened from the gradebook.
+    let profile: String?
     let accent: String
     let subject: String?
     let period: String
@@ -71,6 +73,7 @@ extension MarkHistoryPage {
         title = visit.tr("History of marks")
         section = isTeacher ? "gradebook" : "results"
         name = isTeacher ? read.child.listedName : ChildHeading(read.child).name
+        profile = isTeacher ? Routes.address("/identity/people/{person}", child) : nil
         accent = read.child.accent.rawValue
         subject = read.subject
         period = read.period.title(visit)

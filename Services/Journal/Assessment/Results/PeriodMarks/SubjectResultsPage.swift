@@ -10,6 +10,8 @@ struct SubjectResultsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        var profile: String?
         /// The pupil's results in the earlier parts of the year, in the order of ``columns``.
         let others: [MarkCell]
         let average: String
@@ -35,6 +37,8 @@ struct SubjectResultsPage: Page {
     let title: String
     var section: String = "gradebook"
     let className: String
+    /// The address of the class's page; nil where the reader may not open it.
+    var profile: String?
     let subject: String
     let part: String
     let parts: Pager
@@ -44,7 +48,7 @@ struct SubjectResultsPage: Page {
     /// The titles of the year's parts that come before the shown one.
     let columns: [String]
     let hasAverages: Bool
-    let rows: [Row]
+    var rows: [Row]
     let mayWrite: Bool
     /// Whether filling is offered: some pupil without a result has a proposal other than «н/а».
     let mayFill: Bool
@@ -86,10 +90,24 @@ extension SubjectResultsPage {
         let reader: FormReader = form.reader ?? visit.queryReader
         self = try await database.read(keepingPlans: true) { tx in
             guard let place = try choice.place(reader, in: tx) else {
-                return SubjectResultsPage(try CoursePasses(year: reader[choice.chosen.year], visit, in: tx), form)
+                let passes: CoursePasses = try CoursePasses(year: reader[choice.chosen.year], visit, in: tx)
+                return try SubjectResultsPage(passes, form).linking(passes.pupils, of: nil, visit, in: tx)
             }
-            return SubjectResultsPage(try choice.results(of: place, reader, in: tx), form)
+            let results: SubjectResults = try choice.results(of: place, reader, in: tx)
+            let home: ClassRecord? = results.group == nil ? results.record : nil
+            return try SubjectResultsPage(results, form).linking(results.pupils, of: home, visit, in: tx)
         }
+    }
+
+    /// Returns the page with the addresses of its pupils' pages, and of their class's.
+    private func linking(_ pupils: [ChildRecord], of home: ClassRecord?, _ visit: Visit, in tx: borrowing Transaction) throws
+        -> SubjectResultsPage
+    {
+        let links: StaffLinks = try StaffLinks(visit, pupils: pupils.map(\.id), in: tx)
+        var page: SubjectResultsPage = self
+        page.profile = home.flatMap { links.schoolClass($0) }
+        for (index, pupil) in zip(rows.indices, pupils) { page.rows[index].profile = links.pupil(pupil.id) }
+        return page
     }
 
     private init(_ read: SubjectResults, _ form: FormRenderer) {

@@ -9,6 +9,8 @@ import Web
 struct ReleasesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let subject: String
         let days: String
         /// The address that ends the release.
@@ -42,9 +44,10 @@ struct ReleasesPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let today = visit.today
-        let (place, releases): (ReleasePlace, [Release]) = try await database.read { tx in
+        let (place, releases, pages): (ReleasePlace, [Release], StaffLinks) = try await database.read { tx in
             let place: ReleasePlace = try ReleasePlace(visit, in: tx)
-            return (place, try place.releases(today: today, in: tx))
+            let releases: [Release] = try place.releases(today: today, in: tx)
+            return (place, releases, try StaffLinks(visit, pupils: releases.map(\.personID), in: tx))
         }
         // A club or a course in which nobody takes a subject has nothing to release from.
         if place.pupils.isEmpty, let purpose = place.purpose, purpose != .individual { throw Problem.notFound }
@@ -65,7 +68,8 @@ struct ReleasesPage: Page {
         let names = Dictionary(place.pupils.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         func row(_ release: Release) -> Row {
             Row(
-                name: names[release.personID] ?? "", subject: release.subject, days: visit.format.days(release.from, release.until),
+                name: names[release.personID] ?? "", profile: pages.pupil(release.personID), subject: release.subject,
+                days: visit.format.days(release.from, release.until),
                 ending: place.ending(release), isDeletable: place.lastDaysElsewhere[release.personID].map { $0 < release.from } ?? true)
         }
         rows = releases.filter { $0.until >= today }.map(row)

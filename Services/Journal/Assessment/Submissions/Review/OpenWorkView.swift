@@ -32,6 +32,8 @@ struct OpenWorkView: Encodable, Sendable {
 
     let pupil: String
     let name: String
+    /// The address of the pupil's page; nil where the reader may not open it.
+    let profile: String?
     let status: String
     let latest: Version?
     /// The earlier versions that were reviewed, newest first.
@@ -62,6 +64,7 @@ struct OpenWorkView: Encodable, Sendable {
         let present: String = column?.mark(of: child.id).text ?? ""
         pupil = child.id.text
         name = child.listedName
+        profile = try StaffLinks(visit, pupils: [child.id], in: tx).pupil(child.id)
         status = all.status(of: child, visit)
         latest = versions.first
         earlier = Array(versions.dropFirst())

@@ -10,6 +10,8 @@ struct OfferPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         /// The pupil's class and the time of signing up: `9А · 14 декабря, 9:02`.
         let detail: String
         let state: Tag
@@ -47,6 +49,7 @@ extension OfferPage {
         /// One for each period of the course.
         let lists: [SignUpList]
         let pupils: [UUID: ChildRecord]
+        let links: StaffLinks
         let teacher: String?
         /// The staff who can be chosen as the course's teacher; nil when the user may not change the course.
         let staff: [PersonRecord]?
@@ -58,12 +61,14 @@ extension OfferPage {
             let offer = try CourseOffer.named(visit, in: tx)
             visit.shows(school: offer.schoolID)
             let lists = try SignUpList.of([offer], in: tx)
-            let pupils = try Directory.children(lists.flatMap { $0.all.map(\.personID) }, in: tx)
+            let signed: [UUID] = lists.flatMap { $0.all.map(\.personID) }
+            let links: StaffLinks = try StaffLinks(visit, pupils: signed, in: tx)
+            let pupils = try Directory.children(signed, in: tx)
             let mayChange = try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == offer.schoolID }
             let staff: [PersonRecord]? = try mayChange && !offer.hasEnded ? OfferCourses.staff(of: offer.schoolID, in: tx) : nil
             return Reading(
                 offer: offer, lists: lists, pupils: Dictionary(pupils.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
-                teacher: try Directory.person(offer.teacherID, in: tx)?.name.full, staff: staff)
+                links: links, teacher: try Directory.person(offer.teacherID, in: tx)?.name.full, staff: staff)
         }
         let offer = read.offer
         let staff = read.staff
@@ -72,7 +77,7 @@ extension OfferPage {
         detail = words.compactMap(\.self).joined(separator: " · ")
         times = WeeklyTime.text(offer.times, visit)
         about = offer.about.isEmpty ? nil : offer.about
-        parts = zip(offer.periods, read.lists).map { period, list in Self.part(offer, period, list, read.pupils, visit) }
+        parts = zip(offer.periods, read.lists).map { period, list in Self.part(offer, period, list, read, visit) }
         address = offer.address
         mayChange = staff != nil
         fields = staff.map { OfferForm.inputs.fields(form, offer, staff: $0) } ?? []
@@ -88,14 +93,15 @@ extension OfferPage {
     }
 
     private static func part(
-        _ offer: CourseOffer, _ period: CourseOffer.Period, _ list: SignUpList, _ pupils: [UUID: ChildRecord], _ visit: Visit
+        _ offer: CourseOffer, _ period: CourseOffer.Period, _ list: SignUpList, _ read: Reading, _ visit: Visit
     ) -> Part {
         let rows = list.all.sorted { $0.number < $1.number }.enumerated().map { place, one in
-            let pupil = pupils[one.personID]
+            let pupil = read.pupils[one.personID]
             let words: [String?] = [pupil?.className?.text, visit.format.moment(one.signedAt, now: visit.now)]
             let state = one.state.text(visit)
             return Row(
-                number: place + 1, name: pupil?.listedName ?? "…", detail: words.compactMap(\.self).joined(separator: " · "),
+                number: place + 1, name: pupil?.listedName ?? "…", profile: read.links.pupil(one.personID),
+                detail: words.compactMap(\.self).joined(separator: " · "),
                 state: one.state.hasSeat && one.state != .offered ? .plain(state) : .wait(state))
         }
         return Part(

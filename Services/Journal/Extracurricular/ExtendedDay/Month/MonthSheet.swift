@@ -12,6 +12,8 @@ struct MonthSheet: Sendable {
     struct Row: Encodable, Sendable {
         let number: Int
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         /// His last class of that month at the group's school.
         let className: String
         /// «+», the sign of an absence, or nothing where nothing is recorded.
@@ -78,12 +80,14 @@ struct MonthSheet: Sendable {
             }
             return signs.contains(Self.present) ? Self.present : signs.min() ?? ""
         }
+        let links: StaffLinks = try StaffLinks(visit, pupils: ids, in: tx)
         rows = try Directory.childrenBySurname(ids, in: tx).enumerated().map { place, child in
             let signs: [String] = days.map { sign(of: child.id, on: $0) }
             let own: [ClassStay] = stays.filter { $0.personID == child.id && $0.schoolID == group.schoolID }
             let home: UUID? = days.compactMap { day in own.first { $0.includes(day) }?.classID }.last
             return Row(
-                number: place + 1, name: child.listedName, className: classes.first { $0.id == home }?.name.text ?? "", cells: signs,
+                number: place + 1, name: child.listedName, profile: links.pupil(child.id),
+                className: classes.first { $0.id == home }?.name.text ?? "", cells: signs,
                 attended: signs.count { $0 == Self.present },
                 missed: signs.count { !$0.isEmpty && $0 != Self.present }, ill: signs.count { $0 == RegisterSign.text(.excused, .illness) })
         }

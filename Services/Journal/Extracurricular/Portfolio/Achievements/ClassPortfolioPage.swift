@@ -9,6 +9,8 @@ import Web
 /// An achievement that awaits a teacher's confirmation, with the details he needs to decide.
 struct WaitingAchievement: Encodable, Sendable, Equatable {
     let name: String
+    /// The address of the pupil's page; nil where the reader may not open it.
+    let profile: String?
     let title: String
     let address: String
     let kind: String
@@ -23,9 +25,11 @@ struct WaitingAchievement: Encodable, Sendable, Equatable {
     let from: String
 
     init(
-        _ achievement: Achievement, _ section: AchievementSection, of name: String, files: [AttachedFile], from: String, _ visit: Visit
+        _ achievement: Achievement, _ section: AchievementSection, of name: String, _ links: StaffLinks, files: [AttachedFile],
+        from: String, _ visit: Visit
     ) {
         self.name = name
+        profile = links.pupil(achievement.personID)
         title = achievement.title
         let address = Routes.address("/journal/children/{child}/achievements/{achievement}", achievement.personID, achievement.id)
         self.address = address
@@ -45,6 +49,8 @@ struct WaitingAchievement: Encodable, Sendable, Equatable {
 package struct ClassPortfolioPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let points: String
         let address: String
     }
@@ -68,6 +74,7 @@ extension ClassPortfolioPage {
         let record: ClassRecord
         let children: [ChildRecord]
         let rating: Rating
+        let links: StaffLinks
         /// The files of the achievements that wait for confirmation.
         let files: [UUID: [AttachedFile]]
         let maySetPoints: Bool
@@ -81,7 +88,8 @@ extension ClassPortfolioPage {
             let rating = try Rating(of: children.map(\.id), school: record.schoolID, in: tx)
             let waiting = rating.achievements.values.joined().filter(\.isWaiting).map(\.id)
             return Reading(
-                record: record, children: children, rating: rating, files: try AttachedFile.on(waiting, in: tx),
+                record: record, children: children, rating: rating, links: try StaffLinks(visit, pupils: children.map(\.id), in: tx),
+                files: try AttachedFile.on(waiting, in: tx),
                 maySetPoints: try Directory.decide(visit.viewer, .closePeriods, about: .school(record.schoolID), on: visit.today, in: tx)
                     == .allowed)
         }
@@ -95,14 +103,14 @@ extension ClassPortfolioPage {
         waiting = children.flatMap { child in
             (rating.achievements[child.id] ?? []).filter(\.isWaiting).compactMap { one in
                 rating.section(of: one).map {
-                    WaitingAchievement(one, $0, of: child.listedName, files: read.files[one.id] ?? [], from: "class", visit)
+                    WaitingAchievement(one, $0, of: child.listedName, read.links, files: read.files[one.id] ?? [], from: "class", visit)
                 }
             }
         }
         hasWaiting = !waiting.isEmpty
         pupils = children.map {
             Row(
-                name: $0.listedName, points: visit.points(rating.points(of: $0.id)),
+                name: $0.listedName, profile: read.links.pupil($0.id), points: visit.points(rating.points(of: $0.id)),
                 address: Routes.address("/journal/children/{child}/portfolio", $0.id))
         }
         hasPupils = !pupils.isEmpty

@@ -10,6 +10,8 @@ struct TeacherPortfolioPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let name: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let profile: String?
         let detail: String
         /// The URL of the achievement; nil when the teacher no longer teaches the pupil.
         let address: String?
@@ -59,6 +61,7 @@ extension TeacherPortfolioPage {
                 files: try AttachedFile.on(all.filter(\.isWaiting).map(\.id), in: tx),
                 schools: try Directory.schools(of: viewer, .closePeriods, in: tx))
         }
+        let links: StaffLinks = StaffLinks(visit, powers: read.powers)
         title = visit.tr("My portfolio")
         done = PortfolioDone.said(visit)
         let children = Dictionary(read.pupils.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
@@ -67,14 +70,15 @@ extension TeacherPortfolioPage {
             guard one.isWaiting, read.powers.may(.enterLessons, one.personID), let child = children[one.personID],
                 let section = known[one.sectionID]
             else { return nil }
-            return WaitingAchievement(one, section, of: Self.name(child), files: read.files[one.id] ?? [], from: "teacher", visit)
+            return WaitingAchievement(one, section, of: Self.name(child), links, files: read.files[one.id] ?? [], from: "teacher", visit)
         }
         hasWaiting = !waiting.isEmpty
         rows = read.achievements.compactMap { one in
             guard one.isConfirmed, let child = children[one.personID], let section = known[one.sectionID] else { return nil }
             let parts = [section.title, PortfolioWords.results(one, in: section, visit), PortfolioWords.detail(one, visit)]
             return Row(
-                title: one.title, name: Self.name(child), detail: parts.filter { !$0.isEmpty }.joined(separator: " · "),
+                title: one.title, name: Self.name(child), profile: links.pupil(child.id),
+                detail: parts.filter { !$0.isEmpty }.joined(separator: " · "),
                 address: read.powers.may(.seePortfolio, one.personID)
                     ? Routes.address("/journal/children/{child}/achievements/{achievement}", one.personID, one.id) : nil)
         }

@@ -44,15 +44,17 @@ package struct AssessmentRules: Sendable, Equatable {
         try of(school: school, with: "null", in: transaction).rules
     }
 
+    static func query(school: UUID, with figure: SQL = "null") -> SQL {
+        """
+        select five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour, lesson_days, results_before, results_after,
+            gives_ones, extracurricular_hours, school_id is not null as is_stored, figure
+        from (select \(figure)::bigint as figure) extra left join assessment_rule on school_id = \(school)
+        """
+    }
+
     /// Reads the rules together with an integer SQL expression, which saves a page one statement.
     static func of(school: UUID, with figure: SQL, in transaction: borrowing Transaction) throws -> (rules: AssessmentRules, figure: Int?) {
-        try transaction.record(
-            """
-            select five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour, lesson_days, results_before, results_after,
-                gives_ones, extracurricular_hours, school_id is not null as is_stored, figure
-            from (select \(figure)::bigint as figure) extra left join assessment_rule on school_id = \(school)
-            """
-        ) { row -> (rules: AssessmentRules, figure: Int?) in
+        try transaction.record(query(school: school, with: figure)) { row -> (rules: AssessmentRules, figure: Int?) in
             let value: Int? = try row["figure"]
             guard try row["is_stored", as: Bool.self] else { return (AssessmentRules(), value) }
             let rules: AssessmentRules = try AssessmentRules(

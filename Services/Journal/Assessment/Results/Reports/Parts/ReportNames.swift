@@ -11,8 +11,10 @@ struct ReportNames: Sendable {
     private let pupils: [UUID: String]
     private let staff: [UUID: String]
     private let birthdays: [UUID: Day]
+    private let links: StaffLinks?
 
-    init(of parts: [ReportPart], in tx: borrowing Transaction) throws {
+    /// - Parameter visit: the request for a page, on which pupils' names are links; nil for a file.
+    init(of parts: [ReportPart], for visit: Visit? = nil, in tx: borrowing Transaction) throws {
         var pupils = Set<UUID>()
         var staff = Set(parts.flatMap(\.signatures).compactMap(\.person))
         var born = Set<UUID>()
@@ -23,6 +25,7 @@ struct ReportNames: Sendable {
                 staff.formUnion(cell.staffIDs ?? [])
             }
         }
+        if let visit, !pupils.isEmpty { links = try StaffLinks(visit, pupils: pupils.sorted(), in: tx) } else { links = nil }
         self.pupils = Dictionary(try Directory.children(pupils.sorted(), in: tx).map { ($0.id, $0.listedName) }, uniquingKeysWith: { $1 })
         self.staff = try Directory.people(staff.sorted(), in: tx).mapValues(\.name.initials)
         birthdays = born.isEmpty ? [:] : try Birthdays.of(born.sorted(), in: tx)
@@ -54,7 +57,9 @@ struct ReportNames: Sendable {
     func shown(_ cell: ReportCell) -> TableCell {
         let birthday = cell.birthdayOf.flatMap { birthdays[$0] }
         return value(of: cell)
-            .onPage(address: cell.address, text: birthday?.withYear, isAlarming: cell.isAlarming == true)
+            .onPage(
+                address: cell.address ?? cell.pupilID.flatMap { links?.pupil($0) }, text: birthday?.withYear,
+                isAlarming: cell.isAlarming == true)
     }
 
     /// Converts a report's parts for printing, with `notices` on the first sheet.

@@ -62,7 +62,7 @@ struct ReportView: Encodable, Sendable, Equatable {
     let parts: [Part]
 
     init(_ report: any SchoolReport.Type, _ scope: ReportScope, _ body: ReportBody, _ visit: Visit, in tx: borrowing Transaction) throws {
-        self.init(ReportHead(report, scope, body: body, visit), body, try ReportNames(of: body.parts, in: tx), visit)
+        self.init(ReportHead(report, scope, body: body, visit), body, try ReportNames(of: body.parts, for: visit, in: tx), visit)
         links += scope.copyLinks(report, visit)
     }
 
@@ -79,7 +79,7 @@ struct ReportView: Encodable, Sendable, Equatable {
             let figures = part.figures.map { figure in
                 let text = Self.text(of: names.shown(figure.cell), visit)
                 let shown = text.isEmpty ? "—" : figure.cell.isPercent == true ? text + "\u{a0}%" : text
-                return Figure(title: figure.title, cell: Cell(text: shown, address: figure.cell.address, style: ""))
+                return Figure(title: figure.title, cell: Cell(text: shown, address: names.shown(figure.cell).address, style: ""))
             }
             let isFolded = isFolding && place > 0 && !part.title.isEmpty
             return Part(title: part.title, isFolded: isFolded, figures: figures, tables: tables, notes: part.notes)
