@@ -13,12 +13,12 @@ struct SubjectAbsences {
         var held = 0
     }
 
-    private struct Hour: Hashable {
+    fileprivate struct Hour: Hashable {
         let day: Day
         let number: Int
     }
 
-    private struct Lesson {
+    fileprivate struct Lesson {
         let hour: Hour
         /// Nil for a lesson of the whole class.
         let groupID: UUID?
@@ -31,26 +31,56 @@ struct SubjectAbsences {
 
     init() {}
 
+    /// What the shares of the pupils of any number of classes are counted from, read in at most seven statements.
+    struct Records {
+        fileprivate var lessons: [UUID: [String: [Lesson]]] = [:]
+        fileprivate var missed: [UUID: [String: Set<Hour>]] = [:]
+        fileprivate var stays: [UUID: [ClassStay]] = [:]
+        fileprivate var groups: OwnGroups = OwnGroups([])
+        fileprivate var curricula: Curricula = Curricula()
+        fileprivate var ofCourses: [OwnCourseLesson] = []
+        fileprivate let to: Day
+
+        init(of pupils: [UUID], in classes: [UUID], from: Day, to: Day, in tx: borrowing Transaction) throws {
+            self.to = to
+            lessons = try SubjectAbsences.lessons(of: classes, from, to, in: tx)
+            missed = try SubjectAbsences.missed(by: pupils, from, to, in: tx)
+            guard !missed.isEmpty else { return }
+            let absent: [UUID] = Array(missed.keys)
+            let held: [ClassStay] = try Directory.stays(ofPupils: absent, in: tx).filter { $0.meets(from...max(from, to)) }
+            stays = Dictionary(grouping: held, by: \.personID)
+            let former: [UUID] = Set(held.map(\.classID)).subtracting(classes).sorted()
+            lessons.merge(try SubjectAbsences.lessons(of: former, from, to, in: tx)) { $1 }
+            groups = try OwnGroups.of(absent, in: tx)
+            let curricula: Curricula = try Curricula.of(absent, in: tx)
+            self.curricula = curricula
+            ofCourses = try OwnCourseLesson.all(of: absent.filter { !curricula.subjects(of: $0).isEmpty }, from: from, to: to, in: tx)
+        }
+    }
+
     /// - Parameter schoolClass: the pupils' class, which also counts for the days on which they were in none.
     init(of pupils: [UUID], in schoolClass: UUID, from: Day, to: Day, in tx: borrowing Transaction) throws {
-        var lessons: [UUID: [String: [Lesson]]] = [schoolClass: try Self.lessons(of: schoolClass, from, to, in: tx)]
-        for (subject, held) in lessons[schoolClass] ?? [:] where held.allSatisfy({ $0.groupID != nil }) {
+        self.init(of: pupils, in: schoolClass, from: from, try Records(of: pupils, in: [schoolClass], from: from, to: to, in: tx))
+    }
+
+    /// Counts from records that include these pupils and their class, and begin no later than `from`.
+    init(of pupils: [UUID], in schoolClass: UUID, from: Day, _ records: Records) {
+        let stays: [ClassStay] = pupils.flatMap { records.stays[$0] ?? [] }.filter { $0.meets(from...max(from, records.to)) }
+        var lessons: [UUID: [String: [Lesson]]] = [:]
+        for one in Set(stays.map(\.classID) + [schoolClass]) {
+            lessons[one] = records.lessons[one]?.mapValues { held in held.filter { from <= $0.hour.day } }
+        }
+        for (subject, held) in lessons[schoolClass] ?? [:] where !held.isEmpty && held.allSatisfy({ $0.groupID != nil }) {
             ofGroupsAlone.insert(subject)
         }
-        let missed: [UUID: [String: Set<Hour>]] = try Self.missed(by: pupils, from, to, in: tx)
-        guard !missed.isEmpty else { return }
-        let stays: [ClassStay] = try Directory.stays(ofPupils: Array(missed.keys), in: tx)
-            .filter { $0.meets(from...max(from, to)) }
-        for stay in stays where lessons[stay.classID] == nil {
-            lessons[stay.classID] = try Self.lessons(of: stay.classID, from, to, in: tx)
-        }
-        let groups: OwnGroups = try OwnGroups.of(Array(missed.keys), in: tx)
-        let curricula: Curricula = try Curricula.of(Array(missed.keys), in: tx)
-        let ofCourses: [OwnCourseLesson] = try OwnCourseLesson.all(
-            of: missed.keys.filter { !curricula.subjects(of: $0).isEmpty }, from: from, to: to, in: tx)
-        for (pupil, bySubject) in missed {
+        let groups: OwnGroups = records.groups
+        let curricula: Curricula = records.curricula
+        let ofCourses: [OwnCourseLesson] = records.ofCourses.filter { from <= $0.day }
+        for pupil in pupils {
             let own: [ClassStay] = stays.filter { $0.personID == pupil }
-            for (subject, hours) in bySubject {
+            for (subject, missed) in records.missed[pupil] ?? [:] {
+                let hours: Set<Hour> = missed.filter { from <= $0.day }
+                guard !hours.isEmpty else { continue }
                 let apart: [Hour] = ofCourses.filter { $0.personID == pupil && $0.subject == subject }
                     .map { Hour(day: $0.day, number: $0.number) }
                 // A lesson that he missed is his, also when a move was dated back over it.
@@ -92,17 +122,24 @@ struct SubjectAbsences {
         }.map(\.hour)
     }
 
+    /// Returns the recorded lessons by class and subject.
     private static func lessons(
-        of schoolClass: UUID, _ from: Day, _ to: Day, in tx: borrowing Transaction
-    ) throws -> [String: [Lesson]] {
-        let rows: [(String, Day, Int, UUID?)] = try tx.rows(
+        of classes: [UUID], _ from: Day, _ to: Day, in tx: borrowing Transaction
+    ) throws -> [UUID: [String: [Lesson]]] {
+        guard !classes.isEmpty else { return [:] }
+        var found: [UUID: [String: [Lesson]]] = [:]
+        _ = try tx.records(
             """
-            select subject, day, number, group_id from lesson
-            where day between \(from) and \(to) and \(WrittenLesson.isOf(schoolClass))
-            """, as: String.self, Day.self, Int.self, UUID?.self)
-        var found: [String: [Lesson]] = [:]
-        for (subject, day, number, group) in rows {
-            found[subject, default: []].append(Lesson(hour: Hour(day: day, number: number), groupID: group))
+            select asked.home_id, held.subject, held.day, held.number, held.group_id
+            from unnest(\(classes)::uuid[]) as asked (home_id)
+            cross join lateral (
+                select * from lesson where day between \(from) and \(to) and \(WrittenLesson.isOf(class: "asked.home_id")) offset 0) held
+            """
+        ) { row in
+            let home: UUID = try row["home_id"]
+            let subject: String = try row["subject"]
+            let lesson: Lesson = try Lesson(hour: Hour(day: row["day"], number: row["number"]), groupID: row["group_id"])
+            found[home, default: [:]][subject, default: []].append(lesson)
         }
         return found
     }

@@ -24,30 +24,116 @@ package struct TermRisks: Sendable {
     /// Too few marks count as a risk when the period ends within this many days.
     static let soon = 14
 
+    /// A class whose risks are asked for.
+    private struct Question {
+        let record: ClassRecord
+        let pupils: [UUID]
+        let period: StudyPeriods.Period
+        let today: Day
+
+        var isSoon: Bool { today + TermRisks.soon >= period.lastDay }
+        /// Whether missed lessons count. An illness in the first weeks says nothing of the whole period.
+        var isLate: Bool { isSoon || period.firstDay.days(until: today) >= today.days(until: period.lastDay) }
+
+        /// Whether the class can have risks at all.
+        var isOpen: Bool {
+            // The summer counts to the last period, but from July on the class may hold next year's pupils, and nothing is left to save.
+            if today > period.lastDay, today.year > period.year, today.month >= 7 { return false }
+            // The first grade has no marks.
+            return record.name.grade != 1
+        }
+    }
+
+    /// What the risks of some classes of one school are found from.
+    private struct Records {
+        let rules: AssessmentRules
+        let snapshot: TimetableSnapshot
+        let releases: Releases
+        /// Each pupil's marks in the period of his class.
+        private(set) var marks: [UUID: [WorkMark]] = [:]
+        /// Nil while missed lessons count in none of the classes.
+        let absences: SubjectAbsences.Records?
+        /// The stays of the pupils whose period ends soon.
+        let stays: [UUID: [ClassStay]]
+
+        init(_ questions: [Question], at school: UUID, today: Day, in tx: borrowing Transaction) throws {
+            rules = try AssessmentRules.of(school: school, in: tx)
+            snapshot = try TimetableSnapshot.of(school: school, in: tx)
+            releases = try Releases(
+                of: questions.flatMap(\.pupils), from: questions.map(\.period.starts).min() ?? today,
+                to: max(today, questions.map(\.period.lastDay).max() ?? today), in: tx)
+            let late: [Question] = questions.filter(\.isLate)
+            if let from = late.map(\.period.starts).min() {
+                absences = try SubjectAbsences.Records(of: late.flatMap(\.pupils), in: late.map(\.record.id), from: from, to: today, in: tx)
+            } else {
+                absences = nil
+            }
+            stays = Dictionary(
+                grouping: try Directory.stays(ofPupils: questions.filter(\.isSoon).flatMap(\.pupils), in: tx), by: \.personID)
+            for (first, alike) in Dictionary(grouping: questions, by: \.period.starts) {
+                for mark in try WorkMark.of(alike.flatMap(\.pupils), from: first, to: today, today: today, in: tx) {
+                    marks[mark.personID, default: []].append(mark)
+                }
+            }
+        }
+    }
+
     package static func of(
         _ pupils: [UUID], in record: ClassRecord, _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction
     ) throws -> TermRisks {
-        let period = StudyPeriods(calendar, grade: record.name.grade, today: today).period(on: today)
-        // The summer counts to the last period, but from July on the class may hold next year's pupils, and nothing is left to save.
-        if today > period.lastDay, today.year > period.year, today.month >= 7 { return TermRisks(period: period, byPupil: [:]) }
-        // The first grade has no marks.
-        if record.name.grade == 1 { return TermRisks(period: period, byPupil: [:]) }
-        let rules = try AssessmentRules.of(school: record.schoolID, in: transaction)
-        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: record.schoolID, in: transaction)
+        try of([(record, pupils)], calendar, today: today, in: transaction)[0]
+    }
+
+    /// Returns the risks of classes of one school, in their order.
+    ///
+    /// More classes take no more statements, apart from one for each different first day of their periods.
+    static func of(
+        _ classes: [(record: ClassRecord, pupils: [UUID])], _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction
+    ) throws -> [TermRisks] {
+        let questions: [Question] = classes.map { record, pupils in
+            let period: StudyPeriods.Period = StudyPeriods(calendar, grade: record.name.grade, today: today).period(on: today)
+            return Question(record: record, pupils: pupils, period: period, today: today)
+        }
+        let open: [Question] = questions.filter(\.isOpen)
+        guard let first = open.first else { return questions.map { TermRisks(period: $0.period, byPupil: [:]) } }
+        let records: Records = try Records(open, at: first.record.schoolID, today: today, in: transaction)
+        let found = questions.map { $0.isOpen ? risks($0, records) : [:] }
+        let endangered: [UUID] = found.flatMap(\.keys)
+        let part: ResultPart? = open.allSatisfy { $0.period.part == first.period.part } ? first.period.part : nil
+        let results: [SubjectResult] =
+            try endangered.isEmpty
+            ? [] : SubjectResult.of(endangered, years: Set(open.map(\.period.year)).sorted(), part: part, in: transaction)
+        return zip(questions, found).map { question, all in
+            var standing: [UUID: [Risk]] = all
+            for result in results where result.year == question.period.year && result.part == question.period.part {
+                standing[result.personID]?.removeAll { $0.subject == result.subject }
+            }
+            return TermRisks(period: question.period, byPupil: standing.filter { !$0.value.isEmpty })
+        }
+    }
+
+    /// Returns a class's risks by pupil, including those in subjects whose period mark is set.
+    private static func risks(_ question: Question, _ records: Records) -> [UUID: [Risk]] {
+        let record: ClassRecord = question.record
+        let pupils: [UUID] = question.pupils
+        let period: StudyPeriods.Period = question.period
+        let today: Day = question.today
+        let rules: AssessmentRules = records.rules
+        let snapshot: TimetableSnapshot = records.snapshot
         let timetable: SchoolTimetable = snapshot.timetable(only: record.id)
         let curricula: OwnResults = OwnResults(of: pupils, in: record.id, period, timetable, today: today)
         let common: [String] = curricula.courses.isEmpty ? [] : ClassPlan.subjects(of: record.id, timetable, today: today)
-        let releases = try Releases(of: pupils, from: period.starts, to: max(today, period.lastDay), in: transaction)
-        let marks = try WorkMark.of(pupils, from: period.starts, to: today, today: today, in: transaction)
+        let releases: Releases = Releases(
+            all: records.releases.all.filter { period.starts <= $0.until && $0.from <= max(today, period.lastDay) })
+        let marks: [WorkMark] = pupils.flatMap { records.marks[$0] ?? [] }
         var bySubject: [String: [UUID: [WorkMark]]] = [:]
         for course in curricula.courses.values { bySubject[course.subject] = [:] }
         for mark in marks { bySubject[mark.subject, default: [:]][mark.personID, default: []].append(mark) }
-        let isSoon = today + soon >= period.lastDay
-        // An illness in the first weeks says nothing of the whole period.
-        let isLate: Bool = isSoon || period.firstDay.days(until: today) >= today.days(until: period.lastDay)
+        let isSoon: Bool = question.isSoon
+        let counted: SubjectAbsences.Records? = question.isLate ? records.absences : nil
         let absences: SubjectAbsences =
-            try isLate ? SubjectAbsences(of: pupils, in: record.id, from: period.starts, to: today, in: transaction) : SubjectAbsences()
-        let newcomers: Set<UUID> = isSoon ? try Self.newcomers(among: pupils, at: record.schoolID, period, today, in: transaction) : []
+            counted.map { SubjectAbsences(of: pupils, in: record.id, from: period.starts, $0) } ?? SubjectAbsences()
+        let newcomers: Set<UUID> = isSoon ? Self.newcomers(question, stays: pupils.flatMap { records.stays[$0] ?? [] }) : []
         var found: [UUID: [Risk]] = [:]
         for (subject, own) in bySubject.sorted(by: { $0.key < $1.key }) {
             let kind: SubjectKind = snapshot.subjects.kind(of: subject, grade: record.name.grade, year: period.year)
@@ -78,19 +164,13 @@ package struct TermRisks: Sendable {
                 }
             }
         }
-        guard !found.isEmpty else { return TermRisks(period: period, byPupil: [:]) }
-        for result in try SubjectResult.of(Array(found.keys), years: [period.year], part: period.part, in: transaction) {
-            found[result.personID]?.removeAll { $0.subject == result.subject }
-        }
-        return TermRisks(period: period, byPupil: found.filter { !$0.value.isEmpty })
+        return found
     }
 
     /// Returns the pupils who have had less than ``soon`` days of a period at the school, and so no time to get marks.
-    private static func newcomers(
-        among pupils: [UUID], at school: UUID, _ period: StudyPeriods.Period, _ today: Day, in transaction: borrowing Transaction
-    ) throws -> Set<UUID> {
-        let early: ClosedRange<Day> = period.firstDay...max(period.firstDay, min(today, period.lastDay) - soon)
-        let stays: [ClassStay] = try Directory.stays(ofPupils: pupils, in: transaction)
-        return Set(pupils).subtracting(stays.filter { $0.schoolID == school && $0.meets(early) }.map(\.personID))
+    private static func newcomers(_ question: Question, stays: [ClassStay]) -> Set<UUID> {
+        let period: StudyPeriods.Period = question.period
+        let early: ClosedRange<Day> = period.firstDay...max(period.firstDay, min(question.today, period.lastDay) - soon)
+        return Set(question.pupils).subtracting(stays.filter { $0.schoolID == question.record.schoolID && $0.meets(early) }.map(\.personID))
     }
 }

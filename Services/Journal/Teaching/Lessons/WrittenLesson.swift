@@ -65,7 +65,10 @@ package struct WrittenLesson: Sendable, Equatable {
     /// The condition that a row with `class_id` and `group_id` is about a class, one of its parts, or what it has together with others.
     ///
     /// The groups stand in an array, for which an index is used; `in (select …)` beside another condition reads the rows of all schools.
-    static func isOf(_ schoolClass: UUID) -> SQL {
+    static func isOf(_ schoolClass: UUID) -> SQL { isOf(class: "\(schoolClass)") }
+
+    /// The same condition for a class that an SQL expression names.
+    static func isOf(class schoolClass: SQL) -> SQL {
         """
         (class_id = \(schoolClass) or group_id = any(array(
             select id from study_group where kind <> 'wholeClass' and class_ids @> array[\(schoolClass)::uuid])))
