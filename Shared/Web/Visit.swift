@@ -18,7 +18,7 @@ public struct Visit: Sendable {
     public let language: Language
     public let now: Date
     /// The zone of the school that the request is about.
-    public let zone: SchoolZone
+    public internal(set) var zone: SchoolZone
     public let method: HTTPRequest.Method
     /// Without the query.
     public let path: String

@@ -83,6 +83,7 @@ PAGES = {
                  "/notifier/messages/log", "/notifier/messages/hours", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
     "deputyHead": [
         "/journal/school", "/journal/schools/{school}/absent", "/journal/schools/{school}/teachers", "/journal/schools/{school}/search?q=7",
+        "/journal/schools/{school}/gradebooks", "/journal/schools/{school}/failing", "/journal/schools/{school}/free-rooms",
         "/canteen/schools/{school}/today", "/ledger/schools/{school}/today", "/notifier/decisions", "/canteen/categories",
         "/journal/timetable", "/journal/substitutions", "/journal/schools/{school}/substitutions?class={class}",
         "/journal/schools/{school}/substitution-hours", "/journal/schools/{school}/timetable-files", "/journal/schools/{school}/school-year",

@@ -102,13 +102,14 @@ package enum TimetableRoutes {
         let lines = "/journal/schools/{school}/timetable-lines"
         let line = lines + "/{line}"
         let lineAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await LinePage(for: visit, database, errors: errors) }
-        let hour = LineEdit.inputs.weekday.and(LineEdit.inputs.number)
+        let hour = LineEdit.inputs.weekday.and(LineEdit.inputs.number, LineFields.offeredTeacher)
         let edit: any Inputs = LineEdit.inputs.and(Input.askedSubject)
         book.page(lines, .manageTimetable, about: school, inputs: hour.and(WeekLessonsPage.schoolClass).and(Input.saved)) {
             try await WeekLessonsPage(for: $0, database)
         }
         book.form(
-            lines, .manageTimetable, about: school, inputs: LineForms.added.and(edit, WeekLessonsPage.schoolClass.inQuery),
+            lines, .manageTimetable, about: school,
+            inputs: LineForms.added.and(edit, WeekLessonsPage.schoolClass.inQuery, LineFields.offeredTeacher.inQuery),
             again: { visit, errors in try await WeekLessonsPage(for: visit, database, errors: errors) }
         ) { try await forms.add($0) }
         book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }

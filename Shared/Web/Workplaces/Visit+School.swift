@@ -49,6 +49,13 @@ extension Visit {
     /// Has the page's header name the school of the record that it shows.
     public func shows(school: UUID) { workplaces.byHandler.school.withLock { $0 = school } }
 
+    /// Returns this visit with the days and hours of one of the user's schools, for a route whose subject is the user himself.
+    public func inZone(ofSchool school: UUID) -> Visit {
+        var visit: Visit = self
+        visit.zone = schools.first { $0.id == school }?.zone ?? zone
+        return visit
+    }
+
     /// Returns this visit with the user's roles confined to one school, or with all of them for nil.
     public func at(school: UUID?) -> Visit {
         var visit: Visit = self

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -12,6 +13,8 @@ struct StaffPage: Page {
         let name: String
         let roles: String
         let state: String?
+        /// The person's page as a teacher; nil for other staff, and for a reader who may not open it.
+        let teacherPage: String?
     }
 
     struct RoleGroup: Encodable, Sendable {
@@ -61,7 +64,10 @@ struct StaffPage: Page {
     /// The most people that are listed without folds.
     private static let mostShown = 15
 
-    init(_ visit: Visit, _ schools: [(rules: SchoolRules, staff: [StaffMember], roles: [Role])], offers: [RoleOffer] = [], typed: Typed? = nil) {
+    init(
+        _ visit: Visit, _ schools: [(rules: SchoolRules, staff: [StaffMember], roles: [Role])], links: StaffLinks,
+        offers: [RoleOffer] = [], typed: Typed? = nil
+    ) {
         title = visit.tr("Staff")
         let text = visit.query(Self.query) ?? ""
         search = FormRenderer(for: visit, typed: nil).field(Self.query, text)
@@ -78,7 +84,9 @@ struct StaffPage: Page {
                     return Person(
                         id: member.id, name: member.name.full,
                         roles: member.roles.map { visit.role($0) }.joined(separator: "; "),
-                        state: member.isRegistered ? missing ? visit.tr("no second step yet") : nil : visit.tr("not registered"))
+                        state: member.isRegistered ? missing ? visit.tr("no second step yet") : nil : visit.tr("not registered"),
+                        teacherPage: member.roles.contains { Permission.enterLessons.roles[$0.role] != nil }
+                            ? links.teacher(member.id, at: rules.id) : nil)
                 },
                 appoint: Routes.address("/identity/schools/{school}/appointment", rules.id),
                 number: .text(

@@ -46,8 +46,10 @@ struct StaffRoutes: Sendable {
             }
             return found
         }
-        let offers = try await cabinet.database.read { try RoleOffer.waiting(at: found.map(\.0.id), now: visit.now, in: $0) }
-        return StaffPage(visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, offers: offers, typed: typed)
+        let (offers, links) = try await cabinet.database.read {
+            try (RoleOffer.waiting(at: found.map(\.0.id), now: visit.now, in: $0), StaffLinks(visit, in: $0))
+        }
+        return StaffPage(visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, links: links, offers: offers, typed: typed)
     }
 
     private func roles(

@@ -78,6 +78,8 @@ struct CoverTable: Encodable, Sendable, Equatable {
 
     struct Row: Encodable, Sendable, Equatable {
         let name: String
+        /// The teacher's page; nil for somebody whose name is gone.
+        let teacherPage: String?
         let subjects: String
         let cells: [Cell]
     }
@@ -120,6 +122,7 @@ struct CoverTable: Encodable, Sendable, Equatable {
         rows = shown.map { teacher in
             Row(
                 name: teacher.name?.initials ?? "…",
+                teacherPage: teacher.name == nil ? nil : TeacherPageAddress.of(teacher.lessons[0].absence.person, at: cover.school),
                 subjects: Set(teacher.lessons.map(\.meeting.slot.subject)).sorted().joined(separator: ", "),
                 cells: columns.map { column in
                     Cell(

@@ -129,7 +129,7 @@ extension SchoolSearchPage {
                 let subjects = Set(gradebooks.all.filter { $0.teachers.contains(teacher.id) }.map(\.subject)).sorted()
                 return FoundLink(
                     title: teacher.name.full, detail: subjects.joined(separator: ", "),
-                    address: TeachersProgressPage.address(school, teacher: teacher.id))
+                    address: TeacherPageAddress.of(teacher.id, at: school))
             }
         }
 

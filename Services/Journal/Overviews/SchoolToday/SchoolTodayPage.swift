@@ -46,6 +46,10 @@ struct SchoolTodayPage: Page {
     let figures: [Part]
     let marks: Marks?
     let matrix: GradebookMatrix?
+    /// The page of the matrix, which is linked instead of it except in a period's last two weeks.
+    let matrixPage: String?
+    /// The lists and forms that a head often needs; nil in a school without a timetable.
+    let shortcuts: LinkRow?
     let periods: String
     let reports: String
     /// Stands in place of the gradebooks in a school without a timetable.
@@ -54,6 +58,8 @@ struct SchoolTodayPage: Page {
 
 extension SchoolTodayPage {
     private static let maximumTeachers = 5
+    /// On how many of a period's last days the page shows the matrix of gradebooks.
+    private static let daysWithMatrix: Int = 14
     /// How far the next school day is looked for: across a weekend and a day off on either side.
     private static let daysAhead = 5
 
@@ -118,6 +124,9 @@ extension SchoolTodayPage {
         title = visit.tr("The school today")
         day = visit.format.longDate(visit.today)
         matrix = GradebookMatrix(read.gradebooks, of: id, visit)
+        let daysLeft: Int = visit.today.days(until: read.gradebooks.period.lastDay)
+        matrixPage = matrix == nil || (0..<Self.daysWithMatrix).contains(daysLeft) ? nil : GradebooksPage.address(id)
+        shortcuts = matrix == nil ? nil : Self.shortcuts(id, matrixPage: matrixPage, managesTimetable: read.managesTimetable, visit)
         marks = Self.marks(read.gradebooks, read.teachers, of: id, visit)
         now = [Self.hour(read.today, visit), marks == nil ? nil : ResultWindow.deadline(read.gradebooks.period, read.rules, visit)]
             .compactMap(\.self).joined(separator: " ")
@@ -160,6 +169,19 @@ extension SchoolTodayPage {
                 visit.tr("There is no timetable yet"), visit.tr("Attendance, substitutions and gradebooks appear here with it."),
                 link: read.classes.isEmpty ? nil : Routes.address("/journal/schools/{school}/timetable-files", id),
                 linkTitle: visit.tr("Bring in a timetable"))
+    }
+
+    private static func shortcuts(_ school: UUID, matrixPage: String?, managesTimetable: Bool, _ visit: Visit) -> LinkRow {
+        var links: [LinkRow.Link] = [LinkRow.Link(visit.tr("Likely failures"), FailingPupilsPage.address(school))]
+        if let matrixPage { links.append(LinkRow.Link(visit.tr("All gradebooks"), matrixPage)) }
+        if managesTimetable {
+            let bells: String = Routes.address(
+                "/journal/schools/{school}/school-year", school, query: ["part": SchoolYearPart.shortDays.rawValue], fragment: "short-days")
+            links += [
+                LinkRow.Link(visit.tr("Free rooms"), FreeRoomsPage.address(school)), LinkRow.Link(visit.tr("Bells of a short day"), bells),
+            ]
+        }
+        return LinkRow(visit.tr("Often needed"), links)
     }
 
     private static func marks(_ gradebooks: SchoolGradebooks, _ people: [UUID: PersonRecord], of school: UUID, _ visit: Visit) -> Marks? {

@@ -25,6 +25,14 @@ package enum SchoolTodayRoutes {
         book.page("/journal/schools/{school}/absent", .seeSchoolToday, about: school, inputs: AbsentPupilsPage.grade) {
             try await AbsentPupilsPage(for: $0, database)
         }
+        book.page("/journal/schools/{school}/gradebooks", .seeSchoolToday, about: school) { try await GradebooksPage(for: $0, database) }
+        book.report("/journal/schools/{school}/failing", .seeSchoolToday, about: school) { try await FailingPupilsPage(for: $0, database) }
+        book.page("/journal/schools/{school}/free-rooms", .manageTimetable, about: school, inputs: FreeRoomsPage.query) {
+            try await FreeRoomsPage(for: $0, database)
+        }
+        book.page("/journal/schools/{school}/teachers/{teacher}", .seeTeacherPage, about: TeacherPage.subject, inputs: TeacherPage.week) {
+            try await TeacherPage(for: $0, database)
+        }
         book.page("/journal/schools/{school}/teachers", .seeSchoolToday, about: school, inputs: TeachersProgressPage.query(at: .school)) {
             try await TeachersProgressPage(.school, for: $0, database)
         }

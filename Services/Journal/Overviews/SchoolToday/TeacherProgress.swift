@@ -15,7 +15,10 @@ struct TeacherProgress: Encodable, Sendable, Equatable {
     let squares: [String]
     /// How many marks are missing; nil for none.
     let missing: String?
+    /// The report on the teacher's gradebooks.
     let address: String
+    /// The teacher's page.
+    let teacherPage: String
 
     /// How many subjects are named, those with the most lessons first; a primary teacher has a dozen.
     private static let maximumSubjects = 2
@@ -36,7 +39,8 @@ struct TeacherProgress: Encodable, Sendable, Equatable {
                 squares: [SchoolGradebooks.Progress.complete, .partial, .empty].flatMap { progress in
                     own.filter { $0.progress == progress }.map { _ in progress.rawValue }
                 }, missing: MissingResults.words(own.reduce(0) { $0 + $1.missing }, visit),
-                address: TeachersProgressPage.address(school, teacher: teacher.id))
+                address: TeachersProgressPage.address(school, teacher: teacher.id),
+                teacherPage: TeacherPageAddress.of(teacher.id, at: school))
             return ((done - own.count, teacher.name.full), row)
         }.sorted { $0.order < $1.order }.map(\.row)
     }

@@ -10,6 +10,8 @@ struct TeachersProgressPage: Page {
     struct Late: Encodable, Sendable, Equatable {
         let name: String
         let address: String
+        /// The teacher's page; nil unless the reader is a head.
+        let teacherPage: String?
         let gaps: [ReportLink]
         /// When the teacher was reminded; nil unless that reminder is still open.
         let reminded: String?
@@ -36,6 +38,8 @@ struct TeachersProgressPage: Page {
     let everybody: Press?
     let summary: String?
     let timetable: String?
+    /// The page of the one teacher who is shown; nil unless the reader is a head.
+    let teacherPage: String?
     /// Whether the user is a head, who may open the pages of the whole school.
     let isHead: Bool
     /// Whether the period is closed for all these classes.
@@ -108,6 +112,7 @@ extension TeachersProgressPage {
         let waiting = rows.count { $0.reminder != nil }
         everybody =
             waiting < 2 ? nil : Press(title: visit.tr("Remind all: %@", waiting), address: RemindTeachers.address(scope, teacher: nil))
+        teacherPage = scope.isHead ? read.teacher.map { TeacherPageAddress.of($0.id, at: school) } : nil
         isHead = scope.isHead
         isClosed = read.keeping.closedAt != nil
         back = SchoolTodayPage.address(school)
@@ -137,6 +142,7 @@ extension TeachersProgressPage {
             let reminder = read.reminders[person.id]
             return Late(
                 name: person.name.initials, address: read.scope.address(KeepingReport.self, ReportFilter(teacher: person.id)),
+                teacherPage: read.scope.isHead ? TeacherPageAddress.of(person.id, at: read.scope.school.id) : nil,
                 gaps: due.links(visit) { read.scope.address(KeepingReport.self, ReportFilter(list: $0.key, teacher: person.id)) },
                 reminded: reminder.map { visit.tr("Reminded %@", visit.format.moment($0.at, now: visit.now)) },
                 reminder: reminder == nil ? RemindTeachers.address(read.scope, teacher: person.id) : nil)

@@ -22,28 +22,46 @@ struct SubstitutionMonth: Sendable {
     /// The school's classes by ID, also those that have ended.
     private let classes: [UUID: ClassName]
 
+    /// The hours of all teachers within some days, without names.
+    struct Count: Sendable {
+        let changes: [LessonChange]
+        let absences: [AbsentTeacher]
+        let hours: SubstitutionHours
+
+        init(_ month: ClosedRange<Day>, _ timetable: SchoolTimetable, _ visit: Visit, in transaction: borrowing Transaction) throws {
+            let school: UUID = timetable.school
+            // A lesson counts in the month in which it was to be.
+            changes = try LessonChange.of(school: school, from: month.lowerBound, to: month.upperBound, in: transaction)
+                .filter { month.contains($0.home?.day ?? $0.held.day) }
+                .filter { !timetable.isClosed(for: $0.group, on: $0.held.day) || timetable.closedDays.wasHeld($0.heldID) }
+            let days: [Day] = changes.map(\.held.day)
+            absences = try AbsentTeacher.of(
+                school: school, from: days.reduce(month.lowerBound, min), to: days.reduce(month.upperBound, max), in: transaction)
+            let asked: [UUID] = changes.map(\.heldID) + changes.compactMap(\.joined)
+            let recorded: Set<UUID> = Set(try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
+            hours = SubstitutionHours(withoutAbsentSubstitutes(changes, absences, recorded: recorded), in: timetable) { change in
+                let isRecorded: Bool = recorded.contains(change.heldID) || change.joined.map(recorded.contains) == true
+                return hasBegun(change, timetable, visit) && (change.isCancelled || isRecorded)
+            }
+        }
+    }
+
+    static func days(ofMonthWith day: Day) -> ClosedRange<Day> {
+        let first: Day = day - (day.day - 1)
+        return first...(first + 31 - (first + 31).day)
+    }
+
     /// The month that the address names, or the present one.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         let school = try visit.uuid("school")
-        let day = visit.query(Self.month) ?? visit.today
-        let first = day - (day.day - 1)
-        let next = first + 31 - ((first + 31).day - 1)
-        (self.first, self.next) = (first, next)
+        let days: ClosedRange<Day> = Self.days(ofMonthWith: visit.query(Self.month) ?? visit.today)
+        first = days.lowerBound
+        next = days.upperBound + 1
         let planner = try Planner.namingPupils(school, in: transaction)
-        // A lesson counts in the month in which it was to be.
-        let all: [LessonChange] = try LessonChange.of(school: school, from: first, to: next - 1, in: transaction)
-            .filter { (first..<next).contains($0.home?.day ?? $0.held.day) }
-            .filter { !planner.timetable.isClosed(for: $0.group, on: $0.held.day) || planner.timetable.closedDays.wasHeld($0.heldID) }
-        let days: [Day] = all.map(\.held.day) + [first, next - 1]
-        absences = try AbsentTeacher.of(
-            school: school, from: days.min() ?? first, to: days.max() ?? next, in: transaction)
-        let asked: [UUID] = all.map(\.heldID) + all.compactMap(\.joined)
-        let recorded: Set<UUID> = Set(
-            try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
-        hours = SubstitutionHours(Self.withoutAbsentSubstitutes(all, absences, recorded: recorded), in: planner.timetable) { change in
-            let isRecorded: Bool = recorded.contains(change.heldID) || change.joined.map(recorded.contains) == true
-            return Self.hasBegun(change, planner.timetable, visit) && (change.isCancelled || isRecorded)
-        }
+        let count: Count = try Count(days, planner.timetable, visit, in: transaction)
+        let all: [LessonChange] = count.changes
+        hours = count.hours
+        absences = count.absences
         let homes: Set<UUID> = Set(all.flatMap { planner.timetable.classes(of: $0.group) })
         classes = Dictionary(try Directory.classes(homes.sorted(), in: transaction).map { ($0.id, $0.name) }) { $1 }
         self.planner = planner

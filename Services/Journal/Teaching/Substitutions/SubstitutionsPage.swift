@@ -84,6 +84,8 @@ extension SubstitutionsPage {
         let schoolClass = Input.identifier("class")
         /// At which hour a lesson is to be added.
         let number = Input.numberOfLesson
+        /// The teacher with whom the form of an absence opens.
+        let teacher: Input<UUID> = Input.identifier("teacher")
         let saved = Input.saved
     }
 
@@ -147,7 +149,9 @@ extension SubstitutionsPage {
         let inputs = SubstitutionForms.absence
         let absent = form.ifSent(!isAdding)
         absence = [
-            absent.field(inputs.teacher, among: planner.staff.map { ($0.id, $0.name.full) }, blank: visit.tr("choose"), id: "absent"),
+            absent.field(
+                inputs.teacher, visit.query(Self.query.teacher), among: planner.staff.map { ($0.id, $0.name.full) },
+                blank: visit.tr("choose"), id: "absent"),
             absent.field(inputs.days.first, day), absent.field(inputs.days.last), inputs.reasonField(nil, absent),
         ]
         absenceAddress = Routes.address("/journal/schools/{school}/absent-teachers", school)

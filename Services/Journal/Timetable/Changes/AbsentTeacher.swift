@@ -27,13 +27,17 @@ struct AbsentTeacher: Sendable, Equatable {
     let until: Day
     var reason: Reason?
 
-    private static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
-        try transaction.records(
-            """
-            select id, person_id, from_on, until_on, reason from absent_teacher
-            where \(condition) order by from_on, id
-            """
-        ) { row in
+    private static func query(where condition: SQL) -> SQL {
+        "select id, person_id, from_on, until_on, reason from absent_teacher where \(condition) order by from_on, id"
+    }
+
+    /// Returns the query of ``of(school:from:to:in:)``, for a page to prefetch.
+    static func query(school: UUID, from: Day, to: Day) -> SQL {
+        query(where: "school_id = \(school) and from_on <= \(to) and until_on >= \(from)")
+    }
+
+    private static func rows(_ query: SQL, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
+        try transaction.records(query) { row in
             try AbsentTeacher(
                 id: row["id"], person: row["person_id"], from: row["from_on"], until: row["until_on"],
                 reason: row["reason", as: String?.self].flatMap { Reason(rawValue: $0) })
@@ -41,11 +45,11 @@ struct AbsentTeacher: Sendable, Equatable {
     }
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> AbsentTeacher? {
-        try rows("id = \(id) and school_id = \(school)", in: transaction).first
+        try rows(query(where: "id = \(id) and school_id = \(school)"), in: transaction).first
     }
 
     static func of(school: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
-        try rows("school_id = \(school) and from_on <= \(to) and until_on >= \(from)", in: transaction)
+        try rows(query(school: school, from: from, to: to), in: transaction)
     }
 
     /// Stores an absence's reason; returns false if the school has no such absence.

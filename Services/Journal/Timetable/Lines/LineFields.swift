@@ -7,6 +7,9 @@ import Web
 struct LineFields {
     let all: [Field]
 
+    /// The teacher who is being given hours, and whom the form therefore opens with.
+    static let offeredTeacher: Input<UUID> = Input.identifier("for")
+
     /// The lesson numbers offered in a school that has entered no bells.
     private static let usualHours = 1...8
 
@@ -54,11 +57,13 @@ struct LineFields {
             return (number, "\(number)" + (bell.map { ". \($0.starts.text)–\($0.ends.text)" } ?? ""))
         }
         let teacherChoices = present + nobody + others.filter { $0.0 != teachers }
+        let offered: PersonRecord? = visit.query(Self.offeredTeacher).flatMap { id in planner.staff.first { $0.id == id } }
         let roomHint = [visit.tr("Several with a comma."), free].compactMap(\.self).joined(separator: " ")
         all = [
             form.field(inputs.from, first), form.field(inputs.weekday, weekday, among: weekdays),
             form.field(inputs.number, number, among: hours), form.field(inputs.subject, line?.subject).askingAboutSpelling,
-            form.field(inputs.teachers, teachers, among: teacherChoices), form.field(inputs.second, among: nobody + others),
+            form.field(inputs.teachers, offered.map { [$0.id] } ?? teachers, among: teacherChoices),
+            form.field(inputs.second, among: nobody + others),
             form.field(inputs.rooms, line?.rooms.joined(separator: ", "), hint: roomHint), form.field(inputs.weeks, cycle, among: weeks),
         ]
     }

@@ -16,9 +16,11 @@ struct LineForms {
 
     /// Runs a change of the school's timetable under its lock, and publishes the groups and days that it affects.
     ///
-    /// - Parameter body: makes the change, and returns the class to show afterwards.
+    /// - Parameters:
+    ///   - teacher: the teacher who is being given hours, and stays chosen afterwards.
+    ///   - body: makes the change, and returns the class to show afterwards.
     private func save(
-        _ visit: Visit, _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> UUID?
+        _ visit: Visit, offering teacher: UUID? = nil, _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> UUID?
     ) async throws -> Answer {
         let school = try visit.uuid("school")
         let shown = try await database.transaction { [outbox] tx -> UUID? in
@@ -32,7 +34,8 @@ struct LineForms {
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
             return shown
         }
-        return .seeOther(Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": shown, "saved": 1]))
+        return .seeOther(
+            Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": shown, "saved": 1, "for": teacher]))
     }
 
     /// Refuses a line that clashes with another, unless the deputy head has chosen to save it anyway.
@@ -49,7 +52,7 @@ struct LineForms {
 
     func add(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        return try await save(visit) { planner, tx in
+        return try await save(visit, offering: visit.query(LineFields.offeredTeacher)) { planner, tx in
             let shown = visit.query(WeekLessonsPage.schoolClass)
             let edit = try LineEdit(reader, planner)
             guard let group = reader[Self.added.group], let record = try Directory.group(group, in: tx),

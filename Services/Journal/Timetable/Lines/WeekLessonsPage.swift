@@ -68,6 +68,8 @@ struct WeekLessonsPage: Page {
     let formID: String
     let clash: String?
     let isAdding: Bool
+    /// Says whom the forms open with, while a teacher is being given hours.
+    let offer: String?
     let saved: String?
 }
 
@@ -118,9 +120,12 @@ extension WeekLessonsPage {
         }
         let planner = read.planner
         let chosen = read.chosen
+        let offered: PersonRecord? = planner.staff.first { $0.id == visit.query(LineFields.offeredTeacher) }
+        offer = offered.map { visit.tr("Hours for %@: choose a free hour, or a lesson to change its teacher.", $0.name.full) }
         func link(_ schoolClass: UUID, weekday: Int? = nil, number: Int? = nil, fragment: String? = nil) -> String {
             Routes.address(
-                "/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass, "weekday": weekday, "number": number],
+                "/journal/schools/{school}/timetable-lines", school,
+                query: ["class": schoolClass, "weekday": weekday, "number": number, "for": offered?.id],
                 fragment: fragment)
         }
         title = visit.tr("Change the timetable")
@@ -130,7 +135,7 @@ extension WeekLessonsPage {
             visit.tr("Classes"),
             planner.classes.map { .init($0.name.text, link($0.id), isCurrent: $0.id == chosen.id) })
         let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
-        let columns = Self.columns(read, school: school, begin: begin, visit)
+        let columns = Self.columns(read, school: school, begin: begin, offering: offered?.id, visit)
         days = columns.map { day in
             let free = day.free.map {
                 LinkRow.Link("+ \(visit.tr("lesson %@", $0))", link(chosen.id, weekday: day.weekday, number: $0, fragment: "add"))
@@ -172,7 +177,7 @@ extension WeekLessonsPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
-    private static func columns(_ read: Reading, school: UUID, begin: Day, _ visit: Visit) -> [Column] {
+    private static func columns(_ read: Reading, school: UUID, begin: Day, offering teacher: UUID?, _ visit: Visit) -> [Column] {
         let planner = read.planner
         let clashes = read.clashes
         let week = Dictionary(grouping: read.lines, by: \.weekday)
@@ -183,7 +188,7 @@ extension WeekLessonsPage {
                 return Row(
                     title: "\(line.number). \(line.subject)", detail: Self.detail(line, planner, begin, visit),
                     clash: found.isEmpty ? nil : found.joined(separator: " "),
-                    address: Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, line.id))
+                    address: Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, line.id, query: ["for": teacher]))
             }
             let free = clashes.hours(of: read.chosen.id, on: weekday).filter { number in !lines.contains { $0.number == number } }
             return Column(

@@ -62,6 +62,8 @@ struct TimetablePage: Page {
     /// Whose timetable it is.
     let name: String
     let accent: String?
+    /// The page of the teacher whose timetable it is; nil unless the reader makes the timetable.
+    private(set) var teacherPage: String?
     let weeks: Pager
     /// The reader's children, his own lessons, his class.
     let own: LinkRow?
@@ -149,6 +151,7 @@ extension TimetablePage {
         hasHolidays = !holidays.isEmpty
         tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
         unstaffed = read.unstaffed
+        if case .teacher(let id) = choice, read.mayManage { teacherPage = read.school.map { TeacherPageAddress.of(id, at: $0) } }
     }
 
     private static func whyEmpty(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String {
@@ -176,7 +179,7 @@ extension TimetablePage {
     }
 
     /// Returns the days from Monday to Friday, or on to the last day of the weekend with a lesson or a club.
-    private static func days(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> [DayPart] {
+    static func days(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> [DayPart] {
         let choice = read.choice
         let today = visit.today
         let format = visit.format

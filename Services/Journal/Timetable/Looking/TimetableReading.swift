@@ -98,6 +98,28 @@ struct TimetableReading: Sendable {
         try name(people, timetable, today: today, in: tx)
     }
 
+    /// Reads one teacher's week alone, for a page that has checked who may see it. It offers no other timetable.
+    init(
+        teacher: UUID, _ timetable: SchoolTimetable, week monday: Day, mayManage: Bool, _ visit: Visit, in tx: borrowing Transaction
+    ) throws {
+        school = timetable.school
+        self.timetable = timetable
+        choice = .teacher(teacher)
+        own = []
+        classes = try Directory.classes(ofSchool: timetable.school, in: tx)
+        rooms = []
+        children = []
+        self.mayManage = mayManage
+        var clubs: ClubsOfWeek = try ClubsOfWeek(school: timetable.school, monday: monday, in: tx)
+        try clubs.choose(choice, for: visit.viewer, today: visit.today, in: tx)
+        let people: [UUID: PersonRecord] = try Directory.people(clubs.shownTeachers.union([teacher]).sorted(), in: tx)
+        teachers = people.values.filter { $0.id == teacher }
+        self.clubs = clubs
+        names = try TeacherNames(people).hidingFormer(from: visit.today, in: tx)
+        for day in monday...(monday + 6) { lessons[day] = Self.lessons(choice, on: day, timetable, classes.map(\.id)) }
+        if !mayManage { hideComingLessons(of: teacher, at: timetable.school) }
+    }
+
     /// Keeps the teachers' names. Only whoever makes the timetable sees the coming lessons of one who has left as his.
     private mutating func name(
         _ people: [UUID: PersonRecord], _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
@@ -111,8 +133,14 @@ struct TimetableReading: Sendable {
         let choice: TimetableChoice = choice
         teachers.removeAll { choice != .teacher($0.id) && names.hasLeft($0.id, on: today, at: timetable.school) }
         guard case .teacher(let id) = choice else { return }
-        lessons = lessons.filter { !names.hasLeft(id, on: $0.key, at: timetable.school) }
-        clubs?.clear { names.hasLeft(id, on: $0, at: timetable.school) }
+        hideComingLessons(of: id, at: timetable.school)
+    }
+
+    /// Leaves out the lessons from today on, if the teacher has left the school.
+    private mutating func hideComingLessons(of teacher: UUID, at school: UUID) {
+        let names: TeacherNames = names
+        lessons = lessons.filter { !names.hasLeft(teacher, on: $0.key, at: school) }
+        clubs?.clear { names.hasLeft(teacher, on: $0, at: school) }
     }
 
     /// Reads a child's lessons, each day from the class and school that the child was in on that day.
@@ -209,16 +237,21 @@ struct TimetableReading: Sendable {
     }
 
     /// A lesson's class, group, teacher and room, without the one whose timetable is shown.
-    func detail(of lesson: SchoolTimetable.Meeting, on day: Day, for choice: TimetableChoice, _ visit: Visit) -> String {
+    ///
+    /// - Parameter namingRoom: whether a teacher's room is written as `Кабинет 214` instead of `214`.
+    func detail(of lesson: SchoolTimetable.Meeting, on day: Day, for choice: TimetableChoice, namingRoom: Bool = false, _ visit: Visit)
+        -> String
+    {
         let slot = lesson.slot
         let names = classes.filter { lesson.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
         guard let school = timetable(on: day)?.school else { return "" }
         let teacher = self.names.of(slot, on: day, at: school)
         let isUnstaffed: Bool = mayManage && self.names.needsTeacher(lesson, on: day, at: school)
+        let room: String? = namingRoom ? slot.room.map { name(of: .room($0), visit) } : slot.room
         let parts: [String?] =
             switch choice {
             case .child, .schoolClass: [slot.part?.title, teacher, slot.room]
-            case .teacher: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, slot.room]
+            case .teacher: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, room]
             case .room: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, teacher]
             case .nobody: []
             }

@@ -67,11 +67,13 @@ import Web
             for words in [
                 "Пятница, 20 ноября", "12:47, идёт 4-й урок.", "заканчивается 28 декабря", "В школе 1 из 2", "1 не пришёл без объяснений",
                 "4-й урок в 7 «Б» без учителя", "1 урок без замены", "оценки готовы в 0 журналах из 2",
-                "7 «Б» Биология: выставлены не всем",
-                "7 «Б» История: ещё не выставляли", "/notifier/decisions/lines?shown=3",
+                "/notifier/decisions/lines?shown=3", root + "/gradebooks", root + "/failing", root + "/free-rooms", "part=short-days",
+                root + "/teachers/\(school.classTeacher.text)",
             ] {
                 #expect(page.contains(words), "\(words)")
             }
+            let matrix = try await Self.text(head, root + "/gradebooks")
+            expect(matrix.contains("7 «Б» Биология: выставлены не всем") && matrix.contains("7 «Б» История: ещё не выставляли"))
             try await expect(Self.text(head, root + "/absent?grade=7").contains("Агапов Егор"))
             try await expect(Self.text(head, root + "/substitutions").contains("1 урок без замены"))
             try await expect(Self.text(head, "/journal/periods").contains("не выставлено 3"))
@@ -91,7 +93,7 @@ import Web
 
             try await expectEqual(head.get(root + "/teachers?teacher=\(school.mother.text)").status, .notFound)
             let classTeacher = try await school.reader(school.classTeacher, client)
-            for address in ["today", "absent", "teachers", "search?q=7"] {
+            for address in ["today", "absent", "teachers", "gradebooks", "failing", "free-rooms", "search?q=7"] {
                 try await expectEqual(classTeacher.get("\(root)/\(address)").status, .notFound)
             }
         }
@@ -120,11 +122,25 @@ import Web
             }
             let head = try await school.reader(school.director, client)
             let teacher = try await school.reader(school.biologist, client)
-            try await expect(Self.text(head, root + "/today").contains("7 «А» Биология: ещё не выставляли"))
+            try await expect(Self.text(head, root + "/gradebooks").contains("7 «А» Биология: ещё не выставляли"))
             try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "4"]).status, .seeOther)
-            let page = try await Self.text(head, root + "/today")
+            let page = try await Self.text(head, root + "/gradebooks")
             for words in ["7 «А» Биология: пока нет ни одной оценки", "7 «А» История: ещё не выставляли", "в 0 журналах из 4"] {
                 #expect(page.contains(words), "\(words)")
+            }
+        }
+    }
+
+    @Test("The matrix stands on it from 15 to 28 December, the quarter's last two weeks, and is linked otherwise") func matrix()
+        async throws
+    {
+        try await school.open()
+        for (days, isShown) in [(24, false), (25, true), (38, true), (39, false)] {
+            try await school.serve(at: School.noon.addingTimeInterval(Double(days) * 86_400)) { [school, root] client in
+                let head = try await school.reader(school.director, client)
+                let page = try await Self.text(head, root + "/today")
+                expectEqual([page.contains("class=\"matrix\""), page.contains(root + "/gradebooks")], [isShown, !isShown], "\(days)")
+                try await expect(head.get(root + "/today.json").body.contains("beginsGrade"), "programs always get the matrix")
             }
         }
     }
@@ -185,7 +201,7 @@ import Web
             try await expectEqual(found("Маша бел"), ["Белова Маша"])
             try await expectEqual(found("<b>нет"), [])
             try await expect(Self.text(head, root + "/search?q=none").contains("/alphabetical-book?q=none"))
-            let page = try await Self.text(head, root + "/today")
+            let page = try await Self.text(head, root + "/gradebooks")
             #expect(page.firstMatch(of: /href="[^"]*\/search\?q=[^"]*" title="7 «Б» Английский язык/) != nil)
         }
     }

@@ -116,7 +116,11 @@ package enum KeepingReport: SchoolReport {
             (-one.value.due.total, people[one.key]?.name.full ?? "", one.key)
         }
         var rows = keeping.teachers.sorted { order($0) < order($1) }.map { teacher, account in
-            let name = ReportCell.staff([teacher]).opening(scope.address(Self.self, ReportFilter(teacher: teacher)))
+            // A teacher's page shows the present period only.
+            let opensPage: Bool =
+                scope.isHead && people[teacher] != nil && scope.days.starts <= scope.today && scope.today <= scope.days.ends
+            let name = ReportCell.staff([teacher]).opening(
+                opensPage ? TeacherPageAddress.of(teacher, at: scope.school.id) : scope.address(Self.self, ReportFilter(teacher: teacher)))
             return ReportRow(
                 [name] + cells(account, teacher: teacher, scope) + [.day(reminders[teacher].map { visit.zone.day(of: $0.at) })])
         }
