@@ -57,11 +57,13 @@ package struct TermRisks: Sendable {
         let stays: [UUID: [ClassStay]]
 
         init(_ questions: [Question], at school: UUID, today: Day, in tx: borrowing Transaction) throws {
+            let pupils: [UUID] = questions.flatMap(\.pupils)
+            let first: Day = questions.map(\.period.starts).min() ?? today
+            let last: Day = max(today, questions.map(\.period.lastDay).max() ?? today)
+            try tx.prefetch([AssessmentRules.query(school: school), Releases.query(of: pupils, from: first, to: last)])
             rules = try AssessmentRules.of(school: school, in: tx)
             snapshot = try TimetableSnapshot.of(school: school, in: tx)
-            releases = try Releases(
-                of: questions.flatMap(\.pupils), from: questions.map(\.period.starts).min() ?? today,
-                to: max(today, questions.map(\.period.lastDay).max() ?? today), in: tx)
+            releases = try Releases(of: pupils, from: first, to: last, in: tx)
             let late: [Question] = questions.filter(\.isLate)
             if let from = late.map(\.period.starts).min() {
                 absences = try SubjectAbsences.Records(of: late.flatMap(\.pupils), in: late.map(\.record.id), from: from, to: today, in: tx)
@@ -116,9 +118,6 @@ package struct TermRisks: Sendable {
     private static func risks(_ question: Question, _ records: Records) -> [UUID: [Risk]] {
         let record: ClassRecord = question.record
         let pupils: [UUID] = question.pupils
-        try transaction.prefetch([
-            AssessmentRules.query(school: record.schoolID), Releases.query(of: pupils, from: period.starts, to: max(today, period.lastDay)),
-        ])
         let period: StudyPeriods.Period = question.period
         let today: Day = question.today
         let rules: AssessmentRules = records.rules

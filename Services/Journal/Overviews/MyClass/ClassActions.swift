@@ -9,7 +9,7 @@ enum ClassActions {
         guard !record.hasEnded else { return [] }
         let school: UUID = record.schoolID
         var actions: [LinkRow.Link] = []
-        if [Permission.seeClassToday, .keepOrders].contains(where: { powers.may($0, at: school, inClass: record.id) }) {
+        if powers.may(.seeClassList, at: school, inClass: record.id) {
             actions.append(LinkRow.Link(visit.tr("List with birthdays"), Routes.address("/identity/classes/{class}/list", record.id)))
         }
         if powers.may(.writeAnnouncements, at: school, inClass: record.id) {

@@ -189,7 +189,7 @@ function moveSideways(cell, { key, ctrlKey, shiftKey, target }) {
   if (shiftKey || (/\s/.test(value) && (step < 0 ? selectionStart !== 0 : selectionEnd !== value.length))) return false;
   const next = rows[cell.row][cell.column + step];
   /** @type {HTMLElement | null | undefined} */
-  const remarks = cell.who.parentElement?.querySelector("a[tabindex]");
+  const remarks = cell.who.parentElement?.querySelector("td a[tabindex]");
   if (step > 0 && (ctrlKey || !next)) remarks?.focus();
   else enter(next);
   return true;
