@@ -50,6 +50,7 @@ import Web
         ProfileRoutes(cabinet: cabinet).add(to: &book)
         ConfirmationRoutes(cabinet: cabinet).add(to: &book)
         PeopleRoutes(cabinet: cabinet).add(to: &book)
+        SearchPage.add(to: &book, parts.database)
         EntryRoutes(cabinet: cabinet).add(to: &book)
         ClassAndStaffRoutes(cabinet: cabinet).add(to: &book)
         BuildingForms(database: parts.database, outbox: parts.outbox).add(to: &book)

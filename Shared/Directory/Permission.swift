@@ -225,6 +225,8 @@ extension Permission {
     public static let seeTeacherPage: Permission = Permission("seeTeacherPage", wholeSchool: heads + [.curator, .secretary], staff: true)
     /// ID-11: correct the telephone and the address that the school holds for a pupil's parent.
     public static let correctContacts: Permission = Permission("correctContacts", wholeSchool: [.curator, .secretary])
+    /// Use the staff's search, each of whose results checks its own permission.
+    public static let searchSchool: Permission = Permission("searchSchool", ownClass: [.classTeacher], wholeSchool: wholeStaff + [.employee])
     /// Who of a class is here, who is missing and why, and how much was missed.
     public static let seeClassToday = Permission("seeClassToday", ownClass: [.classTeacher], wholeSchool: heads)
     /// The head's first page: a school's day in totals. Of meals and money it shows counts and sums, never a child (AC-06, D-05).
@@ -371,7 +373,7 @@ extension Permission {
         seeFamily, seeLooks, mergeAccounts, seeServices, subscribeServices, manageServices, chargeServices,
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,
         seeDiet, setDiet, confirmDiets, orderMeals, readMessages, writeAnnouncements, publishNews, seeCorrespondence,
-        seeLoans, searchLibrary, keepLibrary, seeClassBooks,
+        seeLoans, searchLibrary, keepLibrary, seeClassBooks, searchSchool,
         seeCards, blockCards, seeAbsenceFiles,
         switchFireMode, setEarlyLeaveRule, permitEarlyLeave, seeEarlyLeave,
         callRoll, endRollCall, seeWhoIsInside, seeClassPresence,

@@ -46,6 +46,8 @@ struct Frame: Sendable {
     private(set) var menu: Signposts?
     /// Whether the menu's counters are filled in.
     private(set) var isCounted: Bool = false
+    /// The field of the staff's search; nil on a family's pages, at a till and in a roll call.
+    let headerSearch: HeaderSearch?
     /// The page's school, for a user who works at several.
     let workplace: PageSchool?
     /// The notices of the page's schools that have a closing day.
@@ -82,6 +84,8 @@ struct Frame: Sendable {
         workplace = PageSchool(for: visit, section: section)
         let shown: [SchoolRecord] = visit.school(ofSection: section).map { [$0] } ?? visit.schools
         let isAtWork: Bool = menu?.side == .work
+        let searches: Bool = isAtWork && visit.sections.contains(StaffSearch.section) && !Self.selfContained.contains(section)
+        headerSearch = searches ? HeaderSearch(for: visit, section: section) : nil
         closings = menu == nil || isAtWork && shown.count > 1 ? [] : shown.compactMap { Self.closing(of: $0, isAtWork: isAtWork, visit) }
         schools = shown.map { school in
             let contacts = school.contacts.map {

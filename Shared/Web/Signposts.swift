@@ -136,6 +136,7 @@ struct Signposts: Sendable {
     /// The side that a page belongs to; where both have its section, the one that the reader was on last.
     static func side(for visit: Visit, section: String) -> Side {
         guard hasBothSides(visit) else { return visit.viewer.isPupil || !visit.viewer.children.isEmpty ? .family : .work }
+        if section == StaffSearch.section { return .work }
         // A class teacher reads a pupil's diary at work.
         if case .child(let id) = visit.subject, !visit.viewer.children.contains(where: { $0.id == id }) { return .work }
         let isOfFamilies = section == "home" || Menu.shared.areasOfFamilies.contains { $0.sections.contains(section) }

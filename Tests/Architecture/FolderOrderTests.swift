@@ -35,6 +35,7 @@ import Testing
             ],
             "Staffing": ["Municipalities", "Staff"],
             "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport"],
+            "Search": [],
             "YearChange": [],
             "Uploads": [],
             "Commands": [],

@@ -115,7 +115,7 @@ def test_the_curator_gives_a_password_for_one_time(visitor, guardian):
     """ID-18, D-04: he sees the login and never a password; what he gives is good once, and all sessions end."""
     mother = guardian()
     before = signs_in(visitor, mother.login)
-    page = visitor("curator").go(f"/identity/people?q={mother.login}")
+    page = visitor("curator").go(f"/identity/search?q={mother.login}")
     page.locator("main li a[href^='/identity/people/']").first.click()
     expect(page.get_by_text(mother.login)).to_be_visible()
     submit(page, "Дать одноразовый пароль")

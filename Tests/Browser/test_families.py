@@ -195,7 +195,7 @@ def test_two_accounts_become_one_and_two_again(visitor, guardian):
     curator = visitor("curator")
     page = curator.go(f"/identity/people/{kept.id}")
     page.get_by_role("link", name="Объединить с другой учётной записью того же человека").click()
-    page.get_by_role("searchbox").fill(extra.login)
+    page.locator("main").get_by_role("searchbox").fill(extra.login)
     submit(page, "Найти")
     page.locator("main li a").first.click()
     then = page.get_by_role("region", name="После объединения")

@@ -1,4 +1,4 @@
-"""The head's first page: the parts of four services, and its search."""
+"""The head's first page: the parts of four services, and the way to a gradebook."""
 import pytest
 from conftest import DESK, PHONE, fits
 from playwright.sync_api import expect
@@ -12,7 +12,8 @@ def test_the_fragments_come_and_the_search_finds_a_gradebook(visitor, who, size)
     expect(page.locator(".decisions").get_by_text("Включить второй шаг входа")).to_have_count(1 if who == "director" else 0)
     fits(page)
     page.get_by_role("searchbox").fill("7б алг")
-    page.get_by_role("button", name="Найти").click()
+    page.get_by_role("searchbox").press("Enter")
+    page.get_by_role("link", name="Журналы: 7б алг").click()
     page.get_by_role("link", name="Алгебра").first.click()
     expect(page.locator("main h1")).to_contain_text("Алгебра")
 

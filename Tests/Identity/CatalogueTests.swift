@@ -43,6 +43,8 @@ import Web
         texts += OrderRefused.allCases.map(\.text) + OrderKind.allCases.map(\.title) + LeavingReason.allCases.map(\.title)
         texts += YearRefused.allCases.map(\.text) + YearDecision.allCases.map(\.title)
         texts += PasswordRefused.allCases.map(\.text)
+        let search: SearchCatalogue = .shared
+        texts += search.actions.map(\.title) + search.actions.compactMap(\.hint) + search.guides.map(\.title)
         texts += NamedPaper.allCases.map(\.title)
         texts += AuditAction.allCases.map(\.text) + AppointmentRefused.allCases.map(\.text) + DeletionRefused.allCases.map(\.text)
         texts += ConsentPurpose.allCases.map(\.text) + [ConsentState.open, .given, .outdated, .withdrawn].map(\.text)

@@ -223,7 +223,7 @@ import Web
             try await story.school.give("G3", login: "irina")
             let work = try await story.signIn(browser, "i.savina")
             #expect(work.location == "/identity/people")
-            let found = try await browser.get("/identity/people?q=%D0%B5%D0%BB%D0%BA%D0%B8%D0%BD%D0%B0")
+            let found = try await browser.get("/identity/search?q=%D0%B5%D0%BB%D0%BA%D0%B8%D0%BD%D0%B0")
             #expect(found.body.contains("Ёлкина Ирина") && found.body.contains("irina"))
             // ID-11
             #expect(!found.body.contains("irina@example.org"))
@@ -279,7 +279,7 @@ import Web
             try await expectEqual(nobody.get("/identity/people/\(anna.text)", accept: "application/json").status, .unauthorized)
             let foreign = Browser(client)
             _ = try await story.signIn(foreign, "foreign")
-            let search = try await foreign.get("/identity/people?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2%D0%B0")
+            let search = try await foreign.get("/identity/people.json?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2%D0%B0")
             #expect(search.body.contains("Таких людей в ваших школах нет."))
         }
     }

@@ -124,10 +124,10 @@ import Web
                 #expect(staff.body.lowercased().contains(text.lowercased()), "\(text)")
             }
             let asked = Routes.address("/identity/staff", query: ["q": "КАССИР вера"])
-            let found = try await browser.get(asked).body
+            let found = try await browser.get(browser.get(asked).location ?? "").body
             #expect(found.contains("Зуева Вера Львовна") && !found.lowercased().contains("физика"))
             try await expect(browser.get(asked, accept: "application/json").body.lowercased().contains("физика"))
-            try await expect(browser.get("/identity/staff?q=zzz").body.contains("Таких сотрудников нет."))
+            try await expect(browser.get("/identity/search?q=zzz").body.contains("Ничего не нашлось"))
             let page = try await browser.get("/identity/people/\(vera.text)/roles")
             #expect(page.status == .ok && page.body.contains("из списков школы") && !page.body.contains("value=\"operator\""))
             let wrong = try await browser.post("/identity/people/\(vera.text)/roles", ["school": id.text, "role": "classTeacher", "class": ""])

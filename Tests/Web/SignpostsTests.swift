@@ -55,6 +55,18 @@ import Testing
         try expect(menu(opening(Self.mother), at: "letters").isOwnCurrent)
     }
 
+    @Test("The search stands on pages at work if the token names it, and never on a family's page or a till") func search() throws {
+        func field(_ viewer: Viewer, _ sections: [String], at section: String) throws -> String? {
+            try Frame(for: opening(viewer, sections: sections, query: "q=abc"), title: "", section: section).headerSearch?.typed
+        }
+        let sections: [String] = ["gradebook", "till", "roll-call", "search"]
+        try expectEqual(field(Self.worker, sections, at: "gradebook"), "")
+        try expectEqual(field(Self.mother, sections, at: "search"), "abc")
+        for section in ["till", "roll-call", "diary"] { try expectNil(field(Self.mother, sections, at: section)) }
+        try expectNil(field(Self.mother, [], at: "messages"))
+        try expectNil(field(Self.worker, ["gradebook"], at: "gradebook"))
+    }
+
     @Test("Up to five sections of work stand without areas, the first page first") func withoutAreas() throws {
         let cook = try menu(
             opening(Self.worker, sections: ["timetable", "menu", "class-meals", "portions", "meals"], starts: ["portions"]), at: "menu")

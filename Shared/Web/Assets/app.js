@@ -514,6 +514,17 @@ for (const menu of document.querySelectorAll(".help, .workplace")) {
   addEventListener("click", (event) => { if (!menu.contains(event.target)) menu.open = false; });
 }
 
+// «/» leads to the search in the header. In the Russian layout that key gives a full stop.
+addEventListener("keydown", (event) => {
+  const isSlash = event.key === "/" || (event.code === "Slash" && event.key === ".");
+  if (!isSlash || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+  const field = document.querySelector(".top-search [name=q]");
+  if (!field || event.target.closest?.("input, textarea, select, [contenteditable], .grid, [role=grid], dialog")) return;
+  event.preventDefault();
+  field.focus();
+  field.select();
+});
+
 // A table of results: Enter and the arrows lead down and up a column, ← and → to the next one and to what belongs to the pupil.
 // Behind the last cell is the button that saves, and Ctrl+Enter presses it from anywhere.
 for (const book of document.querySelectorAll("[data-grid]")) {

@@ -49,7 +49,7 @@ import Testing
             expect((0..<7).allSatisfy { calendar.byCalendar(today + $0) == false } && calendar.byCalendar(today - 1) == nil)
             let transfer = "/identity/children/\(schools.id("BOY").text)/transfer"
             try await expect(!schools.mother().get(transfer).body.contains("value=\"\(two.text)\""))
-            let people = try await schools.staff().get(schools.at("two", "/identity/people") + "&q=Агеева").body
+            let people = try await schools.staff().get(schools.at("two", "/identity/search") + "&q=Агеева").body
             expect(people.contains("Школа закрыта с") && people.contains("Ева"))
             try await expect(identity.database.read { try SchoolCommand.List.lines(in: $0) }[1].hasSuffix("closed from \(today.iso)"))
 

@@ -20,7 +20,7 @@ struct HeldRole: Sendable, Equatable {
     }
 
     /// Whose roles they are, with each role of a school.
-    fileprivate static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [(person: UUID, role: HeldRole)] {
+    static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [(person: UUID, role: HeldRole)] {
         try transaction.records(
             """
             select r.person_id, r.id, r.school_id, s.name as school_name, r.role, c.grade, c.letter, r.subject,

@@ -62,7 +62,8 @@ enum StaffSections {
         let coming: [String] = person.willLeadClass && !usable.contains("invitations") ? ["invitations"] : []
         // The family's menu has gone with the last child, and this is the way to what it has left behind.
         let family: [String] = person.hasOnlyLeavers ? ["my-children"] : []
-        return usable + coming + kept + owed + family + opened(RoleSections.ofOrganisations, by: person.rolesAtOrganisations)
+        let search: [String] = opened([(StaffSearch.section, .searchSchool)], by: person.roles)
+        return usable + coming + kept + owed + family + search + opened(RoleSections.ofOrganisations, by: person.rolesAtOrganisations)
     }
 
     /// Whether his schools have what a section needs. Its pages open by their addresses in any case.

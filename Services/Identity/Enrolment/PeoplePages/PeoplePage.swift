@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// Search among the people of the curator's schools.
+/// The office's first page. Its JSON also answers a program's search among the people of the reader's schools.
 struct PeoplePage: Page {
     static let template = "people/index"
 

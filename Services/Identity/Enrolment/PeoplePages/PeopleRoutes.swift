@@ -64,6 +64,7 @@ struct PeopleRoutes: Sendable {
                     mayConnect: mayConnect, isCurator: !curated.isEmpty, hasMergings: hasMergings == true)
             }
         }
+        book.leadToSearch()
         book.page("/identity/people/{person}", .keepOrders, about: Self.card) { visit in
             try await page(visit)
         }

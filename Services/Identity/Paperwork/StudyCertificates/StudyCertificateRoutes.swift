@@ -26,6 +26,7 @@ struct StudyCertificateRoutes: Sendable {
             "/identity/schools/{school}/study-certificates", .keepOrders, about: school,
             inputs: StudyCertificatesPage.search.and(OrdersPage.year).and(Input.saved)
         ) { try await cabinet.read(StudyCertificatesPage.self, $0) }
+        book.leadToSearch { $0.tr("certificate of study") }
         let ofPupil = "/identity/schools/{school}/pupils/{pupil}/study-certificates"
         book.post(ofPupil, .keepOrders, about: school) { try await issue($0) }
         book.post("\(ofPupil)/ready", .keepOrders, about: school) { try await finish($0) }

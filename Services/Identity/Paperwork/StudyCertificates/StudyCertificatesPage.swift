@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The office's page of certificates of study: what families have ordered, the search for a pupil, and the register.
+/// The office's page of certificates of study: what families have ordered, and the register. Its JSON also answers a search for a pupil.
 struct StudyCertificatesPage: FormPage {
     static let template = "study-certificates/index"
     static let search = Input.line("q", .tr("Pupil's surname"), maximumLength: 100).assisted(type: "search").or("")

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The one search field of a head's pages.
+/// Where a program searches a school's gradebooks, teachers and pupils, and for what.
 struct SchoolSearchForm: Encodable, Sendable, Equatable {
     let address: String
     let typed: String
@@ -31,7 +31,7 @@ extension FoundLink {
     }
 }
 
-/// The gradebooks, teachers and pupils of a school that fit what was typed.
+/// The gradebooks of a school that fit a text; for a program also the teachers and pupils.
 struct SchoolSearchPage: Page {
     struct Part: Encodable, Sendable {
         let title: String
@@ -47,6 +47,8 @@ struct SchoolSearchPage: Page {
     let parts: [Part]
     /// The same search in the alphabetical book, which knows former names and leads to pupils' cards.
     let book: String?
+    /// The same text in the staff's search.
+    let everywhere: String
 }
 
 extension SchoolSearchPage {
@@ -67,6 +69,7 @@ extension SchoolSearchPage {
         title = visit.tr("Search in the school")
         back = SchoolTodayPage.address(school)
         search = SchoolSearchForm(school, typed: typed)
+        everywhere = StaffSearch.address(typed)
         let kept: [SchoolRecord] = try await database.read {
             try Directory.schools(of: visit.viewer, .keepOrders, in: $0)
         }
@@ -99,9 +102,8 @@ extension SchoolSearchPage {
 
         /// Returns the matching gradebooks, teachers and pupils as titled sections, leaving out empty ones.
         func found(_ query: SchoolQuery, _ visit: Visit) -> [(title: String, rows: [FoundLink])] {
-            let all = [
-                (visit.tr("Gradebooks"), books(query, visit)), (visit.tr("Teachers"), staff(query)), (visit.tr("Pupils"), children(query)),
-            ]
+            var all: [(String, [FoundLink])] = [(visit.tr("Gradebooks"), books(query, visit))]
+            if visit.wantsJSON { all += [(visit.tr("Teachers"), staff(query)), (visit.tr("Pupils"), children(query))] }
             return all.filter { !$0.1.isEmpty }
         }
 

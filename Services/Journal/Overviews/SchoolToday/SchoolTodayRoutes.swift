@@ -15,7 +15,9 @@ package enum SchoolTodayRoutes {
                 let usual: [SchoolRecord] = schools.filter { classes[$0.id]?.isEmpty == false || $0.id == visit.chosenSchool }
                 return try visit.at(school: nil).school(among: usual.isEmpty ? schools : usual)
             }
-            if let typed = visit.query(SchoolSearchPage.typed) { return .seeOther(SchoolSearchPage.address(first.id, typed)) }
+            if let typed = visit.query(SchoolSearchPage.typed) {
+                return .seeOther(visit.wantsJSON ? SchoolSearchPage.address(first.id, typed) : StaffSearch.address(typed))
+            }
             return .seeOther(SchoolTodayPage.address(first.id))
         }
         book.page("/journal/schools/{school}/today", .seeSchoolToday, about: school) { try await SchoolTodayPage(for: $0, database) }

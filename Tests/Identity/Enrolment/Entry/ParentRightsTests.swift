@@ -225,7 +225,7 @@ import Web
             try await expect(browser.get(parents).body.contains("без прав с"))
             let card: String = "/identity/people/\(try await school.id("P1").text)"
             let own: String = "/identity/people/\(try await school.id("G2").text)"
-            let search: String = Routes.address("/identity/people", query: ["q": "Ветров Михаил"])
+            let search: String = Routes.address("/identity/search", query: ["q": "Ветров Михаил"])
             for page in [card, search] {
                 let body: String = try await browser.get(page).body
                 expect(body.contains("бывший представитель") && body.contains("href=\"\(rights)\"") && !body.contains(own), "\(page)")

@@ -23,7 +23,7 @@ import Testing
             }
             let second = try #require(twins.max())
             let form = "\(office.path)/orders/new?kind=leaving"
-            for address in ["\(form)&from=\(home.text)", "/identity/people?q=7%D0%91"] {
+            for address in ["\(form)&from=\(home.text)", "/identity/search?q=7%D0%91"] {
                 let body = try await office.browser.get(address).body
                 #expect(body.contains("Белов Олег Ильич (1)") && body.contains("Белов Олег Ильич (2)"), "\(address)")
             }

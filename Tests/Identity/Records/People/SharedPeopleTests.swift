@@ -27,7 +27,7 @@ import Testing
                 there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"]).status, .seeOther)
             try await school.acceptOffers(of: olga)
             let person = "/identity/people/\(olga.text)"
-            for path in [person, "/identity/people?q=olga"] {
+            for path in [person, "/identity/search?q=olga"] {
                 let page = try await there.get(path)
                 #expect(page.body.contains("Ольга") && !page.body.contains("Анна"), "\(path)")
                 try await expect(here.get(path).body.contains("Анна"), "\(path)")
@@ -36,7 +36,7 @@ import Testing
             let others = try await here.get(person + "/roles").body
             #expect(own.contains("<h2>Гимназия на горе</h2>") && !own.contains("роль и в другой школе"))
             expect(others.contains("роль и в другой школе") && !others.contains("Гимназия на горе") && !others.contains("session-row"))
-            for path in [person, "/identity/people?q=olga"] {
+            for path in [person, "/identity/search?q=olga"] {
                 let page = try await here.get(path).body
                 #expect(!page.contains("Гимназия на горе"), "\(path)")
             }

@@ -33,7 +33,7 @@ import Testing
                 expectEqual(sent.location, "/identity/staff")
             }
             try await expectEqual(curator.get("/identity/staff").body.ranges(of: "предложение действует").count, 1)
-            for page in ["/identity/staff", "/identity/staff.json", "/identity/audit", "/identity/people?q=S3", path + "/invitations"] {
+            for page in ["/identity/staff", "/identity/staff.json", "/identity/audit", "/identity/search?q=S3", path + "/invitations"] {
                 let seen = try await curator.get(page)
                 expect(
                     seen.status == .ok && !["Зуева", "Набережная", id].contains { seen.body.lowercased().contains($0.lowercased()) },

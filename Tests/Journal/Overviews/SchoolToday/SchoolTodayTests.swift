@@ -165,7 +165,7 @@ import Web
         }
     }
 
-    @Test("One search finds gradebooks, teachers and pupils; the groups of a class have a gradebook each") func search() async throws {
+    @Test("A class and a subject find gradebooks; the groups of a class have a gradebook each") func search() async throws {
         let divided = DividedClass()
         try await divided.open()
         try await divided.plan()
@@ -181,10 +181,14 @@ import Web
             try await expectEqual(found("7, ,bj"), ["7 «Б» Биология"])
             try await expectEqual(found("7б англ").count, 2)
             try await expectEqual(found("7б англ 2").count, 1)
-            try await expectEqual(found("ветрова"), ["Ветрова Анна Петровна"])
-            try await expectEqual(found("Маша бел"), ["Белова Маша"])
+            // People are for the staff's search; a program still finds them here.
+            for (typed, name) in [("ветрова", "Ветрова Анна Петровна"), ("Маша бел", "Белова Маша")] {
+                try await expectEqual(found(typed), [])
+                try await expect(head.get(root + "/search.json?q=" + typed.percentEncoded).body.contains(name), "\(typed)")
+            }
+            try await expectEqual(head.get("/journal/school?q=none").location, "/identity/search?q=none")
             try await expectEqual(found("<b>нет"), [])
-            try await expect(Self.text(head, root + "/search?q=none").contains("/alphabetical-book?q=none"))
+            try await expect(Self.text(head, root + "/search?q=none").contains("/identity/search?q=none"))
             let page = try await Self.text(head, root + "/today")
             #expect(page.firstMatch(of: /href="[^"]*\/search\?q=[^"]*" title="7 «Б» Английский язык/) != nil)
         }

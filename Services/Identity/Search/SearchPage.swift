@@ -1,0 +1,73 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the field in the header finds at the reader's school.
+struct SearchPage: Page {
+    static let template: String = "search/results"
+
+    struct Link: Encodable, Sendable, Equatable {
+        let title: String
+        let address: String
+        /// Whether the address takes a POST.
+        var isForm: Bool = false
+    }
+
+    struct Hit: Encodable, Sendable {
+        let name: String
+        /// Nil for a former parent, and for an action that needs a pupil or a class first.
+        var address: String?
+        var what: String?
+        var details: [String] = []
+        /// The pupils to whom the office has ended a parent's rights.
+        var ended: [FormerParentLine] = []
+        /// The actions that the text names, about this pupil or class.
+        var links: [Link] = []
+    }
+
+    struct Group: Encodable, Sendable {
+        /// One of `classes`, `pupils`, `staff`, `parents`, `leavers`, `actions` and `guides`.
+        let key: String
+        let title: String
+        let hits: [Hit]
+        /// Says that only the first hits are listed.
+        var note: String?
+    }
+
+    let title: String
+    let section: String = StaffSearch.section
+    let text: String
+    let groups: [Group]
+
+    static func add(to book: inout RouteBook, _ database: Database) {
+        // A faulty catalogue stops the service at its start, and not at the first search.
+        _ = SearchCatalogue.shared
+        book.page("/identity/search", .searchSchool, about: .anySchool, inputs: StaffSearch.text) { visit in
+            try await database.read { try SearchPage(for: visit, in: $0) }
+        }
+    }
+
+    init(for visit: Visit, in tx: borrowing Transaction) throws {
+        let text: String = visit.query(StaffSearch.text) ?? ""
+        let scope: SearchScope = try SearchScope(visit, in: tx)
+        self.text = text
+        title = text.isEmpty ? visit.tr("Quick search") : visit.tr("Search: %@", text)
+        groups = text.isEmpty ? [] : try Self.groups(for: text, scope, in: tx)
+    }
+
+    private static func groups(for text: String, _ scope: SearchScope, in tx: borrowing Transaction) throws -> [Group] {
+        let readings: [SearchQuery] = SearchQuery.readings(of: text, classes: scope.classes)
+        let candidates: SearchCandidates = try SearchCandidates(text, readings, scope, in: tx)
+        guard let found = SearchFindings.best(of: readings, among: candidates.all, scope) else { return [] }
+        let pupils: [UUID] = found.people.filter { $0.kind == .pupil }.prefix(SearchResults.maximumPeople).map(\.id)
+        var helpers: [Role: [PersonRecord]] = [:]
+        for role in Set(found.actions.compactMap(\.entry.helper)) {
+            helpers[role] = try Directory.staff(ofSchool: scope.school.id, roles: [role], in: tx)
+        }
+        let labels: ClassmateLabels = try ClassmateLabels(of: pupils, in: tx)
+        return SearchResults(scope: scope, found: found, candidates: candidates, labels: labels, helpers: helpers).groups
+    }
+}

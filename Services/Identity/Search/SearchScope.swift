@@ -1,0 +1,39 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The school of a search, and what its reader may find there.
+struct SearchScope: Sendable {
+    let visit: Visit
+    let school: SchoolRecord
+    let classes: [ClassRecord]
+    let sections: [StaffSearch.Section]
+    private let roles: [RoleHeld]
+
+    init(_ visit: Visit, in tx: borrowing Transaction) throws {
+        let held: [RoleHeld] = try Directory.roles(of: visit.viewer.personID, in: tx).filter { $0.holds(.searchSchool) }
+        let school: SchoolRecord = try visit.school(among: Directory.schools(held.map(\.schoolID).withoutRepeats, in: tx))
+        self.visit = visit
+        self.school = school
+        classes = try Directory.classes(ofSchool: school.id, in: tx)
+        sections = visit.staffSections(at: school)
+        roles = held.filter { $0.schoolID == school.id }
+    }
+
+    /// Returns whether the reader holds a permission over anything at the school.
+    func holds(_ permission: Permission) -> Bool { roles.contains { $0.holds(permission) } }
+
+    /// Returns whether the reader holds a permission over the whole school.
+    func holdsEverywhere(_ permission: Permission) -> Bool {
+        roles.contains { $0.classID == nil && permission.roles[$0.role] == .wholeSchool }
+    }
+
+    /// Returns whether the reader's menu has one of some sections, or none is asked for.
+    func hasAny(of wanted: Set<String>?) -> Bool { wanted.map { keys in sections.contains { keys.contains($0.key) } } ?? true }
+
+    /// Returns whether the school has a module, or none is asked for. A school that names no modules has all.
+    func has(module: String?) -> Bool { module.map { school.modules.isEmpty || school.modules.contains($0) } ?? true }
+}

@@ -1,0 +1,212 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Support
+import Testing
+import Web
+
+@testable import Identity
+
+@Suite("The staff's search", .database(School.migrations)) struct SearchTests {
+    private let school: School = School(database: TestDatabase.current.database)
+
+    private struct Results: Decodable {
+        struct Link: Decodable {
+            let address: String
+        }
+
+        struct Hit: Decodable {
+            let name: String
+            let address: String?
+            let details: [String]
+            let links: [Link]
+        }
+
+        struct Group: Decodable {
+            let key: String
+            let hits: [Hit]
+        }
+
+        let groups: [Group]
+
+        subscript(key: String) -> [Hit] { groups.first { $0.key == key }?.hits ?? [] }
+
+        func names(_ key: String) -> [String] { self[key].map(\.name) }
+    }
+
+    private static let anna: String = "Ветрова Анна Михайловна"
+    private static let peter: String = "Ветров Пётр Михайлович"
+    private static let staff: String = """
+        school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email
+        demo,S5,Лаптева,Нина,Олеговна,f,deputyHead,,,,
+        demo,S6,Громова,Мария,Ивановна,f,subjectTeacher,,Музыка,,
+        demo,S7,Счётова,Зоя,Львовна,f,accountant,,,,
+        demo,S8,Белых,Юлия,Львовна,f,secretary,,,,
+        other,X1,Чужая,Анна,,f,curator,,,,
+
+        """
+
+    private static func find(_ text: String, _ reader: Browser, at place: UUID? = nil) async throws -> Results {
+        let seen: Browser.Seen = try await reader.get(Routes.address("/identity/search.json", query: ["q": text, "school": place]))
+        expectEqual(seen.status, .ok, "\(text)")
+        return try JSONDecoder().decode(Results.self, from: Data(seen.body.utf8))
+    }
+
+    /// Runs a story in the school of the lists with more staff, beside a second school that has only a canteen.
+    private func story(_ tell: @escaping @Sendable (School, TestClient) async throws -> Void) async throws {
+        try await school.open()
+        try await school.open([
+            ("school.csv", "school,name,time_zone,modules\nother,Другая школа,Europe/Moscow,canteen\n"), ("staff.csv", Self.staff),
+        ])
+        // Journal has said who teaches the classes: nobody.
+        let place: UUID = try await school.place(coded: "demo")
+        for name in ["7Б", "3А"] {
+            let id: UUID = try await school.classID(name)
+            let group: GroupChanged = GroupChanged(groupID: id, schoolID: place, version: 1, kind: .wholeClass, title: name, classIDs: [id])
+            try await school.database.transaction { try Directory.apply([Told(group)], in: $0) }
+        }
+        try await school.withPages { [school] in try await tell(school, $0) }
+    }
+
+    @Test("it forgives «ё», case, order, endings, the layout and look-alikes") func names() async throws {
+        try await story { school, client in
+            let head: Browser = try await school.signedIn("S5", at: client)
+            for text in ["елкин", "СЕМЁН Ёлкин", "Ёлкину", "tkrby", "`krby", "ёлкин с.", "Eлкин", "елк 7б", "телефон мамы Ёлкина"] {
+                try await expectEqual(Self.find(text, head).names("pupils"), ["Ёлкин Семён"], "\(text)")
+            }
+            try await expectEqual(Self.find("ветрова", head).names("pupils"), [Self.anna, Self.peter])
+            try await expectEqual(Self.find("ветров 3а", head).names("pupils"), [Self.peter])
+            for text in ["михайлов", "ветров семен", "%", "_ \\", "<b>", "99999999999999999999"] {
+                try await expectEqual(Self.find(text, head).names("pupils"), [], "\(text)")
+            }
+            let (place, teacher) = try await (school.place(coded: "demo"), school.id("S6"))
+            for text in ["Мария Ивановна", "где сейчас Марья Ивановна", "музыка"] {
+                let found: [String?] = try await Self.find(text, head)["staff"].map(\.address)
+                expectEqual(found, ["/journal/schools/\(place.text)/teachers/\(teacher.text)"], "\(text)")
+            }
+            let page: String = "/journal/classes/\(try await school.classID("7Б").text)/today"
+            for text in ["7б", "7 Б", "7-б", "7 «Б» класс", "7,", "7b", "кто сегодня не пришёл в 7Б"] {
+                try await expectEqual(Self.find(text, head)["classes"].map(\.address), [page], "\(text)")
+            }
+            try await expectEqual(Self.find("3A", head).names("pupils"), [Self.peter])
+        }
+    }
+
+    @Test("D-05: everybody finds only those whose pages he may open") func rights() async throws {
+        try await story { school, client in
+            let (anna, mother, third) = try await (school.id("P1"), school.id("G1"), school.classID("3А"))
+            let secretary: Browser = try await school.signedIn("S8", at: client)
+            try await expectEqual(Self.find("ольга", secretary)["parents"].map(\.address), ["/identity/people/\(mother.text)"])
+            try await expectEqual(Self.find("P1", secretary).names("pupils"), [Self.anna])
+
+            let leader: Browser = try await school.signedIn("S2", at: client)
+            try await expectEqual(Self.find("ветров", leader).names("pupils"), [Self.anna])
+            let parents: [Results.Hit] = try await Self.find("ольга", leader)["parents"]
+            expectEqual(parents.map(\.address), ["/identity/people/\(anna.text)"])
+            expect(!parents.flatMap(\.details).joined().contains("Пётр"))
+            for text in ["3а", "громова", "P1"] { try await expectEqual(Self.find(text, leader).groups.map(\.key), [], "\(text)") }
+
+            let teacher: Browser = try await school.signedIn("S6", at: client)
+            try await expectEqual(Self.find("ветров", teacher).groups.map(\.key), [])
+            let music: GroupChanged = try await GroupChanged(
+                groupID: third, schoolID: school.place(coded: "demo"), version: 2, kind: .wholeClass, title: "3А", classIDs: [third],
+                teachers: [GroupTeacher(personID: school.id("S6"), subject: "Музыка")])
+            try await school.database.transaction { try Directory.apply([Told(music)], in: $0) }
+            let taught: Results = try await Self.find("ветров", teacher)
+            expect(taught.names("pupils") == [Self.peter] && taught.groups.count == 1)
+
+            for number in ["S7", "X1"] {
+                let reader: Browser = try await school.signedIn(number, at: client)
+                for text in ["ветров", "ольга", "орлов", "7б", "P1"] {
+                    try await expectEqual(Self.find(text, reader).groups.map(\.key), [], "\(number) \(text)")
+                }
+            }
+            for number in ["G1", "P1"] {
+                let family: Browser = try await school.signedIn(number, at: client)
+                try await expectEqual(family.get("/identity/search?q=a").status, .notFound)
+                try await expect(!family.get("/identity/sections").body.contains("/identity/search"))
+            }
+        }
+    }
+
+    @Test("a leaver is found by those who keep the orders") func leaver() async throws {
+        try await story { school, client in
+            let (place, pupil) = try await (school.place(coded: "demo"), school.id("P3"))
+            let curator: Browser = try await school.signedIn("S1", at: client)
+            try await expectEqual(curator.post("/identity/people/\(pupil.text)/leaving").status, .seeOther)
+            let found: Results = try await Self.find("семен", curator)
+            expectEqual(found["leavers"].map(\.address), ["/identity/schools/\(place.text)/alphabetical-book/\(pupil.text)"])
+            expectEqual(found.names("pupils"), [])
+            try await expectEqual(Self.find("семен", school.signedIn("S2", at: client)).groups.map(\.key), [])
+        }
+    }
+
+    @Test("somebody of two schools searches the chosen one, with its roles and modules") func twoSchools() async throws {
+        try await story { school, client in
+            try await school.store(.deputyHead, of: "S8", at: "other")
+            let reader: Browser = try await school.signedIn("S8", at: client)
+            let (demo, other) = try await (school.place(coded: "demo"), school.place(coded: "other"))
+            try await expectEqual(Self.find("семен", reader, at: demo).names("pupils"), ["Ёлкин Семён"])
+            try await expectEqual(Self.find("семен", reader, at: other).groups.map(\.key), [])
+            try await expectEqual(Self.find("двойки", reader, at: demo).groups.map(\.key), [])
+            let failing: [String?] = try await Self.find("двойки", reader, at: other)["actions"].map(\.address)
+            expectEqual(failing, ["/journal/schools/\(other.text)/failing"])
+            try await expectEqual(Self.find("турникет", reader, at: other).groups.map(\.key), [])
+            try await expectEqual(Self.find("турникет", school.signedIn("S5", at: client))["actions"].count, 2)
+        }
+    }
+
+    @Test("people's words find actions, sections and guides that the reader may open") func actions() async throws {
+        try await story { school, client in
+            let head: Browser = try await school.signedIn("S5", at: client)
+            let cashier: Browser = try await school.signedIn("S3", at: client)
+            let first: KeyValuePairs<String, String> = [
+                "справку": "/study-certificates", "cghfdrf": "/study-certificates", "звонков": "#bells", "bells": "#bells",
+                "иудды": "#bells", "закрыть 3А на карантин на неделю": "/home-periods/new", "замена": "/substitutions#missing",
+                "льгота": "/canteen/categories", "какой кабинет свободен третьим уроком": "/free-rooms", "двойки": "/failing",
+                "табель": "/substitution-hours", "объявление всем родителям о собрании": "/notifier/announcements/new",
+            ]
+            for (text, ending) in first {
+                let address: String? = try await Self.find(text, head)["actions"].first?.address
+                expect(address?.hasSuffix(ending) == true, "\(text): \(address ?? "nothing")")
+                try await expect(!Self.find(text, cashier)["actions"].contains { $0.address == address }, "\(text)")
+            }
+            try await expectEqual(Self.find("карантин", head)["guides"].map(\.address), ["/notifier/help/guides/days-at-home"])
+
+            let secretary: Browser = try await school.signedIn("S8", at: client)
+            let (place, pupil) = try await (school.place(coded: "demo"), school.id("P3"))
+            let buttons: KeyValuePairs<String, String> = [
+                "распечатать справку об обучении Ёлкину": "/identity/schools/\(place.text)/pupils/\(pupil.text)/study-certificates",
+                "Ёлкин потерял карту": "/access/children/\(pupil.text)/cards",
+            ]
+            for (text, address) in buttons {
+                try await expectEqual(Self.find(text, secretary)["pupils"].map { $0.links.first?.address }, [address], "\(text)")
+            }
+            try await expectEqual(Self.find("Ёлкин потерял карту", head)["pupils"].map(\.links.count), [0])
+            let help: [String] = try await Self.find("мама забыла пароль", secretary)["actions"].first?.details ?? []
+            expectEqual(help.last, "Кто может помочь: Савина Инна Петровна")
+        }
+    }
+
+    @Test("the header has the field, and the pages whose fields it replaces lead to it and keep their JSON") func pages() async throws {
+        try await story { school, client in
+            let curator: Browser = try await school.signedIn("S1", at: client)
+            let certificates: String = "/identity/schools/\(try await school.place(coded: "demo").text)/study-certificates"
+            for (page, text) in [("/identity/people", "ёлкин"), ("/identity/staff", "орлов"), (certificates, "ёлкин")] {
+                let body: String = try await curator.get(page).body
+                expect(body.contains("action=\"/identity/search\"") && body.ranges(of: "role=\"search\"").count == 1, "\(page)")
+                let query: Substring = StaffSearch.address(text).drop { $0 != "?" }
+                let results: String = try await curator.get(curator.get("\(page)\(query)").location ?? "").body
+                let json: String = try await curator.get("\(page).json\(query)").body
+                expect(results.contains("\(text.capitalized) ") && json.contains(text.capitalized), "\(page)")
+                expectEqual(results.contains("<form method=\"post\" action=\"/identity/schools/"), page == certificates)
+            }
+            let odd: String = try await curator.get(StaffSearch.address("\"><b>")).body
+            expect(odd.contains("Ничего не нашлось") && !odd.contains("\"><b>"))
+            try await expectEqual(curator.get("/identity/search").status, .ok)
+        }
+    }
+}
