@@ -305,6 +305,10 @@ extension Permission {
         "seeGroups", ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads + [.curator])
     public static let manageGroups = Permission("manageGroups", wholeSchool: heads + [.curator])
     public static let managePeople = Permission("managePeople", wholeSchool: [.curator, .secretary])
+    /// Add a member of staff. Whoever does not also hold `administer` adds only subject teachers.
+    public static let addTeachers: Permission = Permission("addTeachers", wholeSchool: heads + [.curator, .secretary, .operatorOfSystem])
+    /// The list of a class with birthdays and the contacts that the school holds (ID-11).
+    public static let seeClassList: Permission = Permission("seeClassList", ownClass: [.classTeacher], wholeSchool: heads + [.secretary])
     public static let issueInvitations = Permission(
         "issueInvitations", ownClass: [.classTeacher], wholeSchool: [.curator])
     /// Print the invitations of a coming class's newcomers: the curator, and of the others only who will lead it.
@@ -328,6 +332,10 @@ extension Permission {
     /// MS-09: announce something to a school; whoever has a class, to his class.
     public static let writeAnnouncements = Permission(
         "writeAnnouncements", ownClass: [.classTeacher], wholeSchool: heads + [.secretary])
+    /// MS-04: write to a child's parents as a member of staff. A tutor who has a class, to those of his class.
+    public static let writeToFamily: Permission = Permission(
+        "writeToFamily", ownGroups: [.subjectTeacher], ownClass: [.classTeacher, .tutor],
+        wholeSchool: heads + [.secretary, .curator, .socialPedagogue, .psychologist, .nurse, .librarian])
     /// SE-22: news and events of an organisation, which everybody may read; the operator also speaks for authorities without a cabinet.
     public static let publishNews = Permission("publishNews", wholeSchool: heads + [.secretary, .operatorOfSystem])
     /// Who of a school wrote to whom, and never what.
@@ -366,9 +374,9 @@ extension Permission {
         askRefund, seeRefunds, confirmRefund, manageSubsidies, seeCertificate, seeTimetable,
         seeMenu, seeHome, seeFeed, chooseAlerts, shareAccess, representChild, seeOneself, enterLessons, topUpAtDesk, sellAtTill,
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,
-        manageGroups, managePeople,
+        manageGroups, managePeople, addTeachers, seeClassList,
         issueInvitations, inviteNewcomers, administer, seeConsents,
-        answerQuestions,
+        answerQuestions, writeToFamily,
         askTransfer, confirmTransfers, seeArrivals, setPin, keepContracts, keepParticulars, connectModules,
         seeFamily, seeLooks, mergeAccounts, seeServices, subscribeServices, manageServices, chargeServices,
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,

@@ -18,23 +18,28 @@ struct ClassList: Sendable {
     }
 
     struct Pupil: Sendable {
+        let id: UUID
         let name: PersonName
         let birthDate: Day?
         let parents: [Parent]
     }
 
     let id: UUID
+    let schoolID: UUID
     let className: ClassName
     let school: String
     let classTeachers: [PersonName]
     let pupils: [Pupil]
 
     init(of id: UUID, on day: Day, in tx: borrowing Transaction) throws {
-        let found = try tx.record("select k.grade, k.letter, s.name from class k join school s on s.id = k.school_id where k.id = \(id)") {
-            try (name: $0.className(), school: $0["name", as: String.self])
+        let found = try tx.record(
+            "select k.grade, k.letter, k.school_id, s.name from class k join school s on s.id = k.school_id where k.id = \(id)"
+        ) {
+            try (name: $0.className(), school: $0["name", as: String.self], schoolID: $0["school_id", as: UUID.self])
         }
         guard let found else { throw Problem.notFound }
         self.id = id
+        schoolID = found.schoolID
         className = found.name
         school = found.school
         classTeachers = try tx.records(
@@ -65,7 +70,8 @@ struct ClassList: Sendable {
             """
         ) { row in
             let child: UUID = try row["id"]
-            return try Pupil(name: row.name(), birthDate: row["birth_on"], parents: parents.filter { $0.child == child }.map(\.parent))
+            return try Pupil(
+                id: child, name: row.name(), birthDate: row["birth_on"], parents: parents.filter { $0.child == child }.map(\.parent))
         }
     }
 
@@ -90,18 +96,5 @@ struct ClassList: Sendable {
             title: visit.tr("List of class %@", className.text), school: school,
             period: visit.tr("School year %@", "\(year)/\(String(year + 1).suffix(2))"), asOf: visit.today,
             parts: [.init(orientation: .landscape, blocks: blocks, signatures: [signature])])
-    }
-}
-
-extension RosterContact {
-    /// SQL for the contacts of the person `p` as the school's lists gave them, in fingerprint form.
-    ///
-    /// They may be stored with an account that was merged into `p`.
-    static var listed: SQL {
-        """
-        (select t.roster_line from contact t
-            where t.person_id = any(p.id || array(select id from person where merged_into = p.id)) and t.roster_line <> ''
-            order by t.person_id <> p.id, t.person_id limit 1)
-        """
     }
 }
