@@ -76,7 +76,9 @@ function showQuestions() {
   for (const queue of queues.values()) {
     showUnsaved(queue, (list) => questions.append(list));
     for (const stop of queue.unsaved ? [] : queue.refused()) {
-      const key = [queue.address, stop.question?.text ?? stop.problem, stop.question?.button].join();
+      // The choice between two values is made for each cell by itself.
+      const disputed = (stop.status === 409 && stop.recorded) || stop.question?.both ? stop.press?.cell ?? stop.press?.token : "";
+      const key = [queue.address, stop.question?.text ?? stop.problem, stop.question?.button, disputed].join();
       const question = asked.get(key) ?? makeQuestion(queue, stop);
       asked.set(key, question);
       question.stops.push(stop);
