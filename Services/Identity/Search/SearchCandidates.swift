@@ -20,7 +20,7 @@ struct SearchCandidates: Sendable {
         let isKeeper: Bool = scope.holdsEverywhere(.managePeople)
         let former: [FormerParent] = isKeeper ? try FormerParent.all(at: [school], in: tx) : []
         let pupils: [SearchCandidate] = scope.holds(.seePupilPage) ? try statements.pupils(in: tx) : []
-        let seesParents: Bool = isKeeper || scope.holds(.seeClassToday)
+        let seesParents: Bool = isKeeper || scope.holds(.seeClassList)
         let parents: [SearchCandidate] = seesParents ? try statements.parents(and: former.map(\.id), in: tx) : []
         let staff: [SearchCandidate] = try statements.staff(in: tx)
         let children: [UUID] = isKeeper ? [] : parents.flatMap { $0.children.map(\.id) }
@@ -44,7 +44,7 @@ struct SearchCandidates: Sendable {
                 person.address = card
             case .parent:
                 // A parent has no page for this reader, so the result leads to a child's.
-                person.children.removeAll { !links.powers.may(.seeClassToday, $0.id) }
+                person.children.removeAll { !links.powers.may(.seeClassList, $0.id) }
                 person.address = person.children.lazy.compactMap { links.pupil($0.id) }.first
             }
             return person.address == nil ? nil : person
