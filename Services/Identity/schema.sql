@@ -213,6 +213,12 @@ create table contact (
     email_from_school boolean not null default false,
     -- What stands under the messages that somebody writes (ID-23, MS-08); those who read them read it, nobody else.
     signature text,
+    -- Whether the person entered the telephone. A correction by the office then leaves it alone.
+    phone_is_own boolean not null default false,
+    -- The listed telephone that the office corrected, empty if there was none. A list that repeats it does not undo the correction.
+    replaced_phone text,
+    -- The same for the e-mail address. While it is set, confirming the school's address takes the person's password.
+    replaced_email text,
     constraint contact_language_known check (language in ('ru', 'en')),
     constraint contact_signature_short check (char_length(signature) >= 1 and char_length(signature) <= 300)
 );

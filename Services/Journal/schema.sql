@@ -3509,6 +3509,19 @@ create table cleared_owed_mark (
     primary key (lesson_id, person_id, place)
 );
 
+-- ---- Migrations/1911-listed-phones.sql --------------------------------------------------------------------------------------------------
+
+-- One row is the telephone that a school holds for one account of an adult, as Identity published it.
+create table listed_phone (
+    account_id uuid primary key,
+    -- The account itself, or the one into which it was merged.
+    person_id uuid not null,
+    phone text,
+    ended boolean not null,
+    version bigint not null
+);
+create index listed_phone_by_person on listed_phone (person_id);
+
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 
 -- Keeps the name in school_words the same as Directory's, so that a search need not read and stem every organisation's name.
