@@ -121,8 +121,9 @@ package struct GradebookForm: Sendable {
             // Cells of people who were not in the class that day are ignored.
             for pupil in pupils.map(\.id) {
                 guard let entry = entries[pupil] else { continue }
-                let now = known[pupil]?.entry(of: place).text ?? ""
-                if entry != .empty, entry.text != now, try learners.learnsElsewhere(pupil, on: day, in: tx) {
+                let stored: CellEntry? = known[pupil]?.entry(of: place)
+                let now = stored?.text ?? ""
+                if entry != .empty, entry.text != now, try learners.learnsElsewhere(pupil, on: day, replacing: stored ?? .empty, in: tx) {
                     return .refused(FieldErrors(inputs.cells.cell(pupil, place: place), Learners.onlyErased(visit)))
                 }
                 if merge.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }

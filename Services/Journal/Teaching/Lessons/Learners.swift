@@ -202,8 +202,10 @@ package struct Learners: Sendable {
 
     /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back.
     /// A new entry here would count in that school's results.
-    func learnsElsewhere(_ pupil: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
-        guard group.kind != .supplementary, roll.hasGone(pupil, by: day) else { return false }
+    ///
+    /// - Parameter stored: what his cell holds. He finishes the day of a transfer here, so that day's entries can be corrected.
+    func learnsElsewhere(_ pupil: UUID, on day: Day, replacing stored: CellEntry, in transaction: borrowing Transaction) throws -> Bool {
+        guard group.kind != .supplementary, roll.hasGone(pupil, by: stored == .empty ? day : day - 1) else { return false }
         return try Directory.stays(ofPupils: [pupil], in: transaction).contains {
             $0.schoolID != school && $0.includes(day)
         }

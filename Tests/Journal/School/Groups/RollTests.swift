@@ -123,6 +123,22 @@ import Web
         }
     }
 
+    @Test("BY-14: a mark of the day of a transfer can be corrected at the former school") func dayOfTransfer() async throws {
+        try await school.story { [school] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let cell: String = "cell-\(school.egor.text)"
+            try await expectEqual(teacher.post(school.lesson, [cell: "2"]).status, .seeOther)
+            let former: PastClass = PastClass(schoolID: school.school, classID: school.schoolClass, from: nil, until: try day("2026-11-19"))
+            let moved: PupilChanged = PupilChanged(
+                personID: school.egor, version: 2, schoolID: .v7(), classID: otherClass, accountNumber: "0270000009",
+                pupilCode: "I44F2EUE9", since: try day("2026-11-20"), pastClasses: [former], ended: false)
+            try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+            try await expectEqual(teacher.post(school.lesson, [cell: "5"]).status, .seeOther)
+            try await expectEqual(
+                school.database.rows("select value from mark where person_id = \(school.egor) and not ended", as: String.self), ["5"])
+        }
+    }
+
     @Test("Pupils at the beginning, plus those who came, less those who left, are those at the end") func movement() async throws {
         try await school.story { [school] client in
             let guest = UUID.v7()

@@ -67,7 +67,7 @@ struct PressKey {
             effect = PressEffect(place: LessonWork.first, cells: [:], field: field)
         case .cell(let key):
             let (pupil, place, work, entry) = try change(by: key)
-            try checkSchool(of: pupil, entry, in: tx)
+            try checkSchool(of: pupil, entry, place: place, in: tx)
             effect = PressEffect(place: place, cells: [pupil: entry], work: work, name: name)
         case .absent:
             effect = PressEffect(place: LessonWork.first, cells: try absences(in: tx), name: name)
@@ -114,8 +114,9 @@ struct PressKey {
         throw Refusal(text: question, again: (visit.tr("Yes, save for this lesson"), [inputs.ahead.name: "1"]))
     }
 
-    private func checkSchool(of pupil: UUID, _ entry: CellEntry, in tx: borrowing Transaction) throws {
-        if entry != .empty, try lesson.learners.learnsElsewhere(pupil, on: lesson.key.day, in: tx) {
+    private func checkSchool(of pupil: UUID, _ entry: CellEntry, place: Int, in tx: borrowing Transaction) throws {
+        let stored: CellEntry = lesson.cell(of: pupil, place: place)
+        if entry != .empty, try lesson.learners.learnsElsewhere(pupil, on: lesson.key.day, replacing: stored, in: tx) {
             throw Refusal(text: Learners.onlyErased(visit))
         }
     }
@@ -187,7 +188,7 @@ struct PressKey {
     private func typing(_ cell: TypedCell, name: LessonPress.Name, in tx: borrowing Transaction) throws -> PressEffect {
         let entry: CellEntry = cell.entry
         if cell.isStored { return PressEffect(place: cell.place, cells: [cell.pupil: entry], isStored: true, name: name) }
-        try checkSchool(of: cell.pupil, entry, in: tx)
+        try checkSchool(of: cell.pupil, entry, place: cell.place, in: tx)
         try cell.checkSeen(in: tx)
         if entry.mark != nil, entry.mark != cell.stored.mark { try checkBegun() }
         let work: LessonWork? = entry.mark != nil || entry.owed != nil ? lesson.works[cell.place] : nil

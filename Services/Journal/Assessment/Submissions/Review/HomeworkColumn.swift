@@ -91,7 +91,9 @@ struct HomeworkColumn: Sendable {
             mark: mark.mark, comment: mark.comment, attendance: now.attendance, lateMinutes: now.lateMinutes, reason: now.reason,
             owed: mark.owed)
         if let limit = marking.limit(brokenBy: entry, of: pupil, replacing: now) { throw FieldErrors(input, limit.words(visit)) }
-        if mark != .empty, try learners.learnsElsewhere(pupil, on: key.day, in: tx) { throw FieldErrors(input, Learners.onlyErased(visit)) }
+        if mark != .empty, try learners.learnsElsewhere(pupil, on: key.day, replacing: now, in: tx) {
+            throw FieldErrors(input, Learners.onlyErased(visit))
+        }
         if let errors = lock.refusal(reader.form, visit) { throw errors }
         if let errors = try lock.refusal(reader.form, changing: [place: [pupil: entry]], cells, of: key.lessonID, in: tx) { throw errors }
         var works: [Int: RecordLesson.Work] = [LessonWork.first: RecordLesson.Work(work: written?.work ?? LessonWork())]
