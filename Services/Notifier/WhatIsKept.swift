@@ -10,7 +10,8 @@ enum WhatIsKept {
     static let book = KeptBook(tables, traces: forgetTraces)
 
     private static let tables: [KeptTable] = [
-        KeptTable("notice", about: ["child_id"], shown: KeptRows.notices, .deleted),
+        // `earlier_states` holds the slips that a family does not see.
+        KeptTable("notice", about: ["child_id"], hides: ["earlier_states"], shown: KeptRows.notices, .deleted),
         // Written for the staff: in no file of the family.
         KeptTable("staff_notice", about: ["child_id", "parent_id"], isForGuardians: true, owner: "child_id", .deleted),
         KeptTable("staff_errand", about: ["child_id", "person_id"], isForGuardians: true, owner: "person_id", .deleted),

@@ -31,6 +31,8 @@ struct HomeDaysNews: Sendable, Hashable, Codable {
     let days: HomeDays
     /// Whether it changes the next school morning, so that its alert does not wait through quiet hours.
     let isPressing: Bool
+    /// When the days that it changes were first announced, in seconds since 1970; nil if every reader counts as knowing them.
+    var announcedAt: TimeInterval?
 
     /// Whether it takes days back, which no calendar shows.
     var isCorrection: Bool { change != .entered && change != .prolonged }

@@ -111,7 +111,7 @@ extension Notice {
         /// Nil for the result of a period.
         var lessonNumber: Int?
         /// As the teacher typed it, with its plus or minus.
-        let value: String
+        var value: String
         /// The value before a correction.
         var previousValue: String?
         /// The kind of work, or the name of the period.

@@ -96,7 +96,7 @@ struct Notice: Sendable, Equatable {
             join unnest(\(told.map(\.id)), \(told.map(\.isOld))) as age (id, old) using (id)
             on conflict (id) do update set day = excluded.day, happened_at = excluded.happened_at, kind = excluded.kind,
                 audience = excluded.audience, topic = excluded.topic, facts = excluded.facts, version = excluded.version,
-                ended = excluded.ended,
+                ended = excluded.ended, earlier_states = \(EarlierState.appended),
                 changed_at = case when excluded.changed_at = \(beforeAllLetters) then known.changed_at else excluded.changed_at end
             where excluded.child_id = known.child_id
                 and (excluded.version > known.version or excluded.version = known.version and \(isRevisedMark))

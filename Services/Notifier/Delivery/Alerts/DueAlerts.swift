@@ -24,6 +24,7 @@ struct DueAlerts: Sendable {
     private let consents: LetterConsents
     private let standings: [UUID: ChildStanding]
     private let absences: KnownAbsences
+    private let unheard: UnheardHomeDays
     /// The trips to which charges and refunds among the notices may belong.
     private let trips: [TripStory]
     /// By person, the children whom he represents; empty unless an absence or a trip's money is to be e-mailed.
@@ -49,6 +50,9 @@ struct DueAlerts: Sendable {
         earlierMarks = try Self.earlierMarks(of: notices.values.filter { $0.kind == .mark }.map(\.id), by: channel, in: tx)
         absences = try KnownAbsences(
             beside: stored, for: people, by: channel, children, notes: standings.mapValues(\.notes), at: now, in: tx)
+        let childOf: [UUID: UUID] = Dictionary(stored.map { ($0.id, $0.childID) }) { $1 }
+        unheard = try UnheardHomeDays(
+            among: stored, readers: alerts.compactMap { alert in childOf[alert.notice].map { (person: alert.person, child: $0) } }, in: tx)
         trips = try TripStory.all(behind: channel == .email ? stored : [], in: tx)
         formerSchools = try Self.formerSchools(of: notices, children, in: tx)
         let today = SchoolZone.moscow.day(of: now)
@@ -180,7 +184,11 @@ struct DueAlerts: Sendable {
 
     func fate(of person: UUID, at now: Date) -> Fate {
         let all = waiting[person] ?? []
-        let told = all.compactMap { alert in notices[alert.notice].flatMap { isWanted($0, alert.kind, by: person, at: now) ? $0 : nil } }
+        let wanted: [Notice] = all.compactMap { alert in
+            notices[alert.notice].flatMap { isWanted($0, alert.kind, by: person, at: now) ? unheard.told($0, to: person) : nil }
+        }
+        let told =
+            wanted
             .map { Sharing(guardianWith: grants[person]?[$0.childID] ?? []).told($0) }
             .compactMap { $0.replacing(mark: earlierMarks[person]?[$0.id]) }
             .sorted { ($0.at, $0.id) < ($1.at, $1.id) }

@@ -133,7 +133,7 @@ struct LetterContent: Sendable, Codable {
         let next: NextLetter = NextLetter(for: guardian, nextSchoolDay: material.nextSchoolDay(of: children))
         for child in children {
             let asked: [OpenMatter] = open.filter { $0.childID == child.record.id }
-            let changed = material.changed(of: child, since: guardian.since, week: guardian.week)
+            let changed = material.changed(of: child, for: guardian.personID, since: guardian.since, week: guardian.week)
             // Each child's day is told by the clock of its own school.
             let own = Words(catalogue: words.catalogue, language: words.language, zone: material.zone(of: child))
             switch material.days {

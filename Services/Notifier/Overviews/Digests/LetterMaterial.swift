@@ -25,6 +25,8 @@ struct LetterMaterial: Sendable {
     let cards: [UUID: ReportCard]
     private let families: [UUID: [Child]]
     private let changes: [UUID: [(notice: Notice, changedAt: Date)]]
+    private let earlierStates: [UUID: [EarlierState]]
+    private let unheard: UnheardHomeDays
     private let schools: [UUID: SchoolRecord]
     private let staffRoles: [UUID: [RoleHeld]]
     private let staffChanges: [(notice: StaffNotice, changedAt: Date)]
@@ -60,7 +62,10 @@ struct LetterMaterial: Sendable {
                 grouping: try Notice.changes(of: children.map(\.id), after: since, upTo: until, in: tx), by: \.notice.childID)
             days = .day(try DayMaterial(of: children, on: day, lettersTo: guardians.map(\.personID), in: tx))
         }
-        cards = try ReportCard.of(changes.values.joined().map(\.notice), on: day, in: tx)
+        let notices: [Notice] = changes.values.joined().map(\.notice)
+        cards = try ReportCard.of(notices, on: day, in: tx)
+        earlierStates = try EarlierState.all(of: notices, in: tx)
+        unheard = try UnheardHomeDays(among: notices, readers: grants.map { (person: $0.guardianID, child: $0.childID) }, in: tx)
         staffRoles = try Directory.roles(of: Set(guardians.filter(\.hasRoles).map(\.personID)), in: tx).filter { !$0.value.isEmpty }
         let staffSchools = Array(Set(staffRoles.values.joined().map(\.schoolID)))
         let moves = staffSchools.isEmpty ? [] : try StaffNotice.changes(at: staffSchools, after: since, upTo: until, in: tx)
@@ -89,22 +94,24 @@ struct LetterMaterial: Sendable {
 
     /// What changed about a child since a letter, oldest first, as far as its reader may know it. A week is told whole, whenever
     /// and however its notices came.
-    func changed(of child: Child, since: Date, week: ClosedRange<Day>?) -> [Notice] {
+    func changed(of child: Child, for reader: UUID, since: Date, week: ClosedRange<Day>?) -> [Notice] {
         let modules = modules(of: child)
         func tells(_ notice: Notice) -> Bool {
             if case .day(let material) = days { material.tells(notice, of: child.record) } else { modules.tells(notice) }
         }
         return (changes[child.record.id] ?? []).filter { notice, changedAt in
             changedAt > since || !notice.isEnded && week?.contains(notice.day) == true
-        }.map(\.notice).filter {
+        }.map(\.notice).filter { child.sharing.shows($0) && tells($0) }.compactMap { (notice: Notice) -> Notice? in
             // What came and was taken back between two letters was never told of.
-            child.sharing.shows($0) && tells($0) && (!$0.isEnded || $0.at <= since)
+            notice.isEnded ? notice.withdrawal(after: since, earlierStates[notice.id] ?? []) : unheard.told(notice, to: reader)
         }.map(child.sharing.told)
     }
 
     /// Whether anything has changed about a reader's children since his last daily letter.
     func hasUntold(for guardian: DueGuardian) -> Bool {
-        guardian.week == nil && children(of: guardian.personID).contains { !changed(of: $0, since: guardian.since, week: nil).isEmpty }
+        let reader: UUID = guardian.personID
+        guard guardian.week == nil else { return false }
+        return children(of: reader).contains { !changed(of: $0, for: reader, since: guardian.since, week: nil).isEmpty }
     }
 
     /// Who came and went in the classes and schools of one of the staff since a letter, oldest first.

@@ -32,6 +32,29 @@ import Testing
             """)
     }
 
+    /// Returns the marks that the mother's digest withdraws, if her previous one ended at a moment.
+    private func withdrawn(since: Date) async throws -> [String] {
+        let notice: UUID = .derived(from: id, "notice")
+        return try await school.database.read { tx -> [String] in
+            let stored: [Notice] = try Notice.these([notice], in: tx)
+            let states: [EarlierState] = try EarlierState.all(of: stored, in: tx)[notice] ?? []
+            return stored.compactMap { $0.withdrawal(after: since, states)?.mark?.value }
+        }
+    }
+
+    @Test("BY-14: a digest withdraws an erased mark with the value that the previous digest carried") func erased() async throws {
+        try await school.open()
+        let steps: [(value: String, isEnded: Bool)] = [("2", false), ("4+", false), ("4+", true), ("5", false), ("5", true)]
+        for (index, step) in steps.enumerated() {
+            _ = try await tell(step.value, Int64(index + 1), isEnded: step.isEnded)
+            try await school.database.execute("update notice set changed_at = \(school.at(9) + Double(index + 1) * 60)")
+        }
+        let expected: [[String]] = [[], ["2"], ["4+"], [], ["5"]]
+        for (minute, marks) in expected.enumerated() {
+            try await expectEqual(withdrawn(since: school.at(9) + Double(minute) * 60 + 30), marks)
+        }
+    }
+
     @Test("BY-14: what replaces a slip is a correction only if a digest has carried the slip", arguments: [false, true], [false, true])
     func replaced(isCarried: Bool, isErasedFirst: Bool) async throws {
         try await school.open()

@@ -109,6 +109,18 @@ import Web
         expectEqual(told.map { $0.contains("5") && !$0.contains("исправ") }, [true, true])
     }
 
+    @Test("BY-13: a mark's e-mail waits ten minutes after one about days at home, and is not lost") func afterHomeDays() async throws {
+        try await open()
+        let day: Day = SchoolZone.moscow.day(of: noon) + 3
+        let news: HomeDaysNews = HomeDaysNews(change: .entered, days: HomeDays(kind: .suspended, first: day, last: day), isPressing: false)
+        try await tell(notice(id, .mark(Notice.Mark(subject: "Алгебра", lessonNumber: 1, value: "5")), .diary, version: 1), at: 0)
+        try await tell(notice(.v7(), .homeDays(news), .diary, version: 1), at: 190)
+        for (seconds, letters) in [(190.0, 1), (601, 1), (789, 1), (791, 2)] {
+            _ = try await sent(at: seconds)
+            try await expectEqual(school.database.rows("select count(*) from letter where kind = 'alert'", as: Int.self), [letters])
+        }
+    }
+
     @Test("BY-13: a corrected mark alerts once, with its last value alone", arguments: [false, true])
     func corrected(inOneBatch: Bool) async throws {
         try await open()

@@ -107,6 +107,45 @@ import Web
         try await expectEqual(hear([], at: at(monday + 2, 9)), [], "only past days change")
     }
 
+    @Test("HM-5: a withdrawal is alerted only to those who have heard of the days", arguments: ["nothing", "alert", "digest", "home"])
+    func withdrawal(heardBy: String) async throws {
+        try await open()
+        try await hear([period(.suspended, monday...monday, changedAt: school.at(10))], at: school.at(10))
+        if heardBy == "alert" { try await expectEqual(send(at: school.at(10)), 1) }
+        if heardBy == "digest" {
+            try await school.database.execute(
+                """
+                insert into digest (id, person_id, rhythm, day, since, email, state, until)
+                values (\(UUID.v7()), \(school.mother), 'daily', \(school.day), \(school.at(9)), 'olga@example.org', 'sent',
+                    \(school.at(11)))
+                """)
+        }
+        let now: Date = heardBy == "home" ? at(school.day + 1, 12) : school.at(12)
+        try await hear([], at: now)
+        try await expectEqual(send(at: now), heardBy == "nothing" ? 0 : 1)
+    }
+
+    @Test("HM-5: a digest tells no withdrawal of days that its reader has not heard of", arguments: [false, true])
+    func withdrawalInDigest(isAlerted: Bool) async throws {
+        try await open()
+        try await hear([period(.suspended, monday...monday, changedAt: school.at(10))], at: school.at(10))
+        if isAlerted { try await expectEqual(send(at: school.at(10)), 1) }
+        try await hear([], at: school.at(11))
+        try await school.database.execute("update notice set changed_at = \(max(Date(), school.at(19)) - 60)")
+        let letter: String = try await page("/notifier/letters/next?rhythm=daily", at: school.at(19))
+        expectEqual(letter.contains("возвращены в расписание"), isAlerted)
+    }
+
+    @Test("HM-5: a parent who has not heard of the days gets the shortened period as a new one") func unheardEnd() async throws {
+        try await open()
+        try await hear([period(.suspended, monday...(monday + 2), changedAt: school.at(10))], at: school.at(10))
+        try await hear([period(.suspended, monday...monday, changedAt: school.at(11))], at: school.at(11))
+        try await expectEqual(send(at: school.at(11)), 1)
+        let texts: [String] = try await school.database.rows(
+            "select body_text from letter where person_id = \(school.mother)", as: String.self)
+        expect(texts.joined().contains("приходить не нужно"))
+    }
+
     @Test("HM-5: old, past and derived periods are no news, but the withdrawal of an old one is") func silence() async throws {
         try await open()
         try await expectEqual(hear([period(.holidays, monday...monday, changedAt: nil)], at: school.at(9)), [])

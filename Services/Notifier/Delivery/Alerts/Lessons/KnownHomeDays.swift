@@ -14,6 +14,8 @@ struct KnownHomeDays: Sendable {
     let days: HomeDays
     /// The notice that told them; nil where they were no news.
     let noticeID: UUID?
+    /// When a notice first told them; nil if the family may have known them without one.
+    let announcedAt: Date?
 
     /// Returns what the families of a school's pupils know.
     ///
@@ -21,12 +23,16 @@ struct KnownHomeDays: Sendable {
     static func all(at school: UUID, of pupils: [UUID]?, in tx: borrowing Transaction) throws -> [Key: KnownHomeDays] {
         let isWanted: SQL = pupils.map { "child_id = any(\($0))" } ?? "true"
         let rows: [KnownHomeDays?] = try tx.records(
-            "select child_id, period_id, kind, first_on, last_on, notice_id from home_days_told where school_id = \(school) and \(isWanted)"
+            """
+            select child_id, period_id, kind, first_on, last_on, notice_id, announced_at from home_days_told
+            where school_id = \(school) and \(isWanted)
+            """
         ) { row -> KnownHomeDays? in
             guard let kind = HomePeriodKind(rawValue: try row["kind"]) else { return nil }
             return try KnownHomeDays(
                 key: Key(child: row["child_id"], period: row["period_id"]),
-                days: HomeDays(kind: kind, first: row["first_on"], last: row["last_on"]), noticeID: row["notice_id"])
+                days: HomeDays(kind: kind, first: row["first_on"], last: row["last_on"]), noticeID: row["notice_id"],
+                announcedAt: row["announced_at"])
         }
         return Dictionary(rows.compactMap(\.self).map { ($0.key, $0) }) { $1 }
     }
@@ -41,9 +47,9 @@ struct KnownHomeDays: Sendable {
         guard !rows.isEmpty else { return }
         try tx.execute(
             """
-            insert into home_days_told (school_id, child_id, period_id, kind, first_on, last_on, notice_id)
+            insert into home_days_told (school_id, child_id, period_id, kind, first_on, last_on, notice_id, announced_at)
             select \(school)::uuid, * from unnest(\(rows.map(\.key.child)), \(rows.map(\.key.period)), \(rows.map(\.days.kind.rawValue)),
-                \(rows.map(\.days.first)), \(rows.map(\.days.last)), \(rows.map(\.noticeID)))
+                \(rows.map(\.days.first)), \(rows.map(\.days.last)), \(rows.map(\.noticeID)), \(rows.map(\.announcedAt)))
             """)
     }
 }

@@ -43,7 +43,14 @@ struct TellOfHomeDays: Sendable {
             var noticeID: UUID? = known[key]?.noticeID
             let news: HomeDaysNews? = present.news(of: change, key, isOrdered: pupils != nil)
             if let earlier = noticeID, change.firstChangedDay(from: present.today) != nil { replaced.append(earlier) }
-            if let news {
+            var announcedAt: Date? = known[key]?.announcedAt
+            if var news {
+                // News that an order has taken only some of the days away is all that the family gets, so everybody needs it.
+                let isPartial: Bool = news.change == .left && change.present != nil
+                if let announcedAt, now < announcedAt + UnheardHomeDays.unseen, news.change != .entered, !isPartial {
+                    news.announcedAt = announcedAt.timeIntervalSince1970.rounded(.down)
+                }
+                if known[key] == nil { announcedAt = now }
                 let id: UUID = .v7(at: now)
                 noticeID = id
                 notices.append(
@@ -52,7 +59,7 @@ struct TellOfHomeDays: Sendable {
                         facts: .homeDays(news), version: 1))
             }
             changed.append(key)
-            if let days = change.present { rows.append(KnownHomeDays(key: key, days: days, noticeID: noticeID)) }
+            if let days = change.present { rows.append(KnownHomeDays(key: key, days: days, noticeID: noticeID, announcedAt: announcedAt)) }
         }
         guard !changed.isEmpty else { return }
         try KnownHomeDays.replace(changed, with: rows, at: school, in: tx)
