@@ -14,7 +14,7 @@ struct PollRoutes: Sendable {
         let holding = HoldPoll(database: database, asking: AskFamilies(copies: copies))
         let answering = AnswerPoll(database: database, catalogue: catalogue)
         let changing: ChangePoll = ChangePoll(database: database, asking: holding.asking)
-        book.page("/notifier/polls/new", .writeAnnouncements, about: .anySchool) {
+        book.page("/notifier/polls/new", .writeAnnouncements, about: .anySchool, inputs: WriteAnnouncement.inputs.classes) {
             try await WritePollPage(for: $0, database)
         }
         book.form(
