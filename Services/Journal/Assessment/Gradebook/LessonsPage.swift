@@ -100,7 +100,7 @@ extension LessonsPage {
             let slot = lesson.slot
             let time = lesson.bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? ""
             let number = lesson.key.isMeeting ? "" : visit.tr("Lesson %@", String(slot.number))
-            let detail = [number, time, slot.room.map { visit.tr("room %@", $0) }, ChangeNote(slot, on: day, visit)?.words]
+            let detail = [number, time, slot.room.map { visit.room($0) }, ChangeNote(slot, on: day, visit)?.words]
             let words = detail.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")
             return Self.shown(lesson, words, own.missing(in: lesson), visit)
         }
@@ -110,7 +110,7 @@ extension LessonsPage {
         isFree = today.isEmpty && meetings.isEmpty
         whyFree = isFree ? own.whyFree : nil
         tomorrow = (today.isEmpty && day == visit.today ? own.following : []).map { lesson in
-            let room = lesson.slot.room.map { visit.tr("room %@", $0) }
+            let room = lesson.slot.room.map { visit.room($0) }
             return [lesson.bell?.starts.text, lesson.title, room].compactMap(\.self)
                 .joined(separator: ", ")
         }

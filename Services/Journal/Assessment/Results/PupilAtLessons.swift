@@ -78,7 +78,7 @@ package struct PupilAtLessons: Page {
         guard let lesson = day.lessons.first(where: { time < $0.ends }) else { return visit.tr("Lessons ended at %@.", last.ends.text) }
         // A lesson of the class that he leaves today is not among the slots, and goes by its number alone.
         let slot: SchoolTimetable.Slot? = slots.first { $0.key(in: home, on: visit.today) == lesson.key }
-        let parts: [String?] = [visit.tr("lesson %@", lesson.number), slot?.subject, slot?.room.map { visit.tr("room %@", $0) }]
+        let parts: [String?] = [visit.tr("lesson %@", lesson.number), slot?.subject, slot?.room.map { visit.room($0) }]
         let what: String = parts.compactMap(\.self).joined(separator: ", ")
         return lesson.starts <= time
             ? visit.tr("By the timetable, until %@: %@", lesson.ends.text, what)

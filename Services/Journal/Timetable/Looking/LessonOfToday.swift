@@ -33,7 +33,7 @@ package struct LessonOfToday: Encodable, Sendable, Equatable {
             }
             return LessonOfToday(
                 number: slot.number, starts: bell?.starts.text, subject: slot.subject, group: slot.part?.title,
-                room: slot.room.map { visit.tr("room %@", $0) }, teachers: LinkedName.list(teachers),
+                room: slot.room.map { visit.room($0) }, teachers: LinkedName.list(teachers),
                 isNow: bell.map { $0.starts <= time && time < $0.ends } ?? false)
         }
     }
