@@ -2,7 +2,7 @@
 import subprocess
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, fits, give_login, reloaded, sign_in, submit
+from conftest import DESK, PASSWORD, PHONE, fits, reloaded, sign_in, submit
 from playwright.sync_api import expect
 
 
@@ -30,7 +30,7 @@ def test_a_parent_orders_a_certificate_and_is_told_that_it_is_ready(demo, visito
     expect(home.get_by_text("Вы заказали справку")).to_be_visible()
     fits(home)
 
-    office = signed_in(visitor, give_login(demo, "S086"), size)
+    office = visitor("secretary", size).go("/")
     office.get_by_role("link", name="Подготовить", exact=True).click()
     row = office.get_by_role("region", name="Заказали родители").get_by_role("listitem").filter(
         has=office.locator(f'a[href$="{child.id}"]'))
@@ -47,8 +47,8 @@ def test_a_parent_orders_a_certificate_and_is_told_that_it_is_ready(demo, visito
     assert any("правка об обучении готова" in page.content() for page in reloaded(home))
 
 
-def test_the_secretary_finds_all_movement_in_one_place(demo, visitor):
-    office = signed_in(visitor, give_login(demo, "S086"), DESK)
+def test_the_secretary_finds_all_movement_in_one_place(visitor):
+    office = visitor("secretary").go("/")
     office.get_by_role("link", name="Движение учащихся", exact=True).first.click()
     for tab, heading in ("Переводы",) * 2, ("Выбывшие",) * 2, ("Отчёт", "Движение учащихся"), ("Приказы",) * 2:
         office.locator("main .filters").get_by_role("link", name=tab, exact=True).click()

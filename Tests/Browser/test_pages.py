@@ -77,6 +77,7 @@ PAGES = {
         "/identity/schools/{school}/orders/new?kind=promotion&from={class}",
         "/identity/modules", "/identity/terminals", "/access/devices", "/access/schools/{school}/visitor-term", "/notifier/messages", "/notifier/fates", "/notifier/fates?all=1",
         "/notifier/applications", "/notifier/applications/{parent}"],
+    "secretary": ["/", "/identity/people/{child}", "/journal/classes/{class}/today", "/identity/schools/{school}/classes"],
     "tutor": ["/"],
     "nurse": ["/", "/identity/people/{child}"],
     "operator": ["/", "/access/devices", "/canteen/tills", "/identity/terminals", "/notifier/news/new"],

@@ -26,7 +26,7 @@ READERS = {
     "organiser": "curator",
 } | {role: role for role in (
     "subjectTeacher", "accountant", "cashier", "kitchen", "guard", "librarian", "curator", "tutor", "nurse", "operator",
-    "director", "registerKeeper", "authorisedBody")}
+    "director", "secretary", "registerKeeper", "authorisedBody")}
 FAMILY = {"guardian", "pupil"}
 MUNICIPALITY = {"registerKeeper", "authorisedBody"}
 MOTHER = "leaver's mother"
@@ -77,6 +77,7 @@ UNLINKED = [
     ("/canteen/schools/_/year-change", {"kitchen"}, "after the change of year"),
     # The permission is held, and the page is empty for this reader.
     ("/access/attendance", HEADS, "of own children"),
+    ("/identity/people/_/snils", {"secretary"}, "only the curator enters the number"),
     ("/ledger/(money|services)", {"accountant"}, "of own children"),
     ("/access/my-books", FAMILY | MUNICIPALITY, "of a school's staff; a family has /access/library"),
     ("/journal/(reviews|reports/own(/view)?)", {"director"}, "of the groups that one teaches"),
