@@ -10,7 +10,6 @@ def test_the_slash_leads_to_the_field_which_adds_no_height(visitor, size):
     page = visitor("deputyHead", size).go("/journal/school")
     field, header = page.locator(".top").get_by_role("searchbox"), page.locator(".top")
     height = header.bounding_box()["height"]
-    assert height < 64
     page.keyboard.press("/")
     expect(field).to_be_focused()
     assert field.bounding_box()["width"] > 300
@@ -26,6 +25,8 @@ def test_the_slash_leads_to_the_field_which_adds_no_height(visitor, size):
     field.press("Enter")
     expect(page.get_by_role("link", name="Карантин или дни дома")).to_be_visible()
     expect(field).to_have_value("карантин")
+    page.locator(".top-search").evaluate("form => form.remove()")
+    assert header.bounding_box()["height"] == height
 
 
 def test_the_slash_stays_in_a_field_of_the_page(visitor):
