@@ -25,7 +25,7 @@ public struct Entitlement: Sendable {
         /// A pupil who has left: his family still reads what was, the staff's business with him is over.
         public let hasLeft: Bool
         /// Whether the viewer teaches here: this child, this class as a whole, this group and subject. Nil until the groups of the
-        /// class have arrived: a role that reaches its own groups reaches the school then, as it did before there were any.
+        /// class have arrived: a role that reaches its own groups reaches the school then, unless the permission `waitsForGroups`.
         public let isTaught: Bool?
 
         public init(schoolID: UUID, classID: UUID?, hasLeft: Bool = false, isTaught: Bool? = false) {
@@ -180,7 +180,7 @@ public struct Entitlement: Sendable {
             guard held.schoolID == place.schoolID else { return false }
             switch reach(of: held, permission) {
             case nil: return false
-            case .ownGroups: return place.isTaught ?? true
+            case .ownGroups: return place.isTaught ?? !permission.waitsForGroups
             case .wholeSchool: return true
             case .ownClass: return held.classID == place.classID
             }

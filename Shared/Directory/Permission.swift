@@ -47,11 +47,13 @@ public struct Permission: Sendable, Hashable {
     public let sharing: FamilySharing
     /// Whether anyone signed in holds it about himself.
     public let everyone: Bool
+    /// Whether a role that reaches its own groups reaches nothing of a class whose groups have not arrived, instead of all of it.
+    public let waitsForGroups: Bool
 
     init(
         _ name: String, topic: Topic? = nil, ownGroups: [Role] = [], ownClass: [Role] = [], wholeSchool: [Role] = [],
         guardians: GuardianShare = .none, pupil: Bool = false, sharing: FamilySharing = .childOnly,
-        everyone: Bool = false, staff: Bool = false
+        everyone: Bool = false, staff: Bool = false, waitsForGroups: Bool = false
     ) {
         self.name = name
         self.topic = topic
@@ -63,6 +65,7 @@ public struct Permission: Sendable, Hashable {
         self.staff = staff
         self.sharing = sharing
         self.everyone = everyone
+        self.waitsForGroups = waitsForGroups
     }
 
     /// Whether it must be known who teaches whom to decide about it.
@@ -217,7 +220,8 @@ extension Permission {
     /// Open a pupil's page, whose parts each check their own permission. It names him, so it is not the accountant's (D-05).
     public static let seePupilPage: Permission = Permission(
         "seePupilPage", ownGroups: [.subjectTeacher], ownClass: [.classTeacher],
-        wholeSchool: heads + [.curator, .secretary, .socialPedagogue, .psychologist, .nurse, .tutor, .gateGuard, .kitchen, .cashier])
+        wholeSchool: heads + [.curator, .secretary, .socialPedagogue, .psychologist, .nurse, .tutor, .gateGuard, .kitchen, .cashier],
+        waitsForGroups: true)
     /// Open a class's page, whose parts each check their own permission.
     public static let seeClassPage: Permission = Permission(
         "seeClassPage", ownClass: [.classTeacher], wholeSchool: heads + [.secretary, .socialPedagogue, .psychologist])

@@ -263,10 +263,11 @@ struct NaiveModel {
             // A child of his school whom he teaches anywhere.
             let groups = world.taught[person] ?? [:]
             for child in world.children where child.school == held.schoolID && !child.hasLeft {
+                if permission == .seePupilPage, child.schoolClass.map(world.isKnown) == false { continue }
                 if groups.keys.contains(where: { world.learners[$0]?.contains(child.id) == true }) { reach.insert(.child(child.id)) }
             }
             // A class of which nobody has said yet who teaches it.
-            for schoolClass in world.classes[held.schoolID] ?? [] where !world.isKnown(schoolClass) {
+            for schoolClass in world.classes[held.schoolID] ?? [] where !world.isKnown(schoolClass) && permission != .seePupilPage {
                 reach.formUnion(whole(schoolClass, in: world))
             }
         case .wholeSchool:
