@@ -123,23 +123,23 @@ struct ChangeContact: Sendable {
 struct ConfirmAddress: Sendable {
     let token: String
     let now: Date
-    /// Whether whoever has the link has also given the account's password.
+    /// Whether whoever has the link has also given the account's password, or is signed in to an account that has none.
     var isProved: Bool = false
 
-    /// Returns whether the office typed this address, so that having its mailbox does not show that the account is one's own.
-    static func needsPassword(_ found: LetterToken.Found, in tx: borrowing Transaction) throws -> Bool {
+    /// Returns whether the school changed this address, so that having its mailbox does not show that the account is one's own.
+    static func needsProof(_ found: LetterToken.Found, in tx: borrowing Transaction) throws -> Bool {
         try tx.first(
             """
-            select replaced_email is not null and email_from_school and not email_confirmed from contact
+            select email_needs_proof and email_from_school and not email_confirmed from contact
             where person_id = \(found.personID) and lower(email) = lower(\(found.email))
             """, as: Bool.self) ?? false
     }
 
-    /// - Returns: the address; nil when the link is used up, too old, about an address that was replaced since, or lacks the password.
+    /// - Returns: the address; nil when the link is used up, too old, about an address that was replaced since, or lacks the proof.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> String? {
         guard let found = try LetterToken.use(token, .confirm, now: now, in: transaction) else { return nil }
         try transaction.execute("select from contact where person_id = \(found.personID) for update")
-        guard try isProved || !Self.needsPassword(found, in: transaction) else { return nil }
+        guard try isProved || !Self.needsProof(found, in: transaction) else { return nil }
         let changed = try transaction.execute(
             """
             update contact set email_from_school = email_from_school and email is not distinct from \(found.email),

@@ -8,7 +8,7 @@ struct OwnPassword: Sendable {
     let password: String
     let now: Date
 
-    /// - Throws: ``ProfileRefused`` at `field` when the password is wrong or was guessed at too often.
+    /// - Throws: ``ProfileRefused`` at `field` when the account has no password, or it is wrong or was guessed at too often.
     func prove(_ database: Database, _ bench: HashingBench, field: String) async throws {
         let subject = personID.text
         let (hash, verdict) = try await database.transaction { transaction -> (String?, Guessing.Verdict) in
@@ -16,7 +16,10 @@ struct OwnPassword: Sendable {
                 "select password_hash from login where person_id = \(personID)", as: String.self)
             return (hash, try Guessing.countOwn(subject, now: now, in: transaction))
         }
-        guard let hash, case .allowed = verdict else {
+        guard let hash else {
+            throw ProfileRefused(fields: [field: "Your account has no password. To choose one, ask the school for an invitation."])
+        }
+        guard case .allowed = verdict else {
             throw ProfileRefused(fields: [field: "Too many wrong passwords. Try again in a quarter of an hour."])
         }
         let password = password

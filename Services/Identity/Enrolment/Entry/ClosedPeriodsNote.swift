@@ -8,10 +8,13 @@ struct ClosedPeriodsNote: Encodable, Sendable {
     let fragment: String
     /// The name of the form's field with the day.
     let field: String
+    /// The first day of the school's present month. Ledger can have closed only earlier months.
+    let thisMonth: String
 
     /// - Parameter former: the day that the movement has now, where the form corrects it.
-    init(at school: UUID, watching field: String, insteadOf former: Day? = nil) {
+    init(at school: UUID, watching field: String, today: Day, insteadOf former: Day? = nil) {
         fragment = Routes.address("/journal/schools/{school}/closed-periods/part", school, query: ["former": former])
         self.field = field
+        thisMonth = String(today.iso.prefix(7)) + "-01"
     }
 }

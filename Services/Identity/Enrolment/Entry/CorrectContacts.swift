@@ -44,8 +44,7 @@ struct HeldContacts: Sendable {
 
 /// Corrects the telephone and the e-mail address that the school holds for a parent.
 ///
-/// Notifications follow wherever they went to the school's contact. The address stays unconfirmed, so no link to a new password goes
-/// there, and ``ConfirmAddress`` asks for the parent's password.
+/// Notifications follow wherever they went to the school's contact (``FollowListedContacts``).
 struct CorrectContacts: Sendable {
     enum Outcome: Sendable { case saved, noSuchParent, keptElsewhere }
 
@@ -71,44 +70,18 @@ struct CorrectContacts: Sendable {
             insert into contact as c (person_id, roster_line) values (\(parentID), \(line))
             on conflict (person_id) do update set roster_line = excluded.roster_line, version = c.version + 1
             """)
+        try FollowListedContacts(changes: [FollowListedContacts.Change(person: parentID, old: old, new: new)]).run(in: tx)
         var detail: [String: String] = [:]
         if new.phone != old.phone {
-            try replace(phone: old.phone, with: new.phone, in: tx)
+            try tx.execute("update contact set replaced_phone = coalesce(replaced_phone, \(old.phone ?? "")) where person_id = \(parentID)")
             detail["Mobile phone"] = "corrected"
         }
         if new.email != old.email {
-            try replace(email: old.email, with: new.email, in: tx)
+            try tx.execute("update contact set replaced_email = coalesce(replaced_email, \(old.email ?? "")) where person_id = \(parentID)")
             detail["E-mail"] = "corrected"
         }
         try Audit.note(.contactsCorrected, by: by, about: parentID, school: held.school, detail: detail, at: now, in: tx)
         try TouchedPeople(contacts: [parentID]).publish(to: outbox, in: tx)
         return .saved
-    }
-
-    private func replace(phone old: String?, with new: String?, in tx: borrowing Transaction) throws {
-        try tx.execute(
-            """
-            update contact set replaced_phone = coalesce(replaced_phone, \(old ?? "")),
-                phone = case when not phone_is_own and phone is not distinct from \(old)::text then \(new)::text else phone end
-            where person_id = \(parentID)
-            """)
-    }
-
-    private func replace(email old: String?, with new: String?, in tx: borrowing Transaction) throws {
-        // A parent who has asked to confirm the listed address has made it her own: it goes on waiting for her answer.
-        try tx.execute(
-            """
-            update contact c set new_email = email
-            where person_id = \(parentID) and email_from_school and not email_confirmed and new_email is null and replaced_email is null
-                and exists (
-                    select from letter_token t
-                    where t.person_id = c.person_id and t.purpose = 'confirm' and t.email = c.email and t.expires_at > \(now))
-            """)
-        try tx.execute(
-            """
-            update contact set email = \(new), email_from_school = \(new != nil)
-            where person_id = \(parentID) and not email_confirmed and (email_from_school or email is null and \(old == nil))
-            """)
-        try tx.execute("update contact set replaced_email = coalesce(replaced_email, \(old ?? "")) where person_id = \(parentID)")
     }
 }

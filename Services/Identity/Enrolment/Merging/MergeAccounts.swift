@@ -170,14 +170,15 @@ struct MergeAccounts: Sendable {
         }
         let version = try transaction.first(
             """
-            insert into contact as k (person_id, phone, email, email_confirmed, email_from_school, language)
-            select \(keptID), e.phone, case when e.email_from_school then e.email end, false, e.email_from_school, e.language
+            insert into contact as k (person_id, phone, email, email_confirmed, email_from_school, language, email_needs_proof)
+            select \(keptID), e.phone, case when e.email_from_school then e.email end, false, e.email_from_school, e.language, true
             from contact e where e.person_id = \(extraID) and (e.phone is not null or e.email_from_school and e.email is not null)
             on conflict (person_id) do update set
                 phone = coalesce(k.phone, excluded.phone),
                 email = case when k.email is null and k.new_email is null then excluded.email else k.email end,
                 email_from_school = case when k.email is null and k.new_email is null then excluded.email_from_school
                     else k.email_from_school end,
+                email_needs_proof = k.email_needs_proof or k.email is null and k.new_email is null,
                 version = k.version + 1
             where k.phone is null and excluded.phone is not null
                or k.email is null and k.new_email is null and excluded.email is not null

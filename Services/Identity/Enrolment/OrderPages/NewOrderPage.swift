@@ -52,7 +52,7 @@ struct NewOrderPage: Page {
         (title, self.school, back, self.kind, self.from) = (visit.tr(kind.title), school.name, school.orders, kind.rawValue, from)
         action = Routes.address("/identity/schools/{school}/orders/new", school.id)
         joined = inputs.line.paper.asked(in: form)
-        closedPeriods = ClosedPeriodsNote(at: school.id, watching: inputs.line.effective.name)
+        closedPeriods = ClosedPeriodsNote(at: school.id, watching: inputs.line.effective.name, today: visit.today)
         explanation = Self.explanation(kind, visit)
         let isAll = form.reader == nil && visit.isAsked(WaitingLinesPage.all)
         let rows = try tx.records(

@@ -213,7 +213,9 @@ struct OrderLinePage: Page {
         let histories = try PupilHistories(of: [stored.personID], locking: false, in: tx)
         let open = try histories.openClasses(in: tx)
         let mayRedate = histories.changed[stored.personID]?.canRedate(stored, open: open) ?? false
-        closedPeriods = mayRedate ? ClosedPeriodsNote(at: school.id, watching: inputs.effective.name, insteadOf: stored.effectiveOn) : nil
+        closedPeriods =
+            mayRedate
+            ? ClosedPeriodsNote(at: school.id, watching: inputs.effective.name, today: visit.today, insteadOf: stored.effectiveOn) : nil
         let offered: [Field?] = [
             mayRedate
                 ? form.field(

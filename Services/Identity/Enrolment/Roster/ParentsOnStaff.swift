@@ -73,7 +73,7 @@ struct ParentsOnStaff {
         }
     }
 
-    /// Makes staff of parents. Those who have not registered lose the contacts that a list of parents gave.
+    /// Makes staff of parents. Those who have never signed in lose the contacts that a list of parents gave.
     ///
     /// - Returns: whose contacts have changed.
     func employ(_ parents: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
@@ -85,7 +85,8 @@ struct ParentsOnStaff {
             """
             update contact c set phone = null, email = null, email_confirmed = false, email_from_school = false, roster_line = '',
                 replaced_phone = null, replaced_email = null, version = version + 1
-            where c.person_id = any(\(own)) and not exists (select from login l where l.person_id = c.person_id)
+            where c.person_id = any(\(own))
+                and not exists (select from person p where p.id = c.person_id and \(FollowListedContacts.hasSignedIn))
             returning c.person_id
             """, as: UUID.self)
     }

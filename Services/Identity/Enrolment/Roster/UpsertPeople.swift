@@ -101,7 +101,8 @@ struct UpsertPeople {
 
 /// Phones and e-mail addresses as the roster has them; what people changed themselves since stays (ID-24).
 ///
-/// A cell that repeats what the office has corrected since changes nothing.
+/// A cell that repeats what the office has corrected since changes nothing. For a person who has signed in, the list writes only
+/// what the school holds, and ``FollowListedContacts`` decides the rest.
 struct UpsertContacts {
     let entries: [(person: UUID, contact: RosterContact)]
     /// Of a list that is brought on a page: it leaves the contacts of whoever has to do with another school too.
@@ -113,36 +114,52 @@ struct UpsertContacts {
         let skipped = try scope.map { try $0.keepingOwnContacts(among: given.map(\.person), in: transaction) } ?? []
         let entries = given.filter { !skipped.contains($0.person) }
         guard !entries.isEmpty else { return ([], skipped) }
-        let changed = Set<UUID>(
-            try transaction.rows(
-                """
-                insert into contact as c (person_id, phone, email, email_from_school, roster_line)
-                select t.id, case when kept.phone then known.phone else nullif(t.phone, '') end,
-                    case when kept.email then known.email else nullif(t.email, '') end,
-                    case when kept.email then coalesce(known.email_from_school, false) else t.email <> '' end,
-                    concat(case when kept.phone then split_part(known.roster_line, '|', 1) else t.phone end, '|',
-                        case when kept.email then split_part(known.roster_line, '|', 2) else t.email end)
-                from unnest(\(entries.map(\.person))::uuid[], \(entries.map { $0.contact.phone ?? "" })::text[],
-                            \(entries.map { $0.contact.email ?? "" })::text[],
-                            \(entries.map(\.contact.lacksPhone))::boolean[], \(entries.map(\.contact.lacksEmail))::boolean[])
-                    as t (id, phone, email, lacks_phone, lacks_email)
-                left join lateral (select * from contact where person_id = t.id offset 0) known on true
-                cross join lateral (
-                    select t.lacks_phone or t.phone is not distinct from known.replaced_phone as phone,
-                        t.lacks_email or t.email is not distinct from known.replaced_email as email) kept
-                on conflict (person_id) do update set phone = excluded.phone, email = excluded.email,
-                    email_from_school = excluded.email_from_school,
-                    email_confirmed = c.email_confirmed and c.email is not distinct from excluded.email,
-                    phone_is_own = c.phone_is_own and c.phone is not distinct from excluded.phone,
-                    replaced_phone = case when split_part(c.roster_line, '|', 1) = split_part(excluded.roster_line, '|', 1)
-                        then c.replaced_phone end,
-                    replaced_email = case when split_part(c.roster_line, '|', 2) = split_part(excluded.roster_line, '|', 2)
-                        then c.replaced_email end,
-                    roster_line = excluded.roster_line, version = c.version + 1
-                where c.roster_line is distinct from excluded.roster_line
-                returning c.person_id
-                """,
-                as: UUID.self))
-        return (changed, skipped)
+        let before: [UUID: RosterContact] = try Self.lockedOfSignedIn(among: entries.map(\.person), in: transaction)
+        let signedIn: [UUID] = Array(before.keys)
+        let written: [(UUID, String)] = try transaction.rows(
+            """
+            insert into contact as c (person_id, phone, email, email_from_school, roster_line)
+            select t.id, case when kept.phone or t.id = any(\(signedIn)) then known.phone else nullif(t.phone, '') end,
+                case when kept.email or t.id = any(\(signedIn)) then known.email else nullif(t.email, '') end,
+                case when kept.email or t.id = any(\(signedIn)) then coalesce(known.email_from_school, false) else t.email <> '' end,
+                concat(case when kept.phone then split_part(known.roster_line, '|', 1) else t.phone end, '|',
+                    case when kept.email then split_part(known.roster_line, '|', 2) else t.email end)
+            from unnest(\(entries.map(\.person))::uuid[], \(entries.map { $0.contact.phone ?? "" })::text[],
+                        \(entries.map { $0.contact.email ?? "" })::text[],
+                        \(entries.map(\.contact.lacksPhone))::boolean[], \(entries.map(\.contact.lacksEmail))::boolean[])
+                as t (id, phone, email, lacks_phone, lacks_email)
+            left join lateral (select * from contact where person_id = t.id offset 0) known on true
+            cross join lateral (
+                select t.lacks_phone or t.phone is not distinct from known.replaced_phone as phone,
+                    t.lacks_email or t.email is not distinct from known.replaced_email as email) kept
+            on conflict (person_id) do update set phone = excluded.phone, email = excluded.email,
+                email_from_school = excluded.email_from_school,
+                email_confirmed = c.email_confirmed and c.email is not distinct from excluded.email,
+                phone_is_own = c.phone_is_own and c.phone is not distinct from excluded.phone,
+                replaced_phone = case when split_part(c.roster_line, '|', 1) = split_part(excluded.roster_line, '|', 1)
+                    then c.replaced_phone end,
+                replaced_email = case when split_part(c.roster_line, '|', 2) = split_part(excluded.roster_line, '|', 2)
+                    then c.replaced_email end,
+                roster_line = excluded.roster_line, version = c.version + 1
+            where c.roster_line is distinct from excluded.roster_line
+            returning c.person_id, c.roster_line
+            """,
+            as: UUID.self, String.self)
+        let changes: [FollowListedContacts.Change] = written.compactMap { person, line in
+            before[person].map { FollowListedContacts.Change(person: person, old: $0, new: RosterContact(fingerprint: line)) }
+        }
+        try FollowListedContacts(changes: changes).run(in: transaction)
+        return (Set(written.map(\.0)), skipped)
+    }
+
+    /// Locks the contacts of some people, and returns what the school holds for those of them who have signed in.
+    private static func lockedOfSignedIn(among people: [UUID], in tx: borrowing Transaction) throws -> [UUID: RosterContact] {
+        try tx.execute("select from contact where person_id = any(\(people)) order by person_id for no key update")
+        let lines: [(UUID, String)] = try tx.rows(
+            """
+            select p.id, coalesce((select roster_line from contact where person_id = p.id), '') from person p
+            where p.id = any(\(people)) and \(FollowListedContacts.hasSignedIn)
+            """, as: UUID.self, String.self)
+        return Dictionary(uniqueKeysWithValues: lines).mapValues(RosterContact.init(fingerprint:))
     }
 }

@@ -15,8 +15,10 @@ struct ConfirmationPage: Page {
     let email: String
     let isDone: Bool
     let isOver: Bool
-    /// Asked for an address that the school's office has typed.
+    /// Asked for an address that the school has changed.
     let password: Field?
+    /// The way to sign in and come back, which replaces the form where such an address is of an account without a password.
+    let signIn: String?
 }
 
 /// What there is to confirm, shown at the first sign-in and from the profile (ID-14, ID-16).
@@ -45,9 +47,18 @@ struct OwnAddressPage: Page {
 
 /// Addresses are confirmed: by the link of the letter without signing in, and the letter once more from the profile.
 struct ConfirmationRoutes: Sendable {
+    /// What is asked besides the link.
+    private enum Proof: Sendable {
+        case notNeeded, password
+        /// The account has no password, and this browser is not signed in to it.
+        case signIn
+        /// The account has no password, and this browser is signed in to it.
+        case session
+    }
+
     private struct Link: Sendable {
         let found: LetterToken.Found
-        let needsPassword: Bool
+        let proof: Proof
     }
 
     private static let password = Input.raw("password")
@@ -57,7 +68,7 @@ struct ConfirmationRoutes: Sendable {
     func add(to book: inout RouteBook) {
         book.open(.get, "/identity/confirmation/{token}") { visit in
             let link: Link? = try await link(visit)
-            return answer(visit, try visit.parameter("token"), email: link?.found.email, asksPassword: link?.needsPassword == true)
+            return answer(visit, try visit.parameter("token"), email: link?.found.email, asking: link?.proof ?? .notNeeded)
         }
         book.open(.post, "/identity/confirmation/{token}", inputs: Self.password.conditional) { try await confirm($0) }
         book.page("/identity/profile/confirmation", .seeOneself, about: .oneself, inputs: SignInRoutes.returnPath) {
@@ -80,42 +91,54 @@ struct ConfirmationRoutes: Sendable {
 
     private func link(_ visit: Visit) async throws -> Link? {
         let token: String = try visit.parameter("token")
+        let session: UUID? = visit.isSignedIn ? visit.viewer.sessionID : nil
         return try await cabinet.database.read { tx -> Link? in
             guard let found = try LetterToken.look(token, .confirm, now: visit.now, in: tx) else { return nil }
-            return Link(found: found, needsPassword: try ConfirmAddress.needsPassword(found, in: tx))
+            guard try ConfirmAddress.needsProof(found, in: tx) else { return Link(found: found, proof: .notNeeded) }
+            let login: Bool? = try tx.first("select true from login where person_id = \(found.personID)", as: Bool.self)
+            guard login == nil else { return Link(found: found, proof: .password) }
+            let own: Bool? = try tx.first(
+                "select true from session where id = \(session)::uuid and person_id = \(found.personID) and ended_at is null",
+                as: Bool.self)
+            return Link(found: found, proof: own == nil ? .signIn : .session)
         }
     }
 
     private func confirm(_ visit: Visit) async throws -> Answer {
         let token: String = try visit.parameter("token")
         let link: Link? = try await link(visit)
-        if let link, link.needsPassword {
+        let proof: Proof = link?.proof ?? .notNeeded
+        guard proof != .signIn else { return answer(visit, token, email: link?.found.email, asking: proof, isRefused: true) }
+        if let link, proof == .password {
             let typed: String = try await visit.formReader()[Self.password] ?? ""
             do {
                 try await OwnPassword(personID: link.found.personID, password: typed, now: visit.now)
                     .prove(cabinet.database, cabinet.bench, field: Self.password.name)
             } catch let refused as ProfileRefused {
                 let wrong: String? = refused.fields[Self.password.name].map(visit.sentence)
-                return answer(visit, token, email: link.found.email, asksPassword: true, wrong: wrong)
+                return answer(visit, token, email: link.found.email, asking: proof, isRefused: true, wrong: wrong)
             }
         }
-        let command = ConfirmAddress(token: token, now: visit.now, isProved: link?.needsPassword == true)
+        let command = ConfirmAddress(token: token, now: visit.now, isProved: proof != .notNeeded)
         let email: String? = try await cabinet.database.transaction { [outbox = cabinet.outbox] in try command.run(in: $0, outbox) }
         return answer(visit, token, email: email, isDone: true)
     }
 
     private func answer(
-        _ visit: Visit, _ token: String, email: String?, isDone: Bool = false, asksPassword: Bool = false, wrong: String? = nil
+        _ visit: Visit, _ token: String, email: String?, isDone: Bool = false, asking proof: Proof = .notNeeded, isRefused: Bool = false,
+        wrong: String? = nil
     ) -> Answer {
+        let action: String = Routes.address("/identity/confirmation/{token}", token)
         let password: Field = .password(
             Self.password.name, visit.tr("Your current password"),
             hint: visit.tr("The school entered this address, so only your password can confirm it."), wrong: wrong)
         return .page(
             ConfirmationPage(
-                title: visit.tr("Confirming the address"), action: Routes.address("/identity/confirmation/{token}", token),
+                title: visit.tr("Confirming the address"), action: action,
                 email: email.map(EmailAddress.masked) ?? "", isDone: isDone && email != nil, isOver: email == nil,
-                password: asksPassword ? password : nil),
-            email == nil ? .gone : wrong == nil ? .ok : .unprocessableContent
+                password: proof == .password ? password : nil,
+                signIn: proof == .signIn ? Routes.address("/identity/sign-in", query: ["to": ReturnPath(action)]) : nil),
+            email == nil ? .gone : isRefused ? .unprocessableContent : .ok
         ).with(.cacheControl, "no-store")
     }
 

@@ -4,6 +4,12 @@
 for (const place of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-closed-periods]"))) {
   const form = /** @type {HTMLFormElement} */ (place.closest("form"));
   const field = /** @type {HTMLInputElement} */ (form.elements.namedItem(place.dataset.dayField ?? ""));
+  const meals = /** @type {HTMLElement} */ (form.querySelector("[data-this-month]"));
+  const former = new URL(place.dataset.closedPeriods ?? "", location.href).searchParams.get("former");
+  // Only a month that is over can be closed.
+  const showMeals = () => {
+    meals.hidden = field.value === former || ![field.value, former].some((day) => day && day < (meals.dataset.thisMonth ?? ""));
+  };
   const ask = async () => {
     const day = field.value;
     const address = new URL(place.dataset.closedPeriods ?? "", location.href);
@@ -16,6 +22,8 @@ for (const place of /** @type {NodeListOf<HTMLElement>} */ (document.querySelect
     place.innerHTML = text ?? "";
   };
   field.addEventListener("change", ask);
+  field.addEventListener("change", showMeals);
+  showMeals();
   // A form that comes back with an error keeps the typed day.
   if (form.querySelector(".field--wrong")) ask();
 }

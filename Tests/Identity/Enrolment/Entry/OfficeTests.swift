@@ -91,6 +91,69 @@ import Testing
         }
     }
 
+    /// Loads the secretary's list with one line about Ветрова.
+    private func upload(phone: String, email: String) async throws {
+        let list: String = """
+            pupil_number,guardian_number,relation,surname,given_name,patronymic,gender,phone,email
+            P1,G1,мать,Ветрова,Ольга,Игоревна,f,\(phone),\(email)
+
+            """
+        let scope: ImportScope = try await ImportScope(school: school.place(coded: "demo"), by: school.id("S3"))
+        let roster: Roster = try Roster(files: [("guardians.csv", list)])
+        try await expectEqual(ImportRoster(roster: roster, scope: scope).run(school.database, school.outbox).badLines, [])
+    }
+
+    @Test("ID-11: no list changes what a parent entered or confirmed") func listAndOwnContacts() async throws {
+        try await story { secretary, _, _ in
+            _ = try await school.register(school.registration(code: school.code(for: "G1", child: "P1", in: "7Б")))
+            let token: String = String(try await school.link(.confirmAddress).split(separator: "/").last ?? "")
+            _ = try await school.database.transaction { try ConfirmAddress(token: token, now: school.now).run(in: $0, school.outbox) }
+            try await upload(phone: "+79165554433", email: "office@example.org")
+            try await expectEqual(reached("G1"), ["+79160000009", "olga.v@example.org"])
+            try await expect(secretary.get(form(of: "G1")).body.contains("555-44-33"))
+            try await school.open()
+            try await expectEqual(reached("G1"), ["+79160000009", "olga.v@example.org"])
+            try await expectEqual(school.profile("G1")?.isEmailConfirmed, true)
+        }
+    }
+
+    @Test("ID-15: an address that a list has changed needs the password, unless the parent had never signed in", arguments: [true, false])
+    func listedAddress(hadSignedIn: Bool) async throws {
+        try await story { _, client, _ in
+            if !hadSignedIn { try await upload(phone: "+79165554433", email: "office@example.org") }
+            let mother: Browser = try await school.signedIn("G1", at: client)
+            try await upload(phone: "+79165554433", email: "office@example.org")
+            try await expectEqual(reached("G1"), ["+79165554433", "office@example.org"])
+            _ = try await mother.post("/identity/profile/confirmation")
+            if hadSignedIn { try await expectEqual(confirmLastLetter(client), .unprocessableContent) }
+            try await expectEqual(confirmLastLetter(client, hadSignedIn ? ["password": "gz7mtk4q"] : [:]), .ok)
+            try await upload(phone: "+79160000001", email: "olga@example.org")
+            try await expectEqual(reached("G1"), ["+79160000001", "office@example.org"])
+        }
+    }
+
+    @Test("ID-19: a parent without a password confirms a corrected address in her own session") func withoutPassword() async throws {
+        try await story { secretary, client, _ in
+            let mother: Browser = try await school.signedIn("G1", at: client)
+            // A sign-in through Gosuslugi leaves the same: a session and no login.
+            try await school.database.execute("delete from login where person_id = \(try await school.id("G1"))")
+            try await expectEqual(secretary.post(form(of: "G1"), corrected).status, .seeOther)
+            _ = try await mother.post("/identity/profile/confirmation")
+            let link: String = try #require(try await school.askedLetters().last { $0.kind == .confirmAddress }?.link)
+            let path: String = "/identity/confirmation/\(link.split(separator: "/").last ?? "")"
+            for other in [Browser(client), secretary] {
+                let seen: Browser.Seen = try await other.post(path)
+                expectEqual(seen.status, .unprocessableContent)
+                expect(seen.body.contains("/identity/sign-in?to=") && !seen.body.contains("Слишком много"))
+            }
+            try await expectEqual(school.profile("G1")?.isEmailConfirmed, false)
+            let page: String = try await mother.get(path).body
+            expect(page.contains("action=\"\(path)\"") && !page.contains("name=\"password\""))
+            try await expectEqual(mother.post(path).status, .ok)
+            try await expectEqual(school.profile("G1")?.isEmailConfirmed, true)
+        }
+    }
+
     @Test("A shared parent is only read; another child's parent and other staff get nothing") func limits() async throws {
         try await story { secretary, client, _ in
             try await expectEqual(secretary.post(form(of: "G3"), corrected).status, .notFound)
@@ -156,6 +219,18 @@ import Testing
         }
     }
 
+    @Test("D-05: until Journal's groups have come, only the role of a class teacher opens and finds a pupil") func noGroups() async throws {
+        try await story { _, client, _ in
+            let teacher: Browser = try await school.signedIn("S2", at: client)
+            let found: String = try await teacher.get("/identity/search?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2").body
+            for (pupil, isOwn) in [("P1", true), ("P2", false)] {
+                let page: String = "/identity/people/\(try await school.id(pupil).text)"
+                try await expectEqual(teacher.get(page).status, isOwn ? .ok : .notFound, "\(pupil)")
+                expectEqual(found.contains(page), isOwn, "\(pupil)")
+            }
+        }
+    }
+
     @Test("A leaver returns on the named day into the named class") func leaver() async throws {
         try await story { secretary, _, place in
             let anna: UUID = try await school.id("P1")
@@ -164,6 +239,7 @@ import Testing
             _ = try await secretary.post("/identity/people/\(anna.text)/leaving", ["left": (today - 10).iso])
             let page: String = try await secretary.get(path).body
             expect(page.contains("name=\"since\"") && page.contains("closed-periods/part"))
+            expect(page.contains("data-this-month=\"\(today.iso.prefix(7))-01\"") && page.contains("в первом открытом месяце"))
             for (day, home, field) in [(today - 11, third, "since"), (today + 1, third, "since"), (today - 4, UUID.v7(), "class")] {
                 try await expect(secretary.post(path, ["since": day.iso, "class": home.text]).body.contains("id=\"\(field)-wrong\""))
             }
