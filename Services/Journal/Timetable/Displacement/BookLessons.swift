@@ -10,6 +10,8 @@ struct BookLessons {
     let newByID: [UUID: LessonKey]
     /// The lessons among `new` that have begun, and so can neither take a preparation nor lose theirs.
     let begun: Set<UUID>
+    /// The lessons among `old` that have begun.
+    let formerlyBegun: Set<UUID>
 
     /// - Parameters:
     ///   - hasBegun: whether a lesson's bell has rung.
@@ -32,6 +34,7 @@ struct BookLessons {
         oldByID = Dictionary(former.map { ($0.lessonID, $0) }) { $1 }
         newByID = Dictionary(present.map { ($0.lessonID, $0) }) { $1 }
         begun = Set(present.filter(hasBegun).map(\.lessonID))
+        formerlyBegun = Set(former.filter(hasBegun).map(\.lessonID))
     }
 
     /// Returns the lessons of a day that the change brings.

@@ -17,10 +17,17 @@ struct Displacement: Sendable {
         let origin: Origin?
         /// Whether no lesson is left for it. It then waits in the record of a lesson that is not held.
         var isWaiting: Bool = false
-        /// The day of the lesson that follows the target.
+        /// The subject's next day after the target's.
         var next: Day?
         /// Whether it goes on without the columns of its lost test.
         var leavesTest: Bool = false
+    }
+
+    /// A preparation's count of spare lessons, with the identifier under which it is stored after the change.
+    struct Spare: Sendable {
+        let record: PlannedRecords.Lesson
+        let target: UUID
+        let count: Int
     }
 
     struct Due: Sendable {
@@ -53,6 +60,7 @@ struct Displacement: Sendable {
     }
 
     private(set) var preparations: [Preparation] = []
+    private(set) var spares: [Spare] = []
     private(set) var dues: [Due] = []
     private(set) var tests: [Test] = []
     private(set) var warnings: [Warning] = []
@@ -102,9 +110,11 @@ struct Displacement: Sendable {
             let usable: [LessonKey] = lessons.new.filter {
                 $0.classID == book.classID && $0.groupID == book.groupID && owners[$0.lessonID] ?? book == book
             }
-            let order: PreparationOrder = PreparationOrder(records: byBook[book] ?? [], lessons: lessons, usable: usable, tests: own)
+            let order: PreparationOrder = PreparationOrder(
+                records: byBook[book] ?? [], lessons: lessons, positions: LessonPositions(lessons, of: book), usable: usable, tests: own)
             let moves: [Preparation] = order.moves
             preparations += moves
+            spares += order.spares(after: moves)
             warnings += order.warnings(after: moves)
         }
         warnings.sort { ($0.record.place.day, $0.record.id) < ($1.record.place.day, $1.record.id) }
@@ -120,8 +130,8 @@ struct Displacement: Sendable {
     private static func nextDue(of task: PlannedRecords.UndatedHomework, _ move: Preparation?, _ lessons: BookLessons) -> NextDue? {
         guard move?.isWaiting != true, HomeworkText.isTask(task.text), let old = lessons.oldByID[task.lessonID] else { return nil }
         let new: LessonKey = move?.target ?? lessons.newByID[task.lessonID] ?? old
-        guard let former = lessons.old.first(where: { old.dayAndNumber.precedes($0.dayAndNumber) })?.day,
-            let day = lessons.new.first(where: { new.dayAndNumber.precedes($0.dayAndNumber) })?.day, day != former
+        guard let former = lessons.old.first(where: { old.day < $0.day })?.day,
+            let day = lessons.new.first(where: { new.day < $0.day })?.day, day != former
         else { return nil }
         return NextDue(record: task, former: former, day: day)
     }

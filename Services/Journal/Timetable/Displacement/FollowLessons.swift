@@ -62,6 +62,7 @@ package struct FollowLessons {
         for move in displacement.preparations { try note(move.origin, "preparation", move.record.id, move.record.book, in: tx) }
         let emptied: [UUID] = try TestColumns.setAside(of: displacement.preparations.filter(\.leavesTest).map(\.record.id), in: tx)
         let tasks: [UUID] = try relocate(moves, in: tx) + displacement.dues.filter { $0.record.id != $0.record.lessonID }.map(\.record.id)
+        try store(displacement.spares, in: tx)
         let redated: [UUID] = displacement.dues.filter { $0.record.id == $0.record.lessonID }.map(\.record.id)
         let lessons: [UUID] = moves.flatMap { [$0.record.id, $0.target.lessonID] } + redated + restored + emptied
         if !lessons.isEmpty { try outbox.publish(try LessonRecorded.all(where: "id = any(\(lessons))", in: tx), in: tx) }
@@ -104,6 +105,20 @@ package struct FollowLessons {
             try tx.execute(
                 "update control_work set id = \(own), day = \(place.day), number = \(place.number), ended = false where id = \(id)")
         }
+    }
+
+    private func store(_ spares: [Displacement.Spare], in tx: borrowing Transaction) throws {
+        guard !spares.isEmpty else { return }
+        let kept: [Displacement.Spare] = spares.filter { $0.count != 0 }
+        try tx.execute("delete from displaced_record where kind = 'spare' and id = any(\(spares.flatMap { [$0.record.id, $0.target] }))")
+        try tx.execute(
+            """
+            insert into displaced_record (kind, id, school_id, class_id, day, number, spare_lessons)
+            select 'spare', id, \(school), class_id, day, number, lessons from unnest(
+                \(kept.map(\.target))::uuid[], \(kept.map(\.record.book.classID))::uuid[], \(kept.map(\.record.place.day))::date[],
+                \(kept.map(\.record.place.number))::bigint[], \(kept.map(\.count))::bigint[]) as s (id, class_id, day, number, lessons)
+            on conflict (kind, id) do nothing
+            """)
     }
 
     private func store(_ dues: [Displacement.Due], in tx: borrowing Transaction) throws {

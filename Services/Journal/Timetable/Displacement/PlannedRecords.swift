@@ -14,7 +14,7 @@ struct PlannedRecords: Sendable {
 
     /// The lesson for which a displaced record was meant.
     struct Origin: Sendable, Equatable {
-        /// Nil for a due day without a lesson of the subject.
+        /// Nil for a due day without a lesson of the subject, and for a preparation that was meant to come after the place.
         let lesson: UUID?
         let place: LessonChange.Place
     }
@@ -33,6 +33,8 @@ struct PlannedRecords: Sendable {
         /// Whether it has a topic, homework or an extra task.
         let hasTexts: Bool
         let origin: Origin?
+        /// How many lessons before it changes have taken away. As many can return without making it move up.
+        let spare: Int
 
         var isOnlyTest: Bool { hasMajorWork && !hasTexts }
     }
@@ -97,7 +99,7 @@ struct PlannedRecords: Sendable {
             try Lesson(
                 id: row["id"], book: Book(row: row), place: LessonChange.Place(day: row["day"], number: row["number"]),
                 title: row["title"], isHeld: row["is_held"], hasMajorWork: row["has_major_work"], hasTexts: row["has_texts"],
-                origin: Self.origin(row))
+                origin: Self.origin(row), spare: row["spare"])
         }
         homework = try tx.records(ofHomework) { row in
             try Homework(
@@ -145,7 +147,8 @@ struct PlannedRecords: Sendable {
                 union all select from submission where task_id = l.id
                 union all select from submission where task_id = any(array(select id from homework_task where lesson_id = l.id))
                 offset 0) as is_held,
-            d.lesson_id as first_lesson, d.day as first_day, d.number as first_number
+            d.lesson_id as first_lesson, d.day as first_day, d.number as first_number,
+            coalesce((select spare_lessons from displaced_record where kind = 'spare' and id = l.id), 0) as spare
         from (
             select distinct on (id) * from (
                 select id, class_id, group_id, subject, day, number, coalesce(topic, homework, work) as title,
