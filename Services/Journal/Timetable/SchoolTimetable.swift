@@ -376,6 +376,11 @@ package struct SchoolTimetable: Sendable, Equatable {
         return nil
     }
 
+    /// Returns the lesson in which homework without a named day is due: the first one of a later day.
+    func dueLesson(after key: LessonKey, where fits: (Slot) -> Bool) -> LessonKey? {
+        step(from: LessonKey(classID: key.classID, day: key.day + 1, number: -1), by: 1, where: fits)
+    }
+
     // MARK: - What is learned
 
     /// What a class learned as a whole at any time of the school year of a day, in the alphabet; of a group, what that learned.

@@ -57,9 +57,9 @@ struct DueHomework: Sendable {
         let hasFiles: Bool
         let hasMajorWork: Bool
 
-        /// Whether this lesson is later than `other` and has the same group and subject.
+        /// Whether this lesson is on a later day than `other` and has the same group and subject.
         func follows(_ other: Held) -> Bool {
-            (key.day, key.number) > (other.key.day, other.key.number) && key.groupID == other.key.groupID && subject == other.subject
+            key.day > other.key.day && key.groupID == other.key.groupID && subject == other.subject
         }
     }
 
@@ -145,7 +145,7 @@ struct DueHomework: Sendable {
     }
 
     /// Returns the homework that may be due within `span`.
-    /// Of earlier lessons only the last of each subject counts, unless the teacher named a due day.
+    /// Of earlier lessons only those of each subject's last day count, unless the teacher named a due day.
     private static func given(in held: [Held], for span: ClosedRange<Day>) -> [Given] {
         let earlier = held.filter { $0.key.day < span.lowerBound }
         return held.compactMap { one in
@@ -181,10 +181,10 @@ struct DueHomework: Sendable {
                 tasks[due, default: []].append((hisLesson(on: due), task))
                 continue
             }
-            let first = lesson.groupID == nil ? timetable.step(from: lesson, by: 1) { $0.subject == task.subject } : nil
+            let first = lesson.groupID == nil ? timetable.dueLesson(after: lesson) { $0.subject == task.subject } : nil
             if let first, timetable.isDivided(by: first, of: schoolClass, task.subject) {
                 tasks[first.day, default: []].append((hisLesson(on: first.day), task))
-            } else if let next = first.flatMap({ $0.groupID == nil ? $0 : nil }) ?? timetable.step(from: lesson, by: 1, where: fits),
+            } else if let next = first.flatMap({ $0.groupID == nil ? $0 : nil }) ?? timetable.dueLesson(after: lesson, where: fits),
                 isHis(on: next.day)
             {
                 tasks[next.day, default: []].append((Place(number: next.number, group: lesson.groupID), task))

@@ -95,7 +95,7 @@ struct CarriedHomework: Sendable {
     }
 
     private func hadNextLesson(before turn: Day, _ timetable: SchoolTimetable) -> Bool {
-        let next: LessonKey? = timetable.step(from: lesson, by: 1) { slot in
+        let next: LessonKey? = timetable.dueLesson(after: lesson) { slot in
             slot.subject == subject && (lesson.groupID == nil || slot.part?.id == lesson.groupID)
         }
         return next.map { $0.day < turn } ?? false

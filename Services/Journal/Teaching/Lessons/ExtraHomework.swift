@@ -130,7 +130,7 @@ package struct ExtraHomework: Sendable, Equatable {
             let key: LessonKey = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"])
             let subject: String = try row["subject"]
             let told: Day? = try row["told_for"]
-            let next: LessonKey? = timetable.step(from: key, by: 1) { $0.subject == subject && $0.part?.id == key.groupID }
+            let next: LessonKey? = timetable.dueLesson(after: key) { $0.subject == subject && $0.part?.id == key.groupID }
             // After a summer the class has other pupils, whom a task for everybody would reach.
             guard let due = next?.day, due != told, (told ?? key.day).month >= 7 || due.month < 7 else { return nil }
             return try (id: row["id"], due: due)

@@ -96,12 +96,11 @@ struct HomeworkLoad: Sendable {
     /// Finds the due day. The minutes and their limit come with ``read(_:_:in:)``.
     init(unread key: LessonKey, _ subject: String, due named: Day?, _ learners: Learners) {
         let timetable = learners.snapshot.timetable()
-        let next = timetable.step(from: key, by: 1) { $0.subject == subject && (key.groupID == nil || $0.part?.id == key.groupID) }
+        let next = timetable.dueLesson(after: key) { $0.subject == subject && (key.groupID == nil || $0.part?.id == key.groupID) }
         due = named ?? next?.day
         grade = learners.grade ?? 0
         // The norms are those of a class's lessons.
         rest = key.isMeeting ? nil : HomeworkNorms.rest(given: key.day, due: due, grade: grade, timetable, of: key.classID)
-        // The first of two lessons in a row gives nothing to take home.
         guard let due, due > key.day, !key.isMeeting else { return }
         query = Self.query(key, due: due, learners, timetable)
     }
@@ -130,12 +129,15 @@ struct HomeworkLoad: Sendable {
 
     private static func query(_ key: LessonKey, due: Day, _ learners: Learners, _ timetable: SchoolTimetable) -> SQL {
         let classes = timetable.classes(of: learners.id)
-        // Homework without a day of its own is due if its lesson is the last before that day's. A class may have been divided between them.
+        // Homework without a day of its own is due if it was set on the subject's last day before. A class may have been divided since.
         let before = classes.flatMap { schoolClass in
-            timetable.slots(of: schoolClass, on: due).compactMap { slot in
-                timetable.step(from: LessonKey(classID: schoolClass, day: due, number: -1), by: -1) {
-                    $0.subject == slot.subject && ($0.part == nil || $0.part?.id == slot.part?.id)
-                }?.lessonID
+            timetable.slots(of: schoolClass, on: due).flatMap { slot -> [UUID] in
+                func fits(_ other: SchoolTimetable.Slot) -> Bool {
+                    other.subject == slot.subject && (other.part == nil || other.part?.id == slot.part?.id)
+                }
+                let morning = LessonKey(classID: schoolClass, day: due, number: -1)
+                guard let day = timetable.step(from: morning, by: -1, where: fits)?.day else { return [] }
+                return timetable.slots(of: schoolClass, on: day).filter(fits).map { $0.key(in: schoolClass, on: day).lessonID }
             }
         }
         let parts = classes.flatMap(timetable.partIDs)

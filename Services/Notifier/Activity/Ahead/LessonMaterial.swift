@@ -38,7 +38,7 @@ struct LessonMaterial: Sendable {
     let day: Day
     let subgroups: SubgroupNames
     private let published: PublishedDays
-    /// By group (a whole class is one) and subject, the last lesson and the last of those that each class has had.
+    /// By group (a whole class is one) and subject, the lessons of the last day, and of the last that each class has had.
     private let homework: [UUID: [String: [Written]]]
     /// By group, the lessons that are written down, from `topicsSince` through the day.
     private let taught: [UUID: [Written]]
@@ -88,15 +88,15 @@ struct LessonMaterial: Sendable {
             select place, subject, day, number, topic, homework, true as is_last, off_for, lesson_id, files, true as was_held,
                 has_homework, has_major_work
             from (
-                select distinct on (coalesce(group_id, class_id), subject, off_for) coalesce(group_id, class_id) as place,
+                select coalesce(group_id, class_id) as place,
+                    rank() over (partition by coalesce(group_id, class_id), subject, \(offFor) order by day desc) as recency,
                     subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for,
                     lesson_id, files, bool_or(homework is not null or has_major_work is null) over same_day as has_homework,
                     bool_or(has_major_work is true) over same_day as has_major_work
                 from lesson_record
                 where \(isTheirs) and day <= \(day) and day > \(since.values.min() ?? day)
                 window same_day as (partition by coalesce(group_id, class_id), subject, day)
-                order by coalesce(group_id, class_id), subject, off_for, day desc, number desc
-            ) latest
+            ) latest where recency = 1
             union all
             select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor), lesson_id, '[]', was_held,
                 false, false
@@ -343,27 +343,31 @@ struct LessonMaterial: Sendable {
     ///
     /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
-        lastLesson(in: subject, of: child, isTaughtToday: isTaughtToday)?.homework
+        let texts: [String] = lastDay(in: subject, of: child, isTaughtToday: isTaughtToday).compactMap(\.homework)
+        let tasks: [String] = texts.filter { HomeworkText.isTask($0) }.withoutRepeats
+        return tasks.isEmpty ? texts.last : tasks.joined(separator: "; ")
     }
 
     /// The files of that homework, each with the lesson that it is attached to.
     func homeworkFiles(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> [(task: UUID, file: HomeworkFile)] {
         // The files of a class open to a child only once he has entered it.
-        guard itinerary(of: child).isAtHome(on: nextSchoolDay(of: child) ?? day),
-            let lesson = lastLesson(in: subject, of: child, isTaughtToday: isTaughtToday)
-        else { return [] }
-        return lesson.files.map { (lesson.id, $0) }
+        guard itinerary(of: child).isAtHome(on: nextSchoolDay(of: child) ?? day) else { return [] }
+        return lastDay(in: subject, of: child, isTaughtToday: isTaughtToday).filter { $0.homework != nil }.flatMap { lesson in
+            lesson.files.map { (task: lesson.id, file: $0) }
+        }
     }
 
-    private func lastLesson(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> Written? {
+    /// Returns the recorded lessons of a subject's last day, in order. The homework of each is due on the subject's next day.
+    private func lastDay(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> [Written] {
         let due: Day = nextSchoolDay(of: child) ?? day
         // What was set before the previous lesson was due in it, even if nobody wrote that one down.
         let previous: Day? = classLessons(of: child, on: due).filter { $0.subject == subject }.compactMap(\.previousDay).min()
-        return lastLessons(in: subject, of: child, for: due, since: isTaughtToday ? day : previous)
-            .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }
+        let known: [Written] = lastLessons(in: subject, of: child, for: due, since: isTaughtToday ? day : previous)
+        let last: Day? = known.map(\.lesson.day).max()
+        return known.filter { $0.lesson.day == last }.sorted { $0.lesson.number < $1.lesson.number }
     }
 
-    /// Returns a subject's last recorded lesson in each place that a child has on a day, unless it lies before `first`.
+    /// Returns a subject's last recorded lessons in each place that a child has on a day, unless they lie before `first`.
     private func lastLessons(in subject: String, of child: ChildRecord, for due: Day, since first: Day?) -> [Written] {
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let set: [Written] = places.flatMap { place in

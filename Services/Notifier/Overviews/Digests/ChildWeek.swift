@@ -193,7 +193,7 @@ struct ChildWeek: Sendable {
         return subjects.sorted { (-$0.movement, $0.name) < (-$1.movement, $1.name) }
     }
 
-    /// Returns the upcoming homework and major tests. Homework without a due day is for the subject's next lesson.
+    /// Returns the upcoming homework and major tests. Homework without a due day is for the subject's next day.
     private static func coming(
         of child: ChildRecord, _ records: [WeekMaterial.Record], _ tasks: [WeekMaterial.Task], _ material: WeekMaterial
     ) -> [Coming] {
@@ -214,7 +214,7 @@ struct ChildWeek: Sendable {
             }
             let isOfMeeting: Bool = LessonNumber.isOfMeeting(record.number)
             let alike = held.filter { $0.subject == record.subject && LessonNumber.isOfMeeting($0.number) == isOfMeeting }
-            let later = alike.filter { ($0.day, $0.number) > (record.day, record.number) }
+            let later = alike.filter { $0.day > record.day }
             guard let due = record.due ?? later.map(\.day).min(), record.isCarried || itinerary.isAtHome(on: due) else { return nil }
             guard material.isSubject(record, of: child, on: due) else { return nil }
             return Coming(day: due, subject: record.subject, text: text, files: record.files)

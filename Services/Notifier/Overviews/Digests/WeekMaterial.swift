@@ -280,7 +280,7 @@ struct WeekMaterial: Sendable {
                 guard !record.offFor.contains(place.classID), record.due != nil || record.day >= oldestLessonDay(of: child) else {
                     return nil
                 }
-                let later = held.filter { $0.lesson.subject == record.subject && ($0.day, $0.lesson.number) > (record.day, record.number) }
+                let later = held.filter { $0.lesson.subject == record.subject && $0.day > record.day }
                 guard let text = record.homework, !text.isEmpty, let due = record.due ?? later.map(\.day).min(), place.includes(due),
                     !published.curricula.exempts(child.id, from: record.subject, on: due)
                 else { return nil }

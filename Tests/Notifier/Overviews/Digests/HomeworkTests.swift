@@ -49,6 +49,19 @@ import Testing
         try await expectEqual(homework(of: school.masha), [])
     }
 
+    @Test("JR-01: the homework of every lesson of a day is for the subject's next day") func twoLessons() async throws {
+        try await school.open()
+        let lessons: [(number: Int, homework: String?)] = [(1, "№ 317"), (2, "№ 318"), (3, nil)]
+        for lesson in lessons {
+            try await school.database.execute(
+                """
+                insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+                values (\(UUID.v7()), \(school.schoolClass), \(school.day - 2), \(lesson.number), 'Алгебра', \(lesson.homework), 1)
+                """)
+        }
+        try await expectEqual(homework(of: school.masha), ["Алгебра: № 317; № 318"])
+    }
+
     @Test("the files of a lesson's own homework go with it until they are removed") func filesOfLesson() async throws {
         try await school.open()
         let id: UUID = .v7()

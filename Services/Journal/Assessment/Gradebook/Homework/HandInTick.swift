@@ -42,7 +42,7 @@ struct HandInTick: Sendable {
     init(_ key: LessonKey, _ subject: String, due named: Day?, _ learners: Learners) {
         let timetable: SchoolTimetable = learners.timetable
         let due: Day? =
-            named ?? timetable.step(from: key, by: 1) { $0.subject == subject && (key.groupID == nil || $0.part?.id == key.groupID) }?.day
+            named ?? timetable.dueLesson(after: key) { $0.subject == subject && (key.groupID == nil || $0.part?.id == key.groupID) }?.day
         let isWithinYear: Bool? = due.map {
             timetable.calendar.studyYear(with: key.day).contains($0) && !timetable.calendar.hasTurned(after: key.day, by: $0)
         }

@@ -55,12 +55,12 @@ struct HomeworkForLesson: Sendable {
 
     private func isDue(from given: LessonKey, isDated: Bool) -> Bool {
         if isDated { return isFirstOfDay(for: given) }
-        if given.groupID == nil, let first = timetable.step(from: given, by: 1, where: { $0.subject == subject }),
+        if given.groupID == nil, let first = timetable.dueLesson(after: given, where: { $0.subject == subject }),
             timetable.isDivided(by: first, of: key.classID, subject)
         {
             return first.day == key.day && isFirstOfDay(for: given)
         }
-        return timetable.step(from: given, by: 1) { $0.subject == subject && $0.part?.id == given.groupID }?.lessonID == key.lessonID
+        return timetable.dueLesson(after: given) { $0.subject == subject && $0.part?.id == given.groupID }?.lessonID == key.lessonID
     }
 
     /// Whether this is the day's first lesson of the subject for those who were given a task.

@@ -147,7 +147,7 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
     /// Returns `задание на 25 ноября`.
     private static func homework(of lesson: LessonKey, _ classes: OtherClasses, _ visit: Visit) -> String {
         let task: LessonTask = classes.task(of: lesson)
-        let next: LessonKey? = classes.learners.snapshot.timetable().step(from: lesson, by: 1) {
+        let next: LessonKey? = classes.learners.snapshot.timetable().dueLesson(after: lesson) {
             $0.subject == classes.subject && (lesson.groupID == nil || $0.part?.id == lesson.groupID)
         }
         let when: String = (task.due ?? next?.day).map { visit.tr("for %@", visit.format.date($0)) } ?? visit.tr("for the next lesson")

@@ -9,7 +9,7 @@ struct TaughtLesson: Sendable {
     let learners: Learners
     let key: LessonKey
     let slot: SchoolTimetable.Slot
-    /// The day of the same pupils' next lesson in the subject.
+    /// The next day on which the same pupils have the subject.
     let next: Day?
 
     init(_ visit: Visit, named: NamedLesson?, in transaction: borrowing Transaction) throws {
@@ -23,7 +23,7 @@ struct TaughtLesson: Sendable {
         self.learners = try learners.at(found.key, subject: found.slot.subject, in: transaction)
         key = found.key
         slot = found.slot
-        next = timetable.step(from: found.key, by: 1) { $0.subject == found.slot.subject && $0.part?.id == found.slot.part?.id }?.day
+        next = timetable.dueLesson(after: found.key) { $0.subject == found.slot.subject && $0.part?.id == found.slot.part?.id }?.day
     }
 
     /// The address of the lesson in the gradebook.

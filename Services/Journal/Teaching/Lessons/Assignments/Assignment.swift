@@ -72,7 +72,7 @@ struct Assignment: Sendable, Equatable, Identifiable {
         }
         func isOwn(_ slot: SchoolTimetable.Slot) -> Bool { fits(slot) && slot.part?.id == lesson.groupID }
         let next: LessonKey? =
-            due == nil ? timetable.step(from: lesson, by: 1, where: isOwn) ?? timetable.step(from: lesson, by: 1, where: fits) : nil
+            due == nil ? timetable.dueLesson(after: lesson, where: isOwn) ?? timetable.dueLesson(after: lesson, where: fits) : nil
         guard let day = due ?? next?.day else { return nil }
         let slots: [SchoolTimetable.Slot] = timetable.slots(of: lesson.classID, on: day).filter {
             day > lesson.day || $0.number > lesson.number
