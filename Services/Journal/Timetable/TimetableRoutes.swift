@@ -103,7 +103,7 @@ package enum TimetableRoutes {
         let line = lines + "/{line}"
         let lineAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await LinePage(for: visit, database, errors: errors) }
         let hour = LineEdit.inputs.weekday.and(LineEdit.inputs.number)
-        let edit: any Inputs = LineEdit.inputs.and(Input.askedSubject)
+        let edit: any Inputs = LineEdit.inputs.and(Input.askedSubject, LinePreview.shown)
         book.page(lines, .manageTimetable, about: school, inputs: hour.and(WeekLessonsPage.schoolClass).and(Input.saved)) {
             try await WeekLessonsPage(for: $0, database)
         }
@@ -113,6 +113,8 @@ package enum TimetableRoutes {
         ) { try await forms.add($0) }
         book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }
         book.form(line, .manageTimetable, about: school, inputs: edit, again: lineAgain) { try await forms.change($0) }
-        book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last, again: lineAgain) { try await forms.end($0) }
+        book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last.and(LinePreview.shown), again: lineAgain) {
+            try await forms.end($0)
+        }
     }
 }

@@ -3,7 +3,7 @@ import HTTPTypes
 import Kernel
 import Web
 
-/// The lesson that a browser gets for an address whose own lesson was moved or cancelled: the moved one, or else the nearest.
+/// The lesson that a browser gets for an address whose own lesson was moved, cancelled or removed: the moved one, or else the nearest.
 struct DisplacedAddress: Sendable {
     let key: LessonKey
     let slot: SchoolTimetable.Slot
@@ -11,6 +11,7 @@ struct DisplacedAddress: Sendable {
     let notice: String
 
     /// Returns nil for a program, a form and a substitute, and if the reader's gradebook has had no lesson at that hour or on that day.
+    /// A line that is removed before it begins leaves no trace, so a coming day needs only the subject's name.
     ///
     /// - Parameter subject: nil if the address names none.
     init?(day: Day, number: Int, subject: String?, _ learners: Learners, _ visit: Visit) {
@@ -25,7 +26,12 @@ struct DisplacedAddress: Sendable {
             there.map { NamedLesson($0.key(in: home, on: day), subject: $0.subject) }
             + there.compactMap(\.change).compactMap { change in change.was.map { NamedLesson(id: change.lesson, subject: $0.subject) } }
         let lost: NamedLesson? = lessons.first { $0.subject == subject ?? $0.subject && learners.allow(subject: $0.subject) }
-        let wanted: String? = lost?.subject ?? subject
+        let weekday: Int? = timetable.calendar.weekday(followedOn: day)
+        let removed: TimetableLine? = timetable.lines(inYearWith: day).first { line in
+            line.group == learners.part ?? home && line.weekday == weekday && line.number == number && !line.holds(on: day)
+                && line.subject == subject ?? line.subject && learners.allow(subject: line.subject)
+        }
+        let wanted: String? = lost?.subject ?? subject ?? removed?.subject
         func isOwn(_ slot: SchoolTimetable.Slot) -> Bool { slot.subject == wanted && learners.allow(slot) }
         let asked: LessonKey = LessonKey(classID: home, day: day, number: number)
         let when: String = asked.dayAndHour(timetable.bell(number, of: home, on: day), visit)
@@ -41,6 +47,12 @@ struct DisplacedAddress: Sendable {
             key = other.key(in: home, on: day)
             slot = other
             notice = visit.tr("%@: the timetable does not have this subject then. Its lesson of the same day is open here.", when)
+        } else if removed != nil || subject != nil && visit.today < day,
+            let nearest = timetable.lesson(of: home, near: day, number: nil, where: isOwn)
+        {
+            key = nearest.key
+            slot = nearest.slot
+            notice = visit.tr("%@: the lesson is not in the timetable. Another lesson of this subject is open here.", when)
         } else {
             return nil
         }

@@ -16,16 +16,19 @@ struct LineForms {
 
     /// Runs a change of the school's timetable under its lock, and publishes the groups and days that it affects.
     ///
-    /// - Parameter body: makes the change, and returns the class to show afterwards.
+    /// - Parameter body: makes the change, and returns the group whose lesson it is and the class to show afterwards.
     private func save(
-        _ visit: Visit, _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> UUID?
+        _ reader: FormReader, _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> (group: UUID, shown: UUID?)
     ) async throws -> Answer {
+        let visit: Visit = reader.visit
         let school = try visit.uuid("school")
         let shown = try await database.transaction { [outbox] tx -> UUID? in
             let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try TimetableLine.lock(school: school, in: tx)
-            let shown = try body(try Planner(school, in: tx), tx)
+            let planner: Planner = try Planner(school, in: tx)
+            let (group, shown) = try body(planner, tx)
             try OutdatedChanges(school: school, today: visit.today, in: tx).withdraw(in: tx)
+            try LinePreview.require(after: planner.timetable, for: [group], reader, in: tx)
             try FollowTimetable(school: school).run(at: visit.now, in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
             try following.run(at: visit.now, in: tx, outbox: outbox)
@@ -47,9 +50,23 @@ struct LineForms {
         if !clashes.isEmpty { throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")]) }
     }
 
+    /// Refuses a later last day if the line would clash with another on the days that it gains.
+    private static func check(
+        extending line: TimetableLine, over days: ClosedRange<Day>, _ planner: Planner, _ visit: Visit, in tx: borrowing Transaction
+    ) throws {
+        var gained: TimetableLine = line
+        gained.from = days.lowerBound
+        gained.until = days.upperBound
+        let clashes: [LineClashes.Clash] = try LineClashes(planner.timetable, from: days.lowerBound, in: tx)
+            .of(gained, learning: planner.timetable.part(line.group))
+        guard !clashes.isEmpty else { return }
+        let advice: String = visit.tr("The lesson cannot go on until that day. Free its hour, or add it to the timetable at another.")
+        throw FieldErrors(Self.last, (clashes.map { planner.words($0, visit) } + [advice]).joined(separator: " "))
+    }
+
     func add(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        return try await save(visit) { planner, tx in
+        return try await save(reader) { planner, tx in
             let shown = visit.query(WeekLessonsPage.schoolClass)
             let edit = try LineEdit(reader, planner)
             guard let group = reader[Self.added.group], let record = try Directory.group(group, in: tx),
@@ -66,14 +83,14 @@ struct LineForms {
             try Self.check(line, learning: part, reader, planner, in: tx)
             try ReviseLine.save(line, school: planner.school, in: tx)
             try FormTokens.note(reader.form, made: line.id, as: "line", visit, in: tx)
-            return shown ?? record.classIDs.first
+            return (group, shown ?? record.classIDs.first)
         }
     }
 
     func change(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("line")
         let reader = try await visit.formReader()
-        return try await save(visit) { planner, tx in
+        return try await save(reader) { planner, tx in
             let day = reader[LineEdit.inputs.from]
             guard let line = try ReviseLine.named(id, from: day, school: planner.school, in: tx) else { throw Problem.notFound }
             let edit = try LineEdit(reader, planner, keeping: line.teachers)
@@ -86,17 +103,23 @@ struct LineForms {
             }
             try Self.check(revised, learning: planner.timetable.part(line.group), insteadOf: line.id, reader, planner, in: tx)
             try ReviseLine.change(line, to: revised, school: planner.school, in: tx)
-            return planner.timetable.classes(of: line.group).first
+            return (line.group, planner.timetable.classes(of: line.group).first)
         }
     }
 
     func end(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("line")
-        let last = try await visit.formReader().read(Self.last)
-        return try await save(visit) { planner, tx in
+        let reader: FormReader = try await visit.formReader()
+        let last = try reader.read(Self.last)
+        return try await save(reader) { planner, tx in
             guard let line = try TimetableLine.find(id, school: planner.school, in: tx) else { throw Problem.notFound }
-            try ReviseLine.end(line, after: last, in: tx)
-            return planner.timetable.classes(of: line.group).first
+            if let until = line.until, until < last {
+                try Self.check(extending: line, over: (until + 1)...last, planner, visit, in: tx)
+                try ReviseLine.extend(line, to: last, in: tx)
+            } else {
+                try ReviseLine.end(line, after: last, in: tx)
+            }
+            return (line.group, planner.timetable.classes(of: line.group).first)
         }
     }
 }

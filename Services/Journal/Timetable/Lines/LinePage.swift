@@ -20,6 +20,8 @@ struct LinePage: Page {
     let hasFree: Bool
     /// What would move if the lesson left its weekday from the day that the form offers.
     let displaced: DisplacementView?
+    let preview: LinePreview
+    let endPreview: LinePreview
     let last: Field
     let back: String
 }
@@ -40,11 +42,16 @@ extension LinePage {
                 visit, in: tx)
             return (planner, line, try LineClashes(planner.timetable, from: today, in: tx), displaced)
         }
-        self.displaced = displaced
+        let isEnding: Bool = errors == nil ? false : try await visit.formReader().has(LineForms.last)
+        preview = try await LinePreview(isEnding ? nil : errors, visit)
+        endPreview = try await LinePreview(isEnding ? errors : nil, visit)
+        self.displaced = preview.lines.isEmpty && endPreview.lines.isEmpty ? displaced : nil
         let classes = planner.timetable.classes(of: line.group)
         title = "\(planner.who(line.group)) \(line.subject)"
         when = "\(visit.format.weekday(number: line.weekday)), \(visit.tr("lesson %@", line.number))"
-        fields = LineFields(planner, clashes, line, of: classes, from: Self.offeredDay(for: line, planner, visit), form).all
+        let blank: FormRenderer = FormRenderer(for: visit, typed: nil)
+        let first: Day = Self.offeredDay(for: line, planner, visit)
+        fields = LineFields(planner, clashes, line, of: classes, from: first, isEnding ? blank : form).all
         clash = errors?["clash"]
         address = Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, id)
         subjects = planner.subjects(inYearWith: today)
@@ -61,7 +68,7 @@ extension LinePage {
             return links.isEmpty ? nil : FreeHours(title: day, hours: LinkRow(day, links))
         }
         hasFree = !free.isEmpty
-        last = form.field(LineForms.last, line.until)
+        last = (isEnding ? form : blank).field(LineForms.last, line.until)
         back = Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": classes.first])
     }
 

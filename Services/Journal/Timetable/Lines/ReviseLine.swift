@@ -49,6 +49,11 @@ enum ReviseLine {
             """)
     }
 
+    /// Gives a line that has an end a later one.
+    static func extend(_ line: TimetableLine, to last: Day, in transaction: borrowing Transaction) throws {
+        try transaction.execute("update timetable_line set until_on = \(last) where id = \(line.id)")
+    }
+
     /// Ends a line after `last`, or deletes it if it begins later.
     static func end(_ line: TimetableLine, after last: Day, in transaction: borrowing Transaction) throws {
         if let from = line.from, last < from {

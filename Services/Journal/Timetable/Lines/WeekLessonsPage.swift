@@ -67,6 +67,7 @@ struct WeekLessonsPage: Page {
     let address: String
     let formID: String
     let clash: String?
+    let preview: LinePreview
     let isAdding: Bool
     let saved: String?
 }
@@ -168,6 +169,7 @@ extension WeekLessonsPage {
         address = link(chosen.id)
         formID = form.text(LineForms.added.token, UUID.v7(at: visit.now))
         clash = errors?["clash"]
+        preview = try await LinePreview(errors, visit)
         isAdding = errors != nil || visit.query(LineEdit.inputs.number) != nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
