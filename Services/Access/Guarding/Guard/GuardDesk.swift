@@ -17,6 +17,8 @@ struct GuardDesk: Encodable, Sendable {
         let address: String?
         /// The parents who may not take him from school.
         var restriction: String?
+        /// The address of the page of a present pupil of the school, which every guard may open.
+        var pupilPage: String?
     }
 
     let list: InsideList
@@ -92,7 +94,9 @@ extension GuardDesk {
                 isInside: inside[person.id] != nil,
                 state: present.sightings[person.id]?.words(for: visit) ?? state(inside[person.id]),
                 address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]),
-                restriction: restricted[person.id].map { RestrictedPickups.warning(against: $0, visit) })
+                restriction: restricted[person.id].map { RestrictedPickups.warning(against: $0, visit) },
+                pupilPage: person.isPupil && !person.hasLeft && !person.isFinishingDay
+                    ? Routes.address("/identity/people/{person}", person.id) : nil)
         }
         let visitors = try Visitor.all(at: school, on: visit.today, in: tx).filter { search.fits($0.facts.name) }.map { visitor in
             Found(

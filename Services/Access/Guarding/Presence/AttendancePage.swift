@@ -25,20 +25,30 @@ struct ChildToday: Encodable, Sendable, Equatable {
     /// The family may have been told of a passage that the guard has taken back since.
     let takenBack: [String]
     let liveAddress: String
+    /// The address of the pupil's page, for staff who may open it.
+    var pupilPage: String?
 }
 
 extension ChildToday {
     init(of child: UUID, for visit: Visit, _ database: Database) async throws {
         let today = visit.today
-        let (record, passages, learning, gateless, gap) = try await database.read(keepingPlans: true) { tx in
+        let (record, passages, learning, gateless, gap, page) = try await database.read(keepingPlans: true) { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let passages: [Passage] = try Passage.withTakenBack(of: [child], on: [today], in: tx)
             let unseen: [ChildRecord] = passages.allSatisfy(\.isEnded) ? [record] : []
             let days: [UUID: [Day: LearningDay]] = try AttendanceMonth.learningDays(of: unseen, among: [today], in: tx)
             let gap: Date? = try GateGaps.of([record], at: visit.now, in: tx)[child]
-            return (record, passages, days[child]?[today], try Self.withoutGate(among: unseen, in: tx), gap)
+            let page: String? = try Self.pupilPage(of: child, visit, in: tx)
+            return (record, passages, days[child]?[today], try Self.withoutGate(among: unseen, in: tx), gap, page)
         }
         self.init(record, passages, learning, hasGate: gateless.isEmpty, gap: gap, for: visit)
+        pupilPage = page
+    }
+
+    /// Returns the address of the pupil's page. It costs a family no statement.
+    static func pupilPage(of child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> String? {
+        guard !visit.viewer.isPupil, visit.chosenChild != child else { return nil }
+        return try StaffLinks(visit, pupils: [child], in: tx).pupil(child)
     }
 
     /// Returns those of the children who learn in one of a school's several buildings that has no gate.
@@ -161,7 +171,7 @@ extension AttendancePage {
         let month = AttendanceMonth.days(around: asked ?? (monday < today.monday ? monday + 3 : today))
         // With the days on either side, for a stay may reach over midnight.
         let shown = [month, monday...(monday + 6), today...today].flatMap { ($0.lowerBound - 1)...($0.upperBound + 1) }
-        let (records, passages, learning, gateless, gaps, earlyLeave) = try await database.read(keepingPlans: true) { tx in
+        let (records, passages, learning, gateless, gaps, earlyLeave, page) = try await database.read(keepingPlans: true) { tx in
             let records: [ChildRecord] = try Attending.asBegun(Self.records(of: children, visit, in: tx), on: today, in: tx)
                 .filter { !$0.hasLeft }
             let passages = try Passage.withTakenBack(of: records.map(\.id), on: Set(shown).sorted(), in: tx)
@@ -171,7 +181,8 @@ extension AttendancePage {
             }
             let gateless: Set<UUID> = try ChildToday.withoutGate(among: unseen, in: tx)
             let gaps: [UUID: Date] = try GateGaps.of(records, at: visit.now, in: tx)
-            return (records, passages, learning, gateless, gaps, try EarlyLeaveLink.of(records, for: visit, in: tx))
+            let page: String? = if let child = children?.first { try ChildToday.pupilPage(of: child, visit, in: tx) } else { nil }
+            return (records, passages, learning, gateless, gaps, try EarlyLeaveLink.of(records, for: visit, in: tx), page)
         }
         func address(week: Day?, month: Day?, _ fragment: String?) -> String {
             let query: KeyValuePairs<String, (any AddressValue)?> = ["week": week, "month": month.map(AttendanceMonth.text)]
@@ -203,10 +214,12 @@ extension AttendancePage {
                     left: left.map(visit.format.time) ?? "—",
                     inside: visit.duration(time.minutes), note: visit.note(on: time))
             }
+            var head: ChildToday = ChildToday(
+                child, all.filter { $0.day == today }, learning[child.id]?[today], hasGate: !gateless.contains(child.id),
+                gap: gaps[child.id], for: visit)
+            if child.id == children?.first { head.pupilPage = page }
             return Kid(
-                today: ChildToday(
-                    child, all.filter { $0.day == today }, learning[child.id]?[today], hasGate: !gateless.contains(child.id),
-                    gap: gaps[child.id], for: visit),
+                today: head,
                 days: days.reversed(), hasDays: !days.isEmpty,
                 weekSum: days.count > 1 && !weekSum.isEmpty ? weekSum : nil,
                 month: AttendanceMonth(

@@ -13,6 +13,8 @@ struct WardrobePage: Page {
         let since: String
         /// Whether the coat has hung there since an earlier day.
         let isForgotten: Bool
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let pupilPage: String?
     }
 
     static let template = "wardrobe/show"
@@ -50,7 +52,8 @@ extension WardrobePage {
             // Whom the address names is read only where he is of this school.
             let named = try last.flatMap { try Reader.isOrWas($0, at: school, in: tx) ? [$0] : nil } ?? []
             let people = try Reader.these(coats.map(\.person) + named, at: school, on: visit.today, in: tx)
-            return (coats: coats, hooks: try wardrobe.hooks(in: tx), people: people)
+            let links: StaffLinks = try StaffLinks(visit, pupils: coats.map(\.person), in: tx)
+            return (coats: coats, hooks: try wardrobe.hooks(in: tx), people: people, links: links)
         }
         title = visit.tr("Cloakroom")
         address = Routes.address("/access/schools/{school}/wardrobe", school)
@@ -62,7 +65,8 @@ extension WardrobePage {
         coats = read.coats.map { coat in
             Row(
                 hook: coat.hook, name: read.people[coat.person].map(visit.name) ?? visit.tr("without a name"), person: coat.person.text,
-                since: visit.format.moment(coat.since, now: visit.now), isForgotten: visit.zone.day(of: coat.since) < visit.today)
+                since: visit.format.moment(coat.since, now: visit.now), isForgotten: visit.zone.day(of: coat.since) < visit.today,
+                pupilPage: read.links.pupil(coat.person))
         }
         hasCoats = !read.coats.isEmpty
         hooksAddress = Routes.address("/access/schools/{school}/wardrobe/hooks", school)

@@ -11,6 +11,8 @@ struct OverduePage: Page {
         /// The URL of this reader at the library counter; nil for the teacher.
         let address: String?
         let books: [LoanRow]
+        /// The address of the pupil's page, on the class teacher's list.
+        var pupilPage: String?
     }
 
     struct Group: Encodable, Sendable, Equatable {
@@ -63,22 +65,24 @@ extension OverduePage {
     init(forClass visit: Visit, _ database: Database) async throws {
         let id = try visit.uuid("class")
         let today = visit.today
-        let read = try await database.read { tx -> (ClassRecord, [Loan], [UUID: Reader])? in
+        let read = try await database.read { tx -> (ClassRecord, [Loan], [UUID: Reader], StaffLinks)? in
             guard let record = try Directory.schoolClass(id, in: tx) else { return nil }
             let pupils = try Directory.pupils(of: id, in: tx).map(\.id)
             let loans = try Loan.open(of: pupils, at: record.schoolID, in: tx).filter { $0.isOverdue(on: today) }
-            return (record, loans, try Reader.these(pupils, at: record.schoolID, in: tx))
+            let links: StaffLinks = try StaffLinks(visit, pupils: loans.map(\.personID), in: tx)
+            return (record, loans, try Reader.these(pupils, at: record.schoolID, in: tx), links)
         }
-        guard let (record, loans, readers) = read else { throw Problem.notFound }
+        guard let (record, loans, readers, links) = read else { throw Problem.notFound }
         self.init(
             visit, visit.tr("Library books of %@", record.name.text), section: "class-books",
-            lede: visit.trn(loans.count, "%d book is overdue", "%d books are overdue"), counterOf: nil, loans, readers, leavers: [])
+            lede: visit.trn(loans.count, "%d book is overdue", "%d books are overdue"), counterOf: nil, loans, readers, leavers: [],
+            links: links)
     }
 
     /// - Parameter school: whose counter the page links to; nil for somebody who has no counter.
     private init(
         _ visit: Visit, _ title: String, section: String, lede: String, counterOf school: UUID?, _ loans: [Loan], _ readers: [UUID: Reader],
-        leavers: [Person]
+        leavers: [Person], links: StaffLinks? = nil
     ) {
         let byReader = Dictionary(grouping: loans, by: \.personID)
         let present = byReader.keys.compactMap { readers[$0] }
@@ -100,7 +104,7 @@ extension OverduePage {
                     Person(
                         name: reader.listedName ?? visit.tr("without a name"),
                         address: school.map { Routes.address("/access/schools/{school}/library", $0, query: ["reader": reader.id]) },
-                        books: (byReader[reader.id] ?? []).map { LoanRow($0, for: .teacher, visit) })
+                        books: (byReader[reader.id] ?? []).map { LoanRow($0, for: .teacher, visit) }, pupilPage: links?.pupil(reader.id))
                 })
         }
         isEmpty = groups.isEmpty && leavers.isEmpty

@@ -214,7 +214,8 @@ import Testing
             try await expectEqual(site.verdict("out", at: "11:00"), .permitted)
             try await expect(mother.get("/access/attendance").body.contains("разрешён сегодня с 11:00"))
             let guardsPage = try await school.browser(client, school.gateGuard).get(schoolPath).body
-            #expect(guardsPage.contains("Белова Маша, 7\u{a0}«Б»</b>: сегодня с 11:00") && !guardsPage.contains("с 9:00"))
+            let linked: String = "<a href=\"/identity/people/\(school.masha.text)\"><b>Белова Маша, 7\u{a0}«Б»</b></a>"
+            expect(guardsPage.contains("\(linked): сегодня с 11:00") && !guardsPage.contains("с 9:00"))
 
             let given = try permission(in: try await mother.get(childPath).body)
             for person in [school.masha, site.aunt, school.otherMother, school.gateGuard] {

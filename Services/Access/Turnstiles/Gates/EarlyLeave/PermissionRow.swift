@@ -20,6 +20,10 @@ struct PermissionRow: Encodable, Sendable, Equatable {
     var withdrawal: Withdrawal?
     /// Why the permission does not hold; nil for one that does.
     var lapse: String?
+    /// The pupil whom the row names; nil for a row about several.
+    var pupil: UUID?
+    /// The address of the pupil's page; nil where the reader may not open it.
+    var pupilPage: String?
 }
 
 extension PermissionRow {
@@ -45,7 +49,8 @@ extension PermissionRow {
                 source: givers[permission.givenBy].map { "\(role): \($0.name.initials)" } ?? role,
                 names: own.count == 1 ? nil : own.map(name).joined(separator: ", "),
                 withdrawal: permission.day > lastDay ?? permission.day
-                    ? nil : withdrawal.map { Withdrawal(action: $0, permission: permission.id.text) })
+                    ? nil : withdrawal.map { Withdrawal(action: $0, permission: permission.id.text) },
+                pupil: own.count == 1 ? first.id : nil)
         }
     }
 
@@ -102,7 +107,8 @@ extension PermissionRow {
             } else if let last = absence.last {
                 when = last == first ? visit.tr("today for lesson %@", first) : visit.tr("today for lessons %@ to %@", first, last)
             }
-            return PermissionRow(who: withClass(name(pupil), of: pupil), when: when, source: visit.tr("by a parent's note of absence"))
+            return PermissionRow(
+                who: withClass(name(pupil), of: pupil), when: when, source: visit.tr("by a parent's note of absence"), pupil: person)
         }
     }
 
@@ -124,8 +130,20 @@ extension PermissionRow {
                 return PermissionRow(
                     who: withClass(who, of: first), when: when,
                     source: visit.tr("«%@», with the parents' consent", trip.title),
-                    names: own.count == 1 ? nil : own.map(name).joined(separator: ", "))
+                    names: own.count == 1 ? nil : own.map(name).joined(separator: ", "), pupil: own.count == 1 ? first.id : nil)
             }
+        }
+    }
+
+    /// Returns the rows with the addresses of their pupils' pages.
+    static func linked(_ rows: [PermissionRow], for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
+        let pupils: [UUID] = rows.compactMap(\.pupil)
+        guard !pupils.isEmpty else { return rows }
+        let links: StaffLinks = try StaffLinks(visit, pupils: pupils, in: tx)
+        return rows.map { row in
+            var shown: PermissionRow = row
+            shown.pupilPage = row.pupil.flatMap(links.pupil)
+            return shown
         }
     }
 

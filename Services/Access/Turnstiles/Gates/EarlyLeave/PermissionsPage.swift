@@ -83,14 +83,15 @@ extension PermissionsPage {
             let rows = try PermissionRow.rows(
                 LeavePermission.of(pupils: pupils.map(\.id), inClass: id, from: visit.today, in: tx), of: pupils,
                 withdrawal: Routes.address("/access/classes/{class}/early-leave/withdrawal", id), for: visit, in: tx)
+            let others: [PermissionRow] =
+                try PermissionRow.trips(TripPlace.of(school: school, on: visit.today, in: tx), of: pupils, for: visit)
+                + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx)
             let choices = pupils.map { (value: $0.id, title: PermissionRow.name($0)) } + [(value: id, title: visit.tr("The whole class"))]
             let who = form.field(EarlyLeaveForms.who, among: choices, blank: "—")
             var page = PermissionsPage(
                 form, section: "early-leave", subject: schoolClass.name.description,
                 enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) : nil,
-                permissions: try PermissionRow.trips(
-                    TripPlace.of(school: school, on: visit.today, in: tx), of: pupils, for: visit)
-                    + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx) + rows,
+                permissions: try PermissionRow.linked(others + rows, for: visit, in: tx),
                 giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
             page.overruled = try PermissionRow.overruled(of: pupils, for: visit, in: tx)
             page.restrictions = try RestrictedPickups.lines(about: pupils, for: visit, in: tx)

@@ -71,10 +71,11 @@ extension SchoolLeavePage {
         let all: [ChildRecord] = try Attending.pupils(at: school, on: visit.today, in: tx)
         let pupils = all.filter { EarlyLeaveRule.covers($0, lastGrade: lastGrade) }
         let permissions = try LeavePermission.of(school: school, on: visit.today, in: tx)
-        return Today(
-            permissions: try PermissionRow.lapsed(at: school, of: pupils, for: visit, in: tx)
-                + PermissionRow.trips(trips, of: all, for: visit)
-                + PermissionRow.rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx)
-                + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx))
+        let rows: [PermissionRow] =
+            try PermissionRow.lapsed(at: school, of: pupils, for: visit, in: tx)
+            + PermissionRow.trips(trips, of: all, for: visit)
+            + PermissionRow.rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx)
+            + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx)
+        return Today(permissions: try PermissionRow.linked(rows, for: visit, in: tx))
     }
 }
