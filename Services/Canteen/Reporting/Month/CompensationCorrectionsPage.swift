@@ -16,6 +16,8 @@ struct CompensationCorrectionsPage: Page {
         /// The addresses of the two previews.
         let recounting: String
         let keeping: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let pupilPage: String?
     }
 
     struct Correction: Encodable, Sendable, Equatable {
@@ -25,6 +27,8 @@ struct CompensationCorrectionsPage: Page {
         /// Who made it, and when.
         let author: String
         let amountText: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        let pupilPage: String?
     }
 
     static let template = "month/corrections"
@@ -75,7 +79,7 @@ struct CompensationCorrectionsPage: Page {
             return Proposal(
                 id: child.id, who: child.who, lines: Self.lines(decisions, visit), amount: amount,
                 amountText: visit.format.signed(amount), recounting: Self.address(of: .recount, child.id, at: id),
-                keeping: Self.address(of: .keep, child.id, at: id))
+                keeping: Self.address(of: .keep, child.id, at: id), pupilPage: read.links.pupil(child.person))
         }
         fields =
             read.children.isEmpty
@@ -161,6 +165,7 @@ private struct CorrectionsReading: Sendable {
     let school: String
     let closed: ClosedCompensation?
     let children: [Child]
+    let links: StaffLinks
     /// The last year's, newest first.
     let corrections: [CompensationCorrectionsPage.Correction]
 
@@ -188,6 +193,8 @@ private struct CorrectionsReading: Sendable {
         let people: [UUID] = (closed?.children ?? []).sortedByName { naming.order(of: $0) }
         let ids: [UUID] = try CompensationList.identifiers(of: people, at: id, for: visit, in: transaction)
         let staff: [UUID: PersonRecord] = try Directory.people(made.map(\.by), in: transaction)
+        let links: StaffLinks = try StaffLinks(visit, pupils: named.sorted(), in: transaction)
+        self.links = links
         school = naming.roster.titles.school
         self.closed = closed
         children = zip(ids, people).map {
@@ -198,7 +205,7 @@ private struct CorrectionsReading: Sendable {
             return CompensationCorrectionsPage.Correction(
                 who: naming.pupil(one.person), days: visit.format.list(of: one.days), reason: one.reason,
                 author: "\(staff[one.by]?.name.initials ?? visit.tr("Data erased")), \(day)",
-                amountText: visit.format.signed(one.amount))
+                amountText: visit.format.signed(one.amount), pupilPage: links.pupil(one.person))
         }
     }
 }

@@ -36,6 +36,8 @@ struct CompensationPage: Page {
         let notes: [String]
         /// The child's sum at Ledger; nil until the month is closed, and for all but the accountant.
         var payout: Payout?
+        /// The address of the pupil's page; nil where the reader may not open it.
+        var pupilPage: String?
     }
 
     static let template = "month/compensation"
@@ -65,10 +67,11 @@ struct CompensationPage: Page {
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = StrikeOutDays.inputs
         let shown = form.reader?[inputs.month] ?? SheetMonth(askedIn: visit)
-        let (list, mayStrike, closed) = try await database.read { tx in
+        let (list, mayStrike, closed, links) = try await database.read { tx in
             let decision = try Directory.decide(visit.viewer, .manageSubsidies, about: .school(school), on: visit.today, in: tx)
             let closed = try decision == .allowed ? ClosedCompensation(of: school, today: visit.today, in: tx) : nil
-            return (try CompensationList(shown, for: visit, in: tx), decision == .allowed, closed)
+            let list: CompensationList = try CompensationList(shown, for: visit, in: tx)
+            return (list, decision == .allowed, closed, try StaffLinks(visit, pupils: list.children.map(\.person), in: tx))
         }
         let payouts: [UUID: Payout] = try await Self.payouts(of: school, shown, visit, database)
         let isClosed = list.naming.booked.isClosed
@@ -91,7 +94,8 @@ struct CompensationPage: Page {
                 paidText: format.list(of: child.days(.paid)), reckoning: list.reckoning(of: child), amount: child.amount,
                 amountText: format.money(child.amount), toBePaid: child.toBePaid, toBePaidText: format.money(child.toBePaid),
                 struck: child.struck.map { Struck(days: $0.days.map(\.iso), daysText: format.list(of: $0.days), reason: $0.reason) },
-                notes: list.notes(of: child), payout: isClosed && child.toBePaid > .zero ? payouts[child.person] : nil)
+                notes: list.notes(of: child), payout: isClosed && child.toBePaid > .zero ? payouts[child.person] : nil,
+                pupilPage: links.pupil(child.person))
         }
         let choices = list.children.filter { !$0.own.isEmpty }.map { (value: $0.id, title: "\($0.who), \($0.schoolClass)") }
         let all = [

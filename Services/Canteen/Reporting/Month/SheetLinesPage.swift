@@ -12,6 +12,8 @@ struct SheetLinesPage: Page {
         let costText: String
         /// A text that splits the cost among budget, subsidy and parents.
         let shares: String
+        /// The address of the pupil's page; nil where the reader may not open it.
+        var pupilPage: String?
     }
 
     struct Query: Inputs {
@@ -36,11 +38,13 @@ struct SheetLinesPage: Page {
     let lines: [Line]
     let total: Line
     let back: String
+    /// The address of the page of the pupil whom the title names.
+    let pupilPage: String?
 
     init(for visit: Visit, _ database: Database) async throws {
         let child = visit.query(Self.query.child)
         let day = visit.query(Self.query.day)
-        let (read, movements) = try await database.read { tx in
+        let (read, movements, links) = try await database.read { tx in
             let read = try MealSheets(for: visit, isOne: true, in: tx)
             let all = read.sheets.flatMap { $0.fed + $0.corrections }
             let keys = Set(all.filter { $0.person == (child ?? $0.person) && $0.day == (day ?? $0.day) }.map(\.key))
@@ -57,7 +61,9 @@ struct SheetLinesPage: Page {
                     meal: row["meal", as: String?.self].flatMap(MealKind.init(rawValue:)), kind: row["kind"],
                     sums: MealSums(cost: row["cost"], budget: row["budget"], subsidy: row["subsidy"]))
             }
-            return (read, movements.filter { keys.contains(FedDay.Key(person: $0.person, day: $0.day)) })
+            // A link beside an account's number would tell whose it is.
+            let links: StaffLinks? = read.naming.isNamed ? try StaffLinks(visit, pupils: keys.map(\.person), in: tx) : nil
+            return (read, movements.filter { keys.contains(FedDay.Key(person: $0.person, day: $0.day)) }, links)
         }
         let naming = read.naming
         let booked = read.booked
@@ -75,6 +81,7 @@ struct SheetLinesPage: Page {
                 shares: shares.filter { $0.0 != .zero }.map(\.1).joined(separator: ", "))
         }
         title = child.map(naming.pupil) ?? day.map(date) ?? visit.tr("Meal sheet")
+        pupilPage = child.flatMap { links?.pupil($0) }
         section = visit.sections.contains("month") ? "month" : "class-meals"
         about = "\(visit.tr("Meal sheet, %@", naming.schoolClass(schoolClass))) · \(booked.month.period(visit))"
         let ordered = child == nil ? movements.sorted { naming.order(of: $0.person) < naming.order(of: $1.person) } : movements
@@ -83,7 +90,9 @@ struct SheetLinesPage: Page {
                 "refund": visit.tr("refunded since"), "reversal": visit.tr("the sale was undone"), "correction": visit.tr("recounted"),
             ][one.kind]
             let what = [child == nil && day == nil ? date(one.day) : nil, one.meal.map { visit.tr($0.title) }, way].compactMap(\.self)
-            return line(child == nil ? naming.pupil(one.person) : date(one.day), what.joined(separator: ", "), one.sums)
+            var shown: Line = line(child == nil ? naming.pupil(one.person) : date(one.day), what.joined(separator: ", "), one.sums)
+            if child == nil { shown.pupilPage = links?.pupil(one.person) }
+            return shown
         }
         total = line(visit.tr("Altogether"), "", movements.map(\.sums).total)
         back = Routes.address(
