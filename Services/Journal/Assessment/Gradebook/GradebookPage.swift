@@ -74,27 +74,12 @@ package struct GradebookPage: Page {
         var brought: String?
     }
 
-    /// What a field said when the page was made, sent along with it.
-    struct Before: Encodable, Sendable, Equatable {
-        let name: String
-        let value: String
-    }
-
-    /// A field in which somebody else has written since the page was opened.
-    struct Disagreement: Encodable, Sendable, Equatable {
-        /// Whose cell, or which field.
-        let title: String
-        let choice: String
-        let theirs: String
-        let mine: String
-        /// Who wrote it and when; nil where that is not known.
-        let by: String?
-    }
-
     package static let template = "gradebook/show"
     package let title: String
     package let section = "gradebook"
     let heading: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let className: String
     let subject: String
     let openDay: String
@@ -232,6 +217,7 @@ extension GradebookPage {
         }
         title = visit.tr("Gradebook")
         heading = read.learners.heading(read.slot.subject)
+        classPage = read.learners.classPage
         meeting = OpenMeeting(read.key, read.learners, isRecorded: read.open != nil, visit)
         showsAverage = read.standing.averages.isShown
         markLimit = read.marking.common?.words(visit)

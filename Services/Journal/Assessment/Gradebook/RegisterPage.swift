@@ -41,6 +41,8 @@ package struct RegisterPage: Page {
     package let title: String
     package let section = "gradebook"
     let heading: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let className: String
     let subject: String
     let period: String
@@ -84,6 +86,7 @@ extension RegisterPage {
         }
         title = visit.tr("Register")
         heading = learners.heading(read.subject)
+        classPage = learners.classPage
         showsAverage = read.averages.isShown
         showsResult = learners.home != nil || !read.results.isEmpty
         className = learners.title

@@ -19,6 +19,8 @@ struct ClassPapersPage: Page {
     let title: String
     let section = "class"
     let className: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let period: String
     let links: LinkRow
     /// The periods of the shown year, and the year as a whole.
@@ -40,17 +42,21 @@ struct ClassPapersPage: Page {
 
 extension ClassPapersPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (shown, gaps, volume, goesOn, others) = try await database.read { tx in
+        let (shown, gaps, volume, goesOn, others, pages) = try await database.read { tx in
             let shown = try ClassPeriod(visit, in: tx)
             let goesOn = try PaperHead.isUnfinished(shown.period, for: shown.record, today: visit.today, in: tx)
             let others: [OtherJournal] = try Self.otherJournals(of: shown, visit, in: tx)
-            return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx), goesOn, others)
+            let pages: StaffLinks = try StaffLinks(visit, in: tx)
+            return (
+                shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx), goesOn, others, pages
+            )
         }
         let id = shown.record.id
         let key = shown.period.key
         func address(_ key: String) -> String { Routes.address("/journal/classes/{class}/papers", id, query: ["period": key]) }
         title = visit.tr("Papers of the class")
         className = shown.record.name.description
+        classPage = pages.schoolClass(shown.record)
         period = shown.period.title(visit)
         links = LinkRow.ofClass(id, current: "papers", visit)
         periods = LinkRow(

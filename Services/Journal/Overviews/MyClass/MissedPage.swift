@@ -29,6 +29,8 @@ struct MissedPage: Page {
     let title: String
     let section = "class"
     let className: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let days: String
     let links: LinkRow
     let spans: LinkRow
@@ -86,6 +88,7 @@ extension MissedPage {
         }
         title = visit.tr("Missed lessons")
         className = record.name.description
+        classPage = pages.schoolClass(record)
         days = visit.format.days(from, today)
         links = .ofClass(schoolClass, current: "missed", sight: sight, visit)
         spans = LinkRow(

@@ -82,7 +82,8 @@ extension TeacherPage {
                 visit.tr("Absent %@: substitutes", days),
                 Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, absence.id))
         }
-        let all: [TimetablePage.DayPart] = TimetablePage.days(facts.week, from: monday, visit)
+        let pages: StaffLinks = StaffLinks(visit, powers: facts.powers)
+        let all: [TimetablePage.DayPart] = TimetablePage.days(facts.week, from: monday, links: pages, visit)
         days = all.allSatisfy { $0.lessons.isEmpty && $0.afterLessons.isEmpty } ? [] : all
         weeks = Pager(
             visit.tr("Week"), visit.format.days(monday, monday + (all.count - 1)), before: address(week: monday - 7),

@@ -136,6 +136,12 @@ package struct Learners: Sendable {
         return Routes.address("/identity/people/{person}", pupil.id)
     }
 
+    /// The address of their class's page; nil for a club, a course or several classes, and where the reader may not open it.
+    var classPage: String? {
+        guard isOfOneClass, let home, !home.hasEnded, may.about(home.id).seesClassPage else { return nil }
+        return Routes.address("/journal/classes/{class}/today", home.id)
+    }
+
     /// Returns the heading of their gradebook: `7 «Б» Биология`, `Шахматы`.
     func heading(_ subject: String) -> String { journal?.heading ?? "\(title) \(subject)" }
 

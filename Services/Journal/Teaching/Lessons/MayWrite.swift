@@ -25,6 +25,9 @@ package struct MayWrite: Sendable {
     /// Whether the user is a head of the school, who may also open the class's gradebooks of earlier years.
     var isHead: Bool { powers.may(.closePeriods, schoolClass) }
 
+    /// Whether the user may open the page of the class.
+    var seesClassPage: Bool { powers.may(.seeClassPage, schoolClass) }
+
     /// Whether the user may write in at least one subject.
     var allowsAny: Bool { powers.may(.enterLessons, schoolClass) }
 

@@ -15,6 +15,8 @@ struct TimetablePage: Page {
         let subject: String
         /// The class, teacher and room, without the one whose timetable is shown.
         let detail: String
+        /// The same text in pieces, of which the names lead to their pages.
+        let linked: [LinkedName]
         let isNow: Bool
         let change: ChangeNote?
     }
@@ -62,8 +64,10 @@ struct TimetablePage: Page {
     /// Whose timetable it is.
     let name: String
     let accent: String?
-    /// The page of the teacher whose timetable it is; nil unless the reader makes the timetable.
+    /// The page of the teacher whose timetable it is; nil where the reader may not open it.
     private(set) var teacherPage: String?
+    /// The same for a class.
+    private(set) var classPage: String?
     let weeks: Pager
     /// The reader's children, his own lessons, his class.
     let own: LinkRow?
@@ -103,9 +107,10 @@ extension TimetablePage {
         let asked = TimetableChoice(visit.query(Self.inputs.of) ?? "")
         let school = visit.query(Self.inputs.school)
         let usual: TimetableChoice = visit.isAtWork ? .teacher(viewer.personID) : visit.chosenChild.map { .child($0) } ?? .nobody
-        let read = try await database.read { tx in
-            try TimetableReading(
+        let (read, links) = try await database.read { tx -> (TimetableReading, StaffLinks?) in
+            let read = try TimetableReading(
                 viewer, asked, or: usual, school: school, last: visit.chosenSchool, week: monday, at: visit.now, today: today, in: tx)
+            return (read, read.isForStaff ? try StaffLinks(visit, in: tx) : nil)
         }
         if let shown: UUID = read.school { visit.shows(school: shown) }
         let format = visit.format
@@ -132,7 +137,7 @@ extension TimetablePage {
         self.school = read.school?.text ?? ""
         shelves = Self.shelves(read, visit)
         hasShelves = !shelves.isEmpty
-        let days = Self.days(read, from: monday, visit)
+        let days = Self.days(read, from: monday, links: links, visit)
         weeks = Pager(
             visit.tr("Week"), format.days(monday, monday + (days.count - 1)), before: address(choice, monday - 7, read.school),
             visit.tr("The week before"), after: address(choice, monday + 7, read.school), visit.tr("The week after"))
@@ -151,7 +156,10 @@ extension TimetablePage {
         hasHolidays = !holidays.isEmpty
         tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
         unstaffed = read.unstaffed
-        if case .teacher(let id) = choice, read.mayManage { teacherPage = read.school.map { TeacherPageAddress.of(id, at: $0) } }
+        if case .teacher(let id) = choice {
+            teacherPage = read.mayManage ? read.school.map { TeacherPageAddress.of(id, at: $0) } : read.page(ofTeacher: id, links)
+        }
+        classPage = read.classes.first { choice == .schoolClass($0.id) }.flatMap { links?.schoolClass($0) }
     }
 
     private static func whyEmpty(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String {
@@ -179,7 +187,7 @@ extension TimetablePage {
     }
 
     /// Returns the days from Monday to Friday, or on to the last day of the weekend with a lesson or a club.
-    static func days(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> [DayPart] {
+    static func days(_ read: TimetableReading, from monday: Day, links: StaffLinks?, _ visit: Visit) -> [DayPart] {
         let choice = read.choice
         let today = visit.today
         let format = visit.format
@@ -198,9 +206,10 @@ extension TimetablePage {
             let timetable = read.timetable(on: day)
             let rows = (read.lessons[day] ?? []).map { lesson -> Row in
                 let bell = lesson.classes.first.flatMap { timetable?.bell(lesson.slot.number, of: $0, on: day) }
+                let linked: [LinkedName] = read.linkedDetail(of: lesson, on: day, for: choice, links: links, visit)
                 return Row(
                     number: lesson.slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "",
-                    subject: lesson.slot.subject, detail: read.detail(of: lesson, on: day, for: choice, visit),
+                    subject: lesson.slot.subject, detail: linked.map(\.name).joined(), linked: linked,
                     isNow: lesson.slot.isHeld && day == today && bell.map { $0.starts <= time && time < $0.ends } ?? false,
                     change: ChangeNote(lesson.slot, on: day, visit))
             }

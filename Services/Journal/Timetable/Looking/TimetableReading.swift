@@ -29,6 +29,10 @@ struct TimetableReading: Sendable {
     private(set) var unstaffed: [UnstaffedLoad] = []
     /// Whether the reader makes the timetable.
     let mayManage: Bool
+    /// Whether the reader works at the school and looks at no child's timetable, so that names are links.
+    private(set) var isForStaff: Bool = false
+    /// The teachers whom the school's timetable names; empty for a family and on a teacher's page.
+    private var scheduled: Set<UUID> = []
     private let children: [ChildRecord]
 
     /// - Parameter usual: what is shown when nothing is asked for, if it is the reader's own.
@@ -95,6 +99,8 @@ struct TimetableReading: Sendable {
         } else {
             for day in monday...(monday + 6) { lessons[day] = Self.lessons(choice, on: day, timetable, classes.map(\.id)) }
         }
+        isForStaff = child(choice) == nil && roles.contains { $0.schoolID == named }
+        if isForStaff { scheduled = Set(timetable.teacherIDs) }
         try name(people, timetable, today: today, in: tx)
     }
 
@@ -242,20 +248,45 @@ struct TimetableReading: Sendable {
     func detail(of lesson: SchoolTimetable.Meeting, on day: Day, for choice: TimetableChoice, namingRoom: Bool = false, _ visit: Visit)
         -> String
     {
-        let slot = lesson.slot
-        let names = classes.filter { lesson.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
-        guard let school = timetable(on: day)?.school else { return "" }
-        let teacher = self.names.of(slot, on: day, at: school)
-        let isUnstaffed: Bool = mayManage && self.names.needsTeacher(lesson, on: day, at: school)
+        linkedDetail(of: lesson, on: day, for: choice, namingRoom: namingRoom, links: nil, visit).map(\.name).joined()
+    }
+
+    /// Returns the pieces of a lesson's detail, separators included, with the addresses of its classes' and teachers' pages.
+    func linkedDetail(
+        of lesson: SchoolTimetable.Meeting, on day: Day, for choice: TimetableChoice, namingRoom: Bool = false, links: StaffLinks?,
+        _ visit: Visit
+    ) -> [LinkedName] {
+        func plain(_ text: String?) -> [LinkedName] { text.map { [LinkedName($0, profile: nil)] } ?? [] }
+        func joined(_ lists: [[LinkedName]], by separator: String) -> [LinkedName] {
+            Array(lists.filter { !$0.isEmpty }.joined(separator: plain(separator)))
+        }
+        let slot: SchoolTimetable.Slot = lesson.slot
+        guard let school = timetable(on: day)?.school else { return [] }
+        let ofClasses: [[LinkedName]] = classes.filter { lesson.classes.contains($0.id) }.map {
+            [LinkedName($0.name.text, profile: links?.schoolClass($0))]
+        }
+        let ofTeachers: [[LinkedName]] = names.teachers(of: slot, on: day, at: school).map {
+            [LinkedName(names.byID[$0] ?? "", profile: page(ofTeacher: $0, links))]
+        }
+        let learners: [LinkedName] = joined(ofClasses, by: ", ")
+        let teacher: [LinkedName] = joined(ofTeachers, by: ", ")
+        let part: [LinkedName] = plain(slot.part.flatMap { $0.isWhole ? nil : $0.title })
+        let isUnstaffed: Bool = mayManage && names.needsTeacher(lesson, on: day, at: school)
         let room: String? = namingRoom ? slot.room.map { name(of: .room($0), visit) } : slot.room
-        let parts: [String?] =
+        let parts: [[LinkedName]] =
             switch choice {
-            case .child, .schoolClass: [slot.part?.title, teacher, slot.room]
-            case .teacher: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, room]
-            case .room: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, teacher]
+            case .child, .schoolClass: [plain(slot.part?.title), teacher, plain(slot.room)]
+            case .teacher: [learners, part, plain(room)]
+            case .room: [learners, part, teacher]
             case .nobody: []
             }
         let notes: [String?] = [remote(lesson, on: day, visit), isUnstaffed ? visit.tr("needs a teacher") : nil]
-        return (parts + notes).compactMap(\.self).joined(separator: " · ")
+        return joined(parts + notes.map(plain), by: " · ")
+    }
+
+    /// Returns the address of a teacher's page, which everybody has whom the school's timetable names.
+    func page(ofTeacher id: UUID, _ links: StaffLinks?) -> String? {
+        guard let school, let address = links?.teacher(id, at: school) else { return nil }
+        return scheduled.contains(id) ? address : nil
     }
 }

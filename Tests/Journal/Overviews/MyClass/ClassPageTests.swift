@@ -6,6 +6,7 @@ import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Directory
 @testable import Journal
@@ -53,6 +54,27 @@ import Testing
             for text in [link(to: school.masha), link(to: school.egor), "болеет"] { expect(table.contains(text), "\(text)") }
             let teacher: String = "/journal/schools/\(school.school.text)/teachers/\(school.biologist.text)"
             for text in ["Уроки сегодня", "История", "каб. 12", teacher] { expect(page.contains(text), "\(text)") }
+        }
+    }
+
+    @Test("Headings and the timetable link a class and a teacher only for those who may open their pages") func headings() async throws {
+        try await school.story { [self] client in
+            let toClass: String = "<a href=\"\(base)/today\">"
+            let toTeacher: String = "<a href=\"/journal/schools/\(school.school.text)/teachers/\(school.biologist.text)\">"
+            let ofClass: String = Routes.address("/journal/timetable", query: ["of": TimetableChoice.schoolClass(school.schoolClass).text])
+            let ofTeacher: String = Routes.address("/journal/timetable", query: ["of": TimetableChoice.teacher(school.biologist).text])
+            let director: Browser = try await school.reader(school.director, client)
+            let leader: Browser = try await school.reader(school.classTeacher, client)
+            let biologist: Browser = try await school.reader(school.biologist, client)
+            for address in [school.lesson, base + "/missed", base + "/releases", base + "/achievements", base + "/papers"] {
+                for reader in [director, leader] { try await expect(reader.plainPage(address).contains("<h1>" + toClass), "\(address)") }
+            }
+            for address in [school.lesson, ofClass, ofTeacher] {
+                try await expect(director.plainPage(address).contains(toClass), "\(address)")
+                try await expect(!biologist.plainPage(address).contains(toClass), "\(address)")
+            }
+            try await expect(director.plainPage(ofClass).contains(toTeacher))
+            try await expect(!leader.plainPage(ofClass).contains(toTeacher))
         }
     }
 

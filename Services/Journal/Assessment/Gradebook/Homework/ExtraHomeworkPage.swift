@@ -37,6 +37,8 @@ struct ExtraHomeworkPage: Page {
     let title: String
     let section = "gradebook"
     let heading: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let className: String
     let subject: String
     let day: String
@@ -76,6 +78,7 @@ extension ExtraHomeworkPage {
         }
         title = visit.tr("Homework")
         heading = lesson.learners.heading(lesson.slot.subject)
+        classPage = lesson.learners.classPage
         className = lesson.learners.title
         subject = lesson.slot.subject
         day = visit.format.longDate(lesson.key.day)

@@ -39,6 +39,8 @@ struct ClassControlWorksPage: Page {
     let title: String
     let section = "gradebook"
     let className: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let period: String
     let periods: Pager
     let tabs: LinkRow
@@ -81,6 +83,7 @@ extension ClassControlWorksPage {
         }
         title = visit.tr("Tests and exams")
         className = read.learners.part == nil ? read.record.name.description : read.learners.title
+        classPage = read.learners.classPage
         period = read.period.title(visit)
         periods = PeriodSwitch.pager(read.periods, read.period, visit) { link($0, read.subject) }
         subjects =

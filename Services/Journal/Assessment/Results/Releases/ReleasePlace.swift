@@ -10,6 +10,8 @@ struct ReleasePlace: Sendable {
     let group: GroupRecord
     let title: String
     let purpose: GroupPurpose?
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     /// Today's pupils, by surname.
     let pupils: [ChildRecord]
     /// This school year's subjects in which the user may write.
@@ -32,6 +34,7 @@ struct ReleasePlace: Sendable {
         let taught: [String] = isClass ? ClassPlan.subjects(of: id, timetable, today: today) : [group.subject].compactMap(\.self)
         self.group = group
         title = learners.title
+        classPage = learners.classPage
         purpose = learners.purpose
         // The teacher of a club that is named like a subject has no say in that subject.
         pupils = learners.pupils.filter { pupil in

@@ -31,6 +31,8 @@ struct ReleasesPage: Page {
     let title: String
     let section: String
     let className: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let links: LinkRow
     let done: String?
     let rows: [Row]
@@ -57,6 +59,7 @@ struct ReleasesPage: Page {
         let subject: String? = asked ?? (place.seesClass ? nil : place.subjects.first(where: SubjectHabits.isSport) ?? place.subjects.first)
         title = visit.tr("Releases")
         className = place.title
+        classPage = place.classPage
         if let subject {
             section = "gradebook"
             links = GradebookTab.releases.row(id, group: place.group.kind == .wholeClass ? nil : id, purpose: place.purpose, subject, visit)

@@ -86,11 +86,12 @@ struct DoorPage: Page {
     let links: [LinkRow.Link]
 
     init(for visit: Visit, _ database: Database, question: Question? = nil) async throws {
-        let (choice, list, obstacle, phones) = try await database.read { tx in
+        let (choice, list, obstacle, phones, pages) = try await database.read { tx in
             let choice: DoorMeeting.Choice = try DoorMeeting.Choice(visit, in: tx)
             let list: DoorList = try DoorList(choice.meeting, at: visit.now, in: tx)
             let parents: [UUID] = choice.meeting.key.day == visit.today ? list.children.flatMap { $0.list.guardians.map(\.id) } : []
-            return (choice, list, DoorForm.obstacle(to: choice, visit), try ListedPhones.of(parents, in: tx))
+            let pages: StaffLinks = try StaffLinks(visit, pupils: list.children.map(\.record.id), in: tx)
+            return (choice, list, DoorForm.obstacle(to: choice, visit), try ListedPhones.of(parents, in: tx), pages)
         }
         let meeting: DoorMeeting = choice.meeting
         let group: UUID = meeting.group.id
@@ -99,7 +100,11 @@ struct DoorPage: Page {
         let isDayOff: Bool = meeting.planned == nil && !list.isWritten && (try? visit.parameter("number")) == nil
         let children: [DoorChild] = isDayOff || meeting.isCancelled ? [] : list.children
         func rows(_ some: [DoorChild]) -> [DoorRow] {
-            some.map { DoorRow($0, of: meeting, isOpen: obstacle == nil, listed: phones, visit) }
+            some.map { child in
+                var row: DoorRow = DoorRow(child, of: meeting, isOpen: obstacle == nil, listed: phones, visit)
+                row.profile = pages.pupil(child.record.id)
+                return row
+            }
         }
         func count(_ state: DoorChild.State) -> Int { children.count { $0.state == state } }
         func page(of other: Day) -> String { Routes.address("/journal/groups/{group}/extended-day", group, query: ["day": other]) }

@@ -40,6 +40,8 @@ struct DoorRow: Encodable, Sendable {
     /// The token of the last press about him.
     let lastPress: String?
     let calls: [Call]
+    /// The address of the pupil's page; nil where the reader may not open it.
+    var profile: String?
 
     /// - Parameters:
     ///   - isOpen: whether the user may record anything; only then does the row say who may collect the child.

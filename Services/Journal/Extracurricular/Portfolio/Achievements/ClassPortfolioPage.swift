@@ -59,6 +59,8 @@ package struct ClassPortfolioPage: Page {
     package let title: String
     package let section = "class"
     let className: String
+    /// The address of the class's page; nil where the reader may not open it.
+    let classPage: String?
     let links: LinkRow
     let done: String?
     let waiting: [WaitingAchievement]
@@ -98,6 +100,7 @@ extension ClassPortfolioPage {
         let rating = read.rating
         title = visit.tr("Portfolio")
         className = record.name.description
+        classPage = read.links.schoolClass(record)
         links = .ofClass(schoolClass, current: "achievements", visit)
         done = PortfolioDone.said(visit)
         waiting = children.flatMap { child in

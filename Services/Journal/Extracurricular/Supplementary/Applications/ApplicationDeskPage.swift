@@ -27,6 +27,8 @@ struct ApplicationDeskPage: Page {
         let reason: Field
         /// Whether the rejection form is shown expanded, because its reason failed validation.
         let isOpen: Bool
+        /// The address of the pupil's page; nil where the reader may not open it.
+        var profile: String?
     }
 
     /// A confirmed application or a prolongation that waits for Ledger or the parent, or has failed lately.
@@ -84,6 +86,7 @@ extension ApplicationDeskPage {
         let held: [StudyContract]
         /// The last days of the contracts that wait to be prolonged.
         let lastDays: [Day]
+        let links: StaffLinks
     }
 
     /// Returns the organisations whose applications the user decides; if some have programmes, only those.
@@ -112,7 +115,8 @@ extension ApplicationDeskPage {
             groups: groups,
             certificates: try CertificateCopy.of(shown.map(\.childID), in: tx), data: try SentData.of(shown, in: tx),
             held: held.sorted { $0.madeAt > $1.madeAt },
-            lastDays: try EndingContracts.lastDays(at: school, groups: groups, visit, in: tx))
+            lastDays: try EndingContracts.lastDays(at: school, groups: groups, visit, in: tx),
+            links: try StaffLinks(visit, pupils: shown.map(\.childID), in: tx))
     }
 
     private static func pager(_ read: Reading, _ visit: Visit) -> Pager? {
@@ -175,7 +179,7 @@ extension ApplicationDeskPage {
                     "/journal/schools/{school}/applications/{application}/rejection", school, one.id,
                     query: ["page": read.page > 1 ? read.page : nil]),
                 reason: form.ifSent(isWrong).field(DecideApplications.reason, label: visit.tr("Why not"), id: "reason-\(one.id.text)"),
-                isOpen: isWrong)
+                isOpen: isWrong, profile: read.links.pupil(one.childID))
         }
         pager = Self.pager(read, visit)
         held = read.held.prefix(Self.pageSize).compactMap { one in known[one.groupID].map { Self.held(one, $0, visit) } }

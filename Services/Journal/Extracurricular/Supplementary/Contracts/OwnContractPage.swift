@@ -35,6 +35,8 @@ struct OwnContractPage: Page {
     let section: String
     let back: String
     let name: String
+    /// The address of the pupil's page; nil where the reader may not open it.
+    let profile: String?
     let state: Tag
     let done: String?
     let notes: [String]
@@ -52,6 +54,7 @@ extension OwnContractPage {
         let group: AppliedGroup
         let number: String?
         let data: SentData?
+        let links: StaffLinks
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -68,7 +71,7 @@ extension OwnContractPage {
             let applications = try needsData ? contract.applicationID.map { try StudyApplication.found("id = \($0)", in: tx) } ?? [] : []
             return Reading(
                 contract: contract, group: group, number: try CertificateCopy.of(contract.childID, in: tx).number,
-                data: try SentData.of(applications, in: tx).first?.value)
+                data: try SentData.of(applications, in: tx).first?.value, links: try StaffLinks(visit, pupils: [contract.childID], in: tx))
         }
         let contract = read.contract
         let group = read.group
@@ -78,6 +81,7 @@ extension OwnContractPage {
         section = OrganisationTabs.section(visit)
         back = Routes.address("/journal/schools/{school}/study-contracts", school)
         name = contract.fullName
+        profile = read.links.pupil(contract.childID)
         state = ContractWords.tag(contract.term.state(on: today), visit)
         done = ContractWords.done(visit)
         notes = [ContractWords.forOrganisation(contract, on: today, visit), Self.aboutMoney(contract, visit)].compactMap(\.self)

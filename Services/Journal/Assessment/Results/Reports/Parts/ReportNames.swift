@@ -12,20 +12,27 @@ struct ReportNames: Sendable {
     private let staff: [UUID: String]
     private let birthdays: [UUID: Day]
     private let links: StaffLinks?
+    private let teachers: TeacherLinks?
 
-    /// - Parameter visit: the request for a page, on which pupils' names are links; nil for a file.
-    init(of parts: [ReportPart], for visit: Visit? = nil, in tx: borrowing Transaction) throws {
+    /// - Parameters:
+    ///   - visit: the request for a page, on which names are links; nil for a file.
+    ///   - school: the school whose teachers' pages are linked.
+    init(of parts: [ReportPart], for visit: Visit? = nil, at school: UUID? = nil, in tx: borrowing Transaction) throws {
         var pupils = Set<UUID>()
         var staff = Set(parts.flatMap(\.signatures).compactMap(\.person))
         var born = Set<UUID>()
+        var linked: [UUID] = []
         for part in parts {
             for cell in part.figures.map(\.cell) + part.tables.flatMap(\.rows).flatMap(\.cells) {
                 if let pupil = cell.pupilID { pupils.insert(pupil) }
                 if let pupil = cell.birthdayOf { born.insert(pupil) }
                 staff.formUnion(cell.staffIDs ?? [])
+                if let teacher = cell.soleTeacher { linked.append(teacher) }
             }
         }
-        if let visit, !pupils.isEmpty { links = try StaffLinks(visit, pupils: pupils.sorted(), in: tx) } else { links = nil }
+        let isNaming: Bool = !pupils.isEmpty || !linked.isEmpty
+        if let visit, isNaming { links = try StaffLinks(visit, pupils: pupils.sorted(), in: tx) } else { links = nil }
+        if let links, let school { teachers = try TeacherLinks(linked, at: school, links, in: tx) } else { teachers = nil }
         self.pupils = Dictionary(try Directory.children(pupils.sorted(), in: tx).map { ($0.id, $0.listedName) }, uniquingKeysWith: { $1 })
         self.staff = try Directory.people(staff.sorted(), in: tx).mapValues(\.name.initials)
         birthdays = born.isEmpty ? [:] : try Birthdays.of(born.sorted(), in: tx)
@@ -56,9 +63,10 @@ struct ReportNames: Sendable {
     /// Returns the cell's value with its link and its colour.
     func shown(_ cell: ReportCell) -> TableCell {
         let birthday = cell.birthdayOf.flatMap { birthdays[$0] }
+        let profile: String? = cell.pupilID.flatMap { links?.pupil($0) } ?? cell.soleTeacher.flatMap { teachers?[$0] }
         return value(of: cell)
             .onPage(
-                address: cell.address ?? cell.pupilID.flatMap { links?.pupil($0) }, text: birthday?.withYear,
+                address: cell.address ?? profile, text: birthday?.withYear,
                 isAlarming: cell.isAlarming == true)
     }
 
@@ -105,6 +113,11 @@ struct ReportNames: Sendable {
             name: name, columns: (table.isNumbered ? [TableColumn("№", .figure)] : []) + table.columns, rows: rows,
             repeatedColumns: table.isNumbered ? 2 : 1)
     }
+}
+
+extension ReportCell {
+    /// The one teacher whom the cell names, if it leads nowhere else. A cell has one address, so several names stay plain.
+    fileprivate var soleTeacher: UUID? { address == nil && staffIDs?.count == 1 ? staffIDs?.first : nil }
 }
 
 extension ReportTable {

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -62,7 +63,8 @@ struct ReportView: Encodable, Sendable, Equatable {
     let parts: [Part]
 
     init(_ report: any SchoolReport.Type, _ scope: ReportScope, _ body: ReportBody, _ visit: Visit, in tx: borrowing Transaction) throws {
-        self.init(ReportHead(report, scope, body: body, visit), body, try ReportNames(of: body.parts, for: visit, in: tx), visit)
+        let names: ReportNames = try ReportNames(of: body.parts, for: visit, at: scope.school.id, in: tx)
+        self.init(ReportHead(report, scope, body: body, visit), body, names, visit)
         links += scope.copyLinks(report, visit)
     }
 
