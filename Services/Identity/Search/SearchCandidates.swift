@@ -83,7 +83,7 @@ struct SearchCandidates: Sendable {
                 return telling.isEmpty ? long : telling
             }
             // Words hold only letters and digits, so none is a pattern.
-            let roots: [String] = words.map(WordForms.root).withoutRepeats
+            let roots: [String] = (words.map(WordForms.root) + words.compactMap(WordForms.changedName)).withoutRepeats
             let patterns: [String] = roots.map { "% \($0)%" }
             isNamed = """
                 (' ' || translate(p.search_name, '-''’', '   ') like any (\(patterns)::text[]) or exists (

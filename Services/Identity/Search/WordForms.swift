@@ -3,11 +3,18 @@ enum WordForms {
     private static let vowels: Set<Character> = Set("аеиоуыэюяьй")
     /// What may follow the vowels of a case's ending, the longest first.
     private static let caseEndings: [String] = ["му", "го", "ми", "м", "х"]
+    /// The given names that lose or change a letter before an ending, with the stems that they have then.
+    private static let changedStems: [String: String] = ["павел": "павл", "лев": "льв"]
     private static let englishEndings: Set<String> = ["s", "es", "d", "ed", "ing"]
 
     /// Returns whether a typed word is a form of a name: «иванову» of «иванов», «марья» of «мария».
     static func isForm(_ typed: String, ofName name: String) -> Bool {
-        ending(of: typed, after: name).map { isCaseEnding($0, among: caseEndings) } ?? false
+        ending(of: typed, after: name).map { isCaseEnding($0, among: caseEndings) } ?? (changedName(in: typed) == name)
+    }
+
+    /// Returns the name of which a typed word is a form with a changed stem: «павел» for «павла», but not for «павлов».
+    static func changedName(in typed: String) -> String? {
+        changedStems.first { _, stem in ["а", "у", "е", "ом"].contains { typed == stem + $0 } }?.key
     }
 
     /// Returns whether a typed word is a form of a common word: «звонков» of «звонки», «cards» of «card».
@@ -17,7 +24,7 @@ enum WordForms {
         return englishEndings.contains(ending) || isCaseEnding(ending, among: caseEndings + ["в"])
     }
 
-    /// Returns the beginning that a typed word shares with every name of which it is a form or a beginning.
+    /// Returns the beginning that a typed word shares with every name of which it is a regular form or a beginning.
     static func root(of typed: String) -> String {
         let bare: Substring = typed.dropLast(caseEndings.first(where: typed.hasSuffix)?.count ?? 0)
         return stem(of: bare.count < 2 ? typed : String(bare))

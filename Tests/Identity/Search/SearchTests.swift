@@ -95,6 +95,24 @@ import Web
         }
     }
 
+    @Test("it finds a given name whose stem changes, and not by a surname that is made of it") func changingStems() async throws {
+        try await story { school, client in
+            let staff: String = """
+                school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email
+                demo,S20,Зуев,Павел,Ильич,m,subjectTeacher,,Музыка,,
+                demo,S21,Юдин,Лев,Ильич,m,subjectTeacher,,Музыка,,
+
+                """
+            try await school.open([("staff.csv", staff)])
+            let head: Browser = try await school.signedIn("S5", at: client)
+            for (text, name) in [("Павла", "Зуев Павел Ильич"), ("Павлом", "Зуев Павел Ильич"), ("Льва Ильича", "Юдин Лев Ильич")] {
+                try await expectEqual(Self.find(text, head).names("staff"), [name], "\(text)")
+            }
+            try await expectEqual(Self.find("Павлов Ильич", head).names("staff"), [])
+            try await expectEqual(Self.find("Петра", head).names("pupils"), [Self.peter])
+        }
+    }
+
     @Test("D-05: everybody finds only those whose pages he may open") func rights() async throws {
         try await story { school, client in
             let (anna, mother, third) = try await (school.id("P1"), school.id("G1"), school.classID("3А"))
