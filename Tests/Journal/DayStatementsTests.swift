@@ -105,7 +105,7 @@ import Testing
         try await write("2026-11-06", 4, "История", "§ 3")
         try await write("2026-11-13", 4, "История", "§ 4")
         try await write("2026-11-13", 3, "Биология", "§ 11")
-        // A later lesson of the subject, which the timetable does not have, takes the place of the one before it.
+        // A later lesson of the same day does not take the homework of the one before it.
         try await write("2026-11-13", 5, "Биология", "опыт", due: "2026-12-04")
         try await write("2026-11-18", 2, "Биология", "§ 12")
         try await write("2026-11-20", 3, "Биология", "§ 13")
@@ -118,7 +118,7 @@ import Testing
         let together = try await due(during: spans)
         var apart: [[String]] = []
         for span in spans { apart += try await due(during: [span]) }
-        expectEqual(together, [["20: гербарий", "20: § 12", "20: § 4"], [], ["27: § 5"]])
+        expectEqual(together, [["18: § 11", "20: гербарий", "20: § 12", "20: § 4"], [], ["27: § 5"]])
         expectEqual(apart, together)
     }
 }

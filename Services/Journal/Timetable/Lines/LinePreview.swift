@@ -26,7 +26,7 @@ struct LinePreview: Encodable, Sendable {
 
     /// Throws, which rolls the change back, if it displaces anything other than what the user has seen.
     static func require(after before: SchoolTimetable, for groups: [UUID], _ reader: FormReader, in tx: borrowing Transaction) throws {
-        guard let seen = reader.form["moves-shown"] else { return }
+        guard let seen = reader[shown] else { return }
         let after: SchoolTimetable = try SchoolTimetable.of(school: before.school, in: tx)
         let classes: [UUID] = Set(before.journals(of: groups) + after.journals(of: groups)).sorted()
         guard let view = try DisplacementView.of("", from: before, to: after, classes: classes, reader.visit, in: tx) else { return }
