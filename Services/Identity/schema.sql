@@ -217,8 +217,10 @@ create table contact (
     phone_is_own boolean not null default false,
     -- The listed telephone that the office corrected, empty if there was none. A list that repeats it does not undo the correction.
     replaced_phone text,
-    -- The same for the e-mail address. While it is set, confirming the school's address takes the person's password.
+    -- The listed e-mail address that the office corrected, empty if there was none. A list that repeats it does not undo the correction.
     replaced_email text,
+    -- Whether the school has changed the address. Confirming it takes the password, or the session of a person who has no password.
+    email_needs_proof boolean not null default false,
     constraint contact_language_known check (language in ('ru', 'en')),
     constraint contact_signature_short check (char_length(signature) >= 1 and char_length(signature) <= 300)
 );

@@ -3476,8 +3476,10 @@ create table displaced_record (
     is_settled boolean not null default false,
     -- The columns of a lost test, which a preparation leaves behind when it moves on and gets back when it returns.
     test_columns jsonb,
+    -- For the kind spare: how many fewer lessons come before a preparation than when it was written. Negative if there are more.
+    spare_lessons integer,
     primary key (kind, id),
-    constraint displaced_record_kind_known check (kind in ('preparation', 'due', 'test'))
+    constraint displaced_record_kind_known check (kind in ('preparation', 'due', 'test', 'spare'))
 );
 create index displaced_test_of_class on displaced_record (class_id, day) where kind = 'test';
 create index displaced_test_of_lesson on displaced_record (lesson_id) where kind = 'test';

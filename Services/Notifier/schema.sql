@@ -35,6 +35,9 @@ create table notice (
     -- A notice that was corrected or taken back after a letter told of it is told again, as a correction.
     changed_at timestamptz not null default clock_timestamp(),
     ended boolean not null default false,
+    -- The states before the present one, oldest first: when each began in seconds since 1970, whether it was ended, and a mark's value. It
+    -- is null for a notice that never changed, and for kinds other than marks, remarks, comments and purchases.
+    earlier_states jsonb,
     -- A notice that only the adults named in its facts may read. The previous release skips it.
     constraint notice_audience_known check (audience in ('family', 'guardians', 'pupil', 'named')) not valid,
     -- The less obvious kinds:
@@ -1261,6 +1264,8 @@ create table home_days_told (
     last_on date not null,
     -- The notice that told them last; null where they were no news.
     notice_id uuid,
+    -- When a notice first told the days; null if the family may have known them without one.
+    announced_at timestamptz,
     primary key (child_id, period_id)
 );
 create index home_days_told_of_school on home_days_told (school_id);
