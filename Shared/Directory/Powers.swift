@@ -25,6 +25,9 @@ public struct Powers: Sendable {
         return entitlement.decide(permission, about: subject, place: Entitlement.Place(schoolID: school, classID: schoolClass)) == .allowed
     }
 
+    /// Returns the school of a child that was asked for.
+    public func school(of child: UUID) -> UUID? { places[child]?.schoolID }
+
     /// Returns whether he has any role at a school.
     public func works(at school: UUID) -> Bool { entitlement.rights?.roles.contains { $0.schoolID == school } ?? false }
 

@@ -11,6 +11,8 @@ public struct StaffLinks: Sendable {
     /// The reader's permissions about the pupils that were named, for a page that has more to decide.
     public let powers: Powers
     private let reader: UUID
+    /// The school that the page is about; nil unless the reader works at several.
+    private let shownSchool: UUID?
 
     /// Reads the reader's rights and the places of the pupils in at most one statement. Classes and teachers need not be named.
     public init(_ visit: Visit, pupils: [UUID] = [], in tx: borrowing Transaction) throws {
@@ -21,11 +23,15 @@ public struct StaffLinks: Sendable {
     public init(_ visit: Visit, powers: Powers) {
         self.powers = powers
         reader = visit.viewer.personID
+        shownSchool = visit.workplaces.shown?.id
     }
 
     /// Returns the address of a pupil's page; nil also for a leaver, an adult, and a pupil who was not named.
+    ///
+    /// One school's page does not lead to a pupil who has moved to another, even if the reader works at both.
     public func pupil(_ id: UUID) -> String? {
-        powers.may(.seePupilPage, id) ? Routes.address("/identity/people/{person}", id) : nil
+        guard powers.may(.seePupilPage, id), shownSchool == nil || shownSchool == powers.school(of: id) else { return nil }
+        return Routes.address("/identity/people/{person}", id)
     }
 
     /// Returns the address of a class's page; nil also for a class that has ended.
