@@ -47,10 +47,13 @@ struct ClosedPeriodsPart: Page {
         let calendar = try SchoolTimetable.of(school: school, in: tx).calendar
         var found: [(title: String, grades: [String])] = []
         for (year, key, grade) in closings {
-            let parts = ResultParts(StudyPeriods(calendar, grade: grade, today: visit.today), year: year, grade: grade)
+            let periods: StudyPeriods = StudyPeriods(calendar, grade: grade, today: visit.today)
+            let parts = ResultParts(periods, year: year, grade: grade)
             guard let part = ResultPart(key), parts.all.contains(part), parts.year.year == year else { continue }
             let days: StudyPeriods.Period = parts.days(of: part)
-            guard first <= days.ends, days.starts <= last ?? days.starts else { continue }
+            // The reports count a move in the holidays to the period after them.
+            let counted: CountedDays = CountedDays(days, among: periods, today: days.lastDay)
+            guard first <= counted.end, counted.start <= last ?? counted.start else { continue }
             let title: String = "\(parts.title(part, visit)) \(year)/\(String(year + 1).suffix(2))"
             if let index = found.firstIndex(where: { $0.title == title }) {
                 found[index].grades.append("\(grade)")
