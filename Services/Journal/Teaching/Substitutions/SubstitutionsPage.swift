@@ -146,14 +146,7 @@ extension SubstitutionsPage {
         handover = HandoverPage.address(school)
         atHome = Self.periodsAtHome(read, visit)
         homePeriods = HomePeriodsPage.address(school)
-        let inputs = SubstitutionForms.absence
-        let absent = form.ifSent(!isAdding)
-        absence = [
-            absent.field(
-                inputs.teacher, visit.query(Self.query.teacher), among: planner.staff.map { ($0.id, $0.name.full) },
-                blank: visit.tr("choose"), id: "absent"),
-            absent.field(inputs.days.first, day), absent.field(inputs.days.last), inputs.reasonField(nil, absent),
-        ]
+        absence = Self.absenceFields(read, form.ifSent(!isAdding), visit)
         absenceAddress = Routes.address("/journal/schools/{school}/absent-teachers", school)
         hours = Routes.address("/journal/schools/{school}/substitution-hours", school, query: ["month": day])
         let chosen = isAdding ? nil : visit.query(Self.query.schoolClass)
@@ -187,6 +180,17 @@ extension SubstitutionsPage {
         maySwap = false
         isSwap = false
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    /// Returns the fields of the form that enters a teacher's absence.
+    private static func absenceFields(_ read: Reading, _ form: FormRenderer, _ visit: Visit) -> [Field] {
+        let inputs = SubstitutionForms.absence
+        return [
+            form.field(
+                inputs.teacher, visit.query(Self.query.teacher), among: read.planner.staff.map { ($0.id, $0.name.full) },
+                blank: visit.tr("choose"), id: "absent"),
+            form.field(inputs.days.first, read.day), form.field(inputs.days.last), inputs.reasonField(nil, form),
+        ]
     }
 
     /// Returns the classes and groups to which a lesson can be added, with their titles.
