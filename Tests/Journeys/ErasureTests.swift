@@ -17,7 +17,8 @@ import Testing
 /// Somebody is forgotten by every service, and by no service more than the law allows.
 @Suite("Everybody forgets") struct ErasureTests {
     /// Columns that hold a person's id in tables of a service's own.
-    private static let ofPeople = "(^|_)(person_id|child_id|guardian_id|payer_id|parent_id|pupil_id|teacher_id|viewer_id|giver_id)$|_by$"
+    private static let ofPeople =
+        "(^|_)(person_id|child_id|guardian_id|payer_id|parent_id|pupil_id|teacher_id|viewer_id|giver_id|account_id)$|_by$"
 
     private func columns(_ database: Database) async throws -> [(table: String, column: String)] {
         try await database.rows(

@@ -223,7 +223,7 @@ import Web
             let starts = [(head, root + "/teachers?grade=7"), (classTeacher, home + "/teachers"), (teacher, "/journal/reminder")]
             for (reader, start) in starts {
                 func links(_ page: String) -> Set<String> {
-                    Set(page.matches(of: /<t[hd] [^>]*>(?:<i><\/i>)?<a href="([^"]*)/).map { String($0.output.1) })
+                    Set(page.matches(of: /<t[hd] [^>]*>(?:<i><\/i>)?<a href="(\/journal\/[^"]*)/).map { String($0.output.1) })
                 }
                 let page = try await Self.text(reader, start)
                 let lists = page.matches(of: /href="([^"]*list=(\w+)[^"]*)/).map { (String($0.output.2), String($0.output.1)) }

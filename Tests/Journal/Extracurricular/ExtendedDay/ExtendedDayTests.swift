@@ -164,7 +164,8 @@ import Testing
             }
             let stale: Browser.Seen = try await teacher.post(group.meeting, ["pupil": school.masha.text, "collector": named])
             #expect(stale.body.contains("больше нельзя забирать") && stale.body.contains("data-collector=\"Ким Ольга\""))
-            #expect(stale.body.contains("</b> ждём") && stale.body.contains("<h2>Белова Маша, 7"))
+            let heading: String = "<h2><a href=\"/identity/people/\(school.masha.text)\">Белова Маша</a>, 7"
+            #expect(stale.body.contains("</b> ждём") && stale.body.contains(heading))
             try await expect(teacher.get("\(group.page)?day=\(School.today - 1)").body.contains("</b> без записи"))
             try await school.setRights(of: group.father, lastDay: nil, version: 3)
             _ = try await mother.post(group.pickup(school.egor) + "/withdrawal", ["permission": named])

@@ -60,16 +60,17 @@ import Web
     @Test("Headings and the timetable link a class and a teacher only for those who may open their pages") func headings() async throws {
         try await school.story { [self] client in
             let toClass: String = "<a href=\"\(base)/today\">"
+            let gradebook: String = school.gradebook + School.biology
             let toTeacher: String = "<a href=\"/journal/schools/\(school.school.text)/teachers/\(school.biologist.text)\">"
             let ofClass: String = Routes.address("/journal/timetable", query: ["of": TimetableChoice.schoolClass(school.schoolClass).text])
             let ofTeacher: String = Routes.address("/journal/timetable", query: ["of": TimetableChoice.teacher(school.biologist).text])
             let director: Browser = try await school.reader(school.director, client)
             let leader: Browser = try await school.reader(school.classTeacher, client)
             let biologist: Browser = try await school.reader(school.biologist, client)
-            for address in [school.lesson, base + "/missed", base + "/releases", base + "/achievements", base + "/papers"] {
+            for address in [gradebook, base + "/missed", base + "/releases", base + "/achievements", base + "/papers"] {
                 for reader in [director, leader] { try await expect(reader.plainPage(address).contains("<h1>" + toClass), "\(address)") }
             }
-            for address in [school.lesson, ofClass, ofTeacher] {
+            for address in [gradebook, ofClass, ofTeacher] {
                 try await expect(director.plainPage(address).contains(toClass), "\(address)")
                 try await expect(!biologist.plainPage(address).contains(toClass), "\(address)")
             }

@@ -31,23 +31,26 @@ import Web
         }
     }
 
-    /// Adds a class with one pupil who has missed every lesson.
+    /// Adds a class in which one pupil has missed every lesson. Her classmate's marks make biology an assessed subject.
     private func addClass(grade: Int) async throws {
         let schoolClass = UUID.v7()
         let pupil = UUID.v7()
+        let classmate = UUID.v7()
         try await school.database.transaction { [school] tx in
             try Directory.apply(
                 [Told(ClassChanged(classID: schoolClass, schoolID: school.school, version: 1, grade: grade, letter: "А"))], in: tx)
-            let person = PersonChanged(
-                personID: pupil, version: 1, name: PersonName(surname: "Юдина", given: "Вера"), gender: .female, accent: .sea,
-                schoolID: school.school, isPupil: true)
-            let enrolled = PupilChanged(
-                personID: pupil, version: 1, schoolID: school.school, classID: schoolClass, accountNumber: "027000000\(grade)",
-                pupilCode: "I44F2EUE\(grade)", rosterNumber: "P\(grade)", ended: false)
-            try Directory.apply([Told(person)], in: tx)
-            try Directory.apply([Told(enrolled)], in: tx)
+            for (id, given, number) in [(pupil, "Вера", "1\(grade)"), (classmate, "Нина", "2\(grade)")] {
+                let person = PersonChanged(
+                    personID: id, version: 1, name: PersonName(surname: "Юдина", given: given), gender: .female, accent: .sea,
+                    schoolID: school.school, isPupil: true)
+                let enrolled = PupilChanged(
+                    personID: id, version: 1, schoolID: school.school, classID: schoolClass, accountNumber: "02700000\(number)",
+                    pupilCode: "I44F2EU\(number)", rosterNumber: "P\(number)", ended: false)
+                try Directory.apply([Told(person)], in: tx)
+                try Directory.apply([Told(enrolled)], in: tx)
+            }
         }
-        try await write([pupil: "н"], in: schoolClass)
+        try await write([pupil: "н", classmate: "5"], in: schoolClass)
     }
 
     @Test("It lists low averages and missed lessons, until the period mark is set") func list() async throws {
