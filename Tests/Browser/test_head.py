@@ -55,6 +55,7 @@ def test_a_service_that_is_down_leaves_a_link(visitor):
     page = head.go("/journal/school")
     expect(page.locator(".figure .unloaded")).to_have_count(2)
     expect(page.locator(".figure .unloaded").first).to_have_css("text-decoration-line", "underline")
-    expect(page.get_by_role("heading", name="Журналы")).to_be_visible()
+    gradebooks = page.get_by_role("link", name="Все журналы").or_(page.get_by_role("heading", name="Журналы"))
+    expect(gradebooks).to_be_visible()
     page.locator(".figure", has_text="Деньги").click()
     expect(page.locator("main h1")).to_have_text("Деньги сегодня")

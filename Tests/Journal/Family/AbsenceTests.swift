@@ -245,7 +245,8 @@ private func day(_ text: String) -> Day { Day(text)! }
             try await expectEqual(round.round(at: School.noon.addingTimeInterval(1800)), 0)
             let page = try await teacher.get(today).body
             #expect(page.contains("в школе с 8:47, но отмечено отсутствие: урок 3") && page.contains("отсутствие без записки: урок 3"))
-            #expect(page.contains("<p class=\"big\">1 <small>") && page.contains("отсутствует 1 ученик, причина неизвестна: 1<"))
+            expect(page.contains("<p class=\"big class-here\">1 <small>"))
+            expect(page.contains("отсутствует 1 ученик, причина неизвестна: 1<"))
             let head = try await school.reader(school.director, client)
             let absent: String = try await head.plainPage("/journal/schools/\(school.school.text)/absent")
             #expect(absent.contains("В школе 1 из 2") && absent.contains(/Нужно уточнить:<\/span> <a [^>]+>Белова Маша</))
