@@ -52,7 +52,7 @@ struct LedgerRoutes {
             again: { try await LimitPage(for: $0, database, wrong: $1) }
         ) { try await limits.setLow($0) }
         SpendingForPupil.add(to: &book, database, pages)
-        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.account.and(DeskInputs.done)) {
+        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.account.and(DeskInputs.done, DeskInputs.part)) {
             try await DeskPage.withWaiting(for: $0, database)
         }
         book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child"), inputs: DeskInputs.ofTopUp) {

@@ -29,6 +29,8 @@ struct Menu: Decodable, Sendable {
         let isRare: Bool?
         /// The section whose presence grants this one in a token from an older Identity that does not know it.
         let formerlyWith: String?
+        /// The section whose readers all have this one too; no token names such a section.
+        let comesWith: String?
         /// The section of which this one is a tab. It stands in the menu only for a reader who lacks that one.
         let tabOf: String?
         /// The English title of the section's own tab, where it has others beside it.
@@ -69,10 +71,21 @@ struct Menu: Decodable, Sendable {
     let ofParents: Set<String>
     let areasOfFamilies: [Area]
     let areasOfStaff: [Area]
+    /// The areas into which an accountant's menu divides the staff's area of money.
+    let areasOfAccountant: [Area]
     /// The sections and areas that follow the first page in a phone's bar, by the section of the first page.
     let bars: [String: [String]]
     /// The fallback start sections, for a token that names no connected first page: daily work before one-time setup.
     let starts: [String]
+
+    /// The section that only an accountant has.
+    static let accountantsSection: String = "desk"
+
+    /// Returns the areas of a member of staff who has these entries.
+    func areasAtWork(among entries: [Entry]) -> [Area] {
+        guard entries.contains(where: { $0.section == Self.accountantsSection }) else { return areasOfStaff }
+        return areasOfStaff.flatMap { $0.sections.contains(Self.accountantsSection) ? areasOfAccountant : [$0] }
+    }
 
     static let file: URL = Bundle.module.bundleURL.appendingPathComponent("Views/menu.json")
 

@@ -42,7 +42,7 @@ enum Navigation {
         }
         let known = Set(entries.map(\.address))
         let work = work(of: visit)
-        entries += staff.filter { work.contains($0.section) && !known.contains($0.address) }
+        entries += staff.filter { work.contains($0.comesWith ?? $0.section) && !known.contains($0.address) }
         // Who decides about arrivals finds the notices of them on the same page: one section, not two.
         if entries.contains(where: { $0.section == "transfers" }) { entries.removeAll { $0.section == "arrivals" } }
         // Messages and letters are a school's: whoever only works at a municipality has none.

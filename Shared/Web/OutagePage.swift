@@ -48,7 +48,8 @@ struct OutagePage: Page {
         let isFamily: Bool = Signposts.side(for: visit, section: "") == .family
         let first: Menu.Area = Menu.Area(
             key: "", title: "Main sections", icon: "home", sections: ["home", "school"], place: nil, spread: nil)
-        let plan: [Menu.Area] = isFamily ? menu.areasOfFamilies + menu.areasOfStaff : menu.areasOfStaff + menu.areasOfFamilies
+        let atWork: [Menu.Area] = menu.areasAtWork(among: Navigation.entries(for: visit))
+        let plan: [Menu.Area] = isFamily ? menu.areasOfFamilies + atWork : atWork + menu.areasOfFamilies
         return ([first] + plan).compactMap { area in
             let links: [Link] = area.sections.compactMap { section in left.first { $0.section == section } }.map {
                 Link(title: visit.tr($0.title), address: $0.address, service: FailedRequest.service(of: $0.address))

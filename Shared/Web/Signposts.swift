@@ -68,7 +68,7 @@ struct Signposts: Sendable {
         let section: String = entries.first { $0.section == host }?.section ?? own
         let side = Self.side(for: visit, section: section)
         let isFamily = side == .family
-        let plan = isFamily ? Menu.shared.areasOfFamilies : Menu.shared.areasOfStaff
+        let plan = isFamily ? Menu.shared.areasOfFamilies : Menu.shared.areasAtWork(among: entries)
         let open = Dictionary(entries.map { ($0.section, $0) }, uniquingKeysWith: { first, _ in first })
         func link(_ key: String) -> Link? {
             open[key].map { entry in
@@ -92,7 +92,9 @@ struct Signposts: Sendable {
                 key: area.key, title: visit.tr(area.title), address: (links.first { $0.key == first } ?? links[0]).address,
                 icon: "icons/\(area.icon)", isCurrent: links.contains(where: \.isCurrent))
         }
-        let ordered = ofTopRow.filter { $0.area.sections.contains(first) } + ofTopRow.filter { !$0.area.sections.contains(first) }
+        let ownAreas: [String] = first == Menu.accountantsSection ? Menu.shared.areasOfAccountant.map(\.key) : []
+        func leads(_ area: Menu.Area) -> Bool { area.sections.contains(first) || ownAreas.contains(area.key) }
+        let ordered = ofTopRow.filter { leads($0.area) } + ofTopRow.filter { !leads($0.area) }
         let work = lead + ordered.flatMap(\.links)
         let daily = work.filter { open[$0.key]?.isRare != true }
         let isFlat = !isFamily && daily.count <= Self.mostWithoutAreas
@@ -110,7 +112,7 @@ struct Signposts: Sendable {
 
         var tabs: [Link] = []
         let topRow = top
-        for key in [first] + (Menu.shared.bars[first] ?? []) + (isFamily ? [] : starts) {
+        for key in [ownAreas.first ?? first] + (Menu.shared.bars[first] ?? []) + (isFamily ? [] : starts) {
             var tab = topRow.first { $0.key == key && open[key] != nil } ?? link(key)
             if let (area, links) = filled.first(where: { $0.area.key == key }) {
                 // A family looks for «Diary» and not for «Studies».

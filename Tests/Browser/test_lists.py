@@ -142,9 +142,9 @@ def test_an_accountant_looks_at_a_register(visitor, demo, tmp_path):
     name = f"bank-{uuid.uuid4().hex[:6]}"
     demo.run("ledger", "partners", "add", name, "--title", f"Банк {name[-6:]}", "--dialect", "osmp", "--from", "127.0.0.1/32")
     page = visitor("accountant", size=PHONE).go("/ledger/desk/registers")
-    page.get_by_role("link", name="Загрузить выписку или реестр").click()
-    page.get_by_label("Чей реестр").select_option("terminal")
-    page.get_by_label("Файл реестра").set_input_files(file)
+    page.get_by_role("link", name="Загрузить выписку").click()
+    page.get_by_label("Чья выписка").select_option("terminal")
+    page.get_by_label("Файл выписки").set_input_files(file)
     submit(page, "Посмотреть список")
     expect(page.get_by_text("по строкам получается")).to_be_visible()
     expect(page.get_by_role("button", name="Загрузить", exact=True)).to_have_count(0)

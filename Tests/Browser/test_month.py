@@ -30,7 +30,7 @@ def total(path, title):
 def test_from_the_first_of_the_month_to_the_signed_papers(visitor, tmp_path):
     """SM-6, SM-7, SM-12, D-05: she looks, names who signs, closes, and has papers that agree; the director prints them with names."""
     page = visitor("accountant", DESK).go("/ledger/desk")
-    page.get_by_role("link", name="Питание за месяц").first.click()
+    page.get_by_role("link", name="Месяц", exact=True).first.click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Питание за месяц")
     shown = page.request.get(page.url, headers={"accept": "application/json"}).json()
     if not shown["kopecks"]:

@@ -11,7 +11,7 @@ def test_the_accountant_finds_a_teacher_by_name_and_takes_his_cash(visitor, demo
     number = teacher.context.request.get("/ledger/my-account.json").json()["purse"]["accountNumber"]
     receipt = f"С-{uuid.uuid4().hex[:8]}"
 
-    desk = visitor("accountant").go("/ledger/desk")
+    desk = visitor("accountant").go("/ledger/desk?part=account")
     desk.locator("main").get_by_role("link", name="Счета сотрудников").click()
     desk.get_by_role("link", name="Показать все").click()
     desk.locator("main li", has_text=number).get_by_role("link").click()

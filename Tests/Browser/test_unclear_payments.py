@@ -31,9 +31,9 @@ def test_an_accountant_settles_a_statement(visitor, demo, guardian, tmp_path):
         return int(demo.ask(f"select balance from ledger.meals_account where person_id = '{child.id}'")[0][0])
 
     def look_at_the_file():
-        page.get_by_role("link", name="Загрузить выписку или реестр").click()
-        page.get_by_label("Чей реестр").select_option(label="Банк школы")
-        page.get_by_label("Файл реестра").set_input_files(file)
+        page.get_by_role("link", name="Загрузить выписку").click()
+        page.get_by_label("Чья выписка").select_option(label="Банк школы")
+        page.get_by_label("Файл выписки").set_input_files(file)
         submit(page, "Посмотреть список")
 
     before = balance()

@@ -22,6 +22,8 @@ RULES = [
     (r"subsid", r"льгот|субсиди", "дотация"),
     (r"transfer", r"просьб", "заявление"),
     (r"request.*activat|activat.*request", r"заявк", "запрос"),
+    (r"statement", r"реестр", "выписка"),
+    (r"register.*(terminal|bank|partner)|(terminal|partner).*register|page of registers", r"реестр(?!у банка)", "выписка"),
     (r"control work", r".", "«class test» or «tests and exams» in English"),
 ]
 

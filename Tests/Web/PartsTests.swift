@@ -175,7 +175,10 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         #expect((Menu.shared.areasOfFamilies.flatMap(\.sections) + ["home"]).sorted() == family.map(\.section).sorted())
         #expect((Menu.shared.areasOfStaff.flatMap(\.sections) + ["school"]).sorted() == staff.map(\.section).sorted())
         #expect(family.filter { $0.holds == nil }.map(\.section) == ["home"])
-        let (areas, sections) = (Menu.shared.areasOfFamilies + Menu.shared.areasOfStaff, Set((family + staff).map(\.section)))
+        let divided: [Menu.Area] = Menu.shared.areasAtWork(among: staff)
+        expectEqual((divided.flatMap(\.sections) + ["school"]).sorted(), staff.map(\.section).sorted())
+        let areas: [Menu.Area] = Menu.shared.areasOfFamilies + Menu.shared.areasOfStaff + Menu.shared.areasOfAccountant
+        let sections: Set<String> = Set((family + staff).map(\.section))
         for area in areas {
             #expect(catalogue.hasText(area.title) && sources["icons/\(area.icon)"] != nil && !sections.contains(area.key), "\(area.key)")
         }

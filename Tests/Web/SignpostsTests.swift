@@ -82,20 +82,36 @@ import Testing
     @Test("Whoever has every role finds every section in an area") func everything() throws {
         let sections = Navigation.staff.map(\.section)
         let all = try menu(opening(Self.worker, sections: sections, starts: ["school"]), at: "substitutions")
-        expectEqual(words(all.top), "Школа, [Уроки], Классы, Столовая, Деньги, Здание, Люди")
+        expectEqual(words(all.top), "Школа, [Уроки], Классы, Столовая, Сегодня, Месяц, Лицевой счёт, Здание, Люди")
         expectEqual(words(all.bar), "Школа, Уроки, [Замены], Классы")
         // Arrivals are told and decided in one section.
         let withoutLink: Set<String> = ["school", "arrivals", "subsidies", "transfers", "leavers", "movement"]
         expectEqual(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)), withoutLink)
     }
 
+    @Test("An accountant has «Сегодня», «Месяц» and «Лицевой счёт» first, and other roles keep «Деньги»") func accountant() throws {
+        let shared: [String] = ["timetable", "month", "refunds", "categories", "catalogue"]
+        let visit: Visit = try opening(Self.worker, sections: shared + ["desk", "settlement"], starts: ["desk"])
+        let statements: Signposts = try menu(visit, at: "statements")
+        expectEqual(words(statements.top), "[Сегодня], Месяц, Лицевой счёт, Уроки")
+        expectEqual(words(statements.within), "Сегодня, [Выписки], Ошибочные списания")
+        expectEqual(words(statements.bar), "[Сегодня], Месяц, Лицевой счёт")
+        expectEqual(statements.bar.map(\.address), ["/ledger/desk", "/ledger/month", "/ledger/desk?part=account"])
+        try expectEqual(words(menu(visit, at: "month").within), "[Питание за месяц], Взаиморасчёты, Льготное питание, Платные услуги")
+        try expectEqual(words(menu(visit, at: "debts").within), "Лицевой счёт, [Счета с долгом], Выплата остатков, Счета сотрудников")
+        let head: Signposts = try menu(opening(Self.worker, sections: shared + ["school"], starts: ["school"]), at: "month")
+        expectEqual(words(head.top), "Школа, Уроки, [Деньги]")
+        expectEqual(words(head.within), "[Питание за месяц], Ошибочные списания, Льготное питание, Платные услуги")
+    }
+
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
         let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
-        expectEqual(words(try menu(both, at: "subsidies").top), "Приём денег, [Льготное питание]")
+        expectEqual(words(try menu(both, at: "subsidies").top), "Сегодня, [Месяц], Лицевой счёт")
+        try expectEqual(menu(both, at: "subsidies").areas.first { $0.key == "monthly" }.map { words($0.links) }, "[Льготное питание]")
         expectEqual(both.tabs(around: "subsidies")?.links.map(\.title), ["Категории", "Дотации"])
         expectEqual(both.tabs(around: "categories")?.links.map(\.isCurrent), [true, false])
         let alone: Visit = try opening(Self.worker, sections: ["desk", "subsidies"], starts: ["desk"])
-        expectEqual(words(try menu(alone, at: "subsidies").top), "Приём денег, [Дотации]")
+        try expectEqual(menu(alone, at: "subsidies").areas.first { $0.key == "monthly" }.map { words($0.links) }, "[Дотации]")
         expectNil(alone.tabs(around: "subsidies"))
     }
 

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The kitchen's page of portions to cook on a day, by ration, dish and class; it updates live as classes order.
+/// The kitchen's page of portions to cook on a day, by shift, ration, dish and class; it updates live as classes order.
 struct PortionsPage: Page {
     static let template = "requests/portions"
     let title: String
@@ -61,6 +61,9 @@ struct Portions: Encodable, Sendable, Equatable {
     let deadline: String
     /// The portions of each meal; screen readers announce it when it changes.
     let summary: String
+    /// A sentence on each shift's portions; empty if only the first shift eats.
+    let shifts: [String]
+    let totals: [CookingTotals]
     let meals: [Meal]
     let heads: [String]
     let classes: [ClassRow]
@@ -89,6 +92,8 @@ extension Portions {
         }
         notes = places.homeWords(of: records, visit) + [places.finishingWords(visit)].compactMap(\.self)
         summary = places.meals.map { meal in "\(visit.tr(meal.title)): \(ordered.count { $0.meal == meal })" }.joined(separator: ", ")
+        shifts = CookingTotals.sentencesByShift(of: ordered, meals: places.meals, visit)
+        totals = CookingTotals.all(of: ordered, meals: places.meals, visit)
         let byMeal = Dictionary(grouping: ordered, by: \.served.id)
         var served: [MenuOfDay.Served] = []
         for place in places.all where !served.contains(where: { $0.id == place.served.id }) { served.append(place.served) }
@@ -174,14 +179,10 @@ extension Portions {
         return sentences.isEmpty ? nil : sentences.joined(separator: ". ")
     }
 
-    /// Returns a dish's total weight as «212 × 250 г = 53 кг»; the parts of a yield like «90/30» are added up.
+    /// Returns a dish's total weight as «212 × 250 г = 53 кг».
     private static func amount(_ grams: String, _ count: Int, _ visit: Visit) -> String {
-        let parts = grams.split(separator: "/").map { DraftDish.amount($0.trimmingCharacters(in: .whitespaces)) }
-        guard !parts.isEmpty, !parts.contains(nil) else { return "× \(count)" }
-        // In tenths of a kilogram.
-        let all = Int((parts.compactMap(\.self).reduce(0, +) * Double(count) / 100).rounded())
-        let kilograms = all % 10 == 0 ? "\(all / 10)" : "\(all / 10)\(visit.language == .russian ? "," : ".")\(all % 10)"
-        return visit.tr("%@ × %@ g = %@ kg", count, grams, kilograms)
+        guard let each = CookingTotals.grams(ofYield: grams) else { return "× \(count)" }
+        return visit.tr("%@ × %@ g = %@ kg", count, grams, CookingTotals.kilograms(each * Double(count), visit))
     }
 }
 

@@ -104,6 +104,6 @@ extension MealSheets {
     }
 
     private func columns(_ figures: [Figure]) -> [TableColumn] {
-        [.init(naming.visit.tr("Child-days"), .figure)] + figures.map { .init($0.title, .figure) }
+        [.init(naming.visit.tr("Free child-days"), .figure)] + figures.map { .init($0.title, .figure) }
     }
 }

@@ -20,7 +20,7 @@ struct StaffAccountsPage: Page {
 
     static let template = "purchases/staff"
     let title: String
-    let section = "desk"
+    let section = "staff-accounts"
     /// Those who have left first, then by name.
     let accounts: [Row]
     let nothing: StateBlock

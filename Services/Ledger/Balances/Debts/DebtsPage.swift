@@ -21,7 +21,7 @@ struct DebtsPage: Page {
 
     static let template = "balances/debts"
     let title: String
-    let section = "desk"
+    let section = "debts"
     let count: Int
     let total: Money
     /// Nil where nobody owes anything.

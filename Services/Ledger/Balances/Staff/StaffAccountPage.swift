@@ -52,7 +52,7 @@ extension StaffAccountPage {
         let month = Month(of: read.filter.first)
         isOwn = desk == nil
         title = isOwn ? visit.tr("My account for meals") : visit.tr("Account of a member of staff")
-        section = isOwn ? "my-account" : "desk"
+        section = isOwn ? "my-account" : "staff-accounts"
         purse = Purse(account, outlook: AccountOutlook(), for: visit)
         school = schoolName
         let cash: String = Routes.address("/ledger/desk", query: ["code": account.number])

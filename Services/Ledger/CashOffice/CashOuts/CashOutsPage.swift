@@ -43,7 +43,7 @@ struct CashOutsPage: Page {
 
     static let template = "cashout/list"
     let title: String
-    let section = "desk"
+    let section = "cash-outs"
     let waiting: [Request]
     let hasWaiting: Bool
     let ended: [Request]

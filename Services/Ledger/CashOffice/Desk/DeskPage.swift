@@ -6,7 +6,8 @@ import Lists
 import Postgres
 import Web
 
-/// The cash desk: an accountant finds an account by its number or by the ИДН and puts cash on it (AC-04).
+/// The accountant's «Сегодня», which lists what waits for her, and «Лицевой счёт», where she finds an account by its number or by the
+/// ИДН and puts cash on it (AC-04).
 ///
 /// Names are never shown here (D-05).
 struct DeskPage: Page {
@@ -36,7 +37,9 @@ struct DeskPage: Page {
 
     static let template = "desk/show"
     let title: String
-    let section = "desk"
+    let section: String
+    /// Whether the page is «Сегодня» rather than «Лицевой счёт».
+    let isToday: Bool
     let code: String
     let codeError: String?
     let purse: Purse?
@@ -77,6 +80,8 @@ extension DeskPage {
     ) async throws {
         let code = visit.query(DeskInputs.account) ?? ""
         let doneID = visit.query(DeskInputs.done)
+        let isLookup: Bool = visit.query(DeskInputs.part) == DeskInputs.accountPart
+        let isToday: Bool = !isLookup && code.isEmpty && child == nil && doneID == nil
         let read = try await database.read { tx -> Reading in
             let schools = Set(
                 try Directory.places(of: visit.viewer, .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID))
@@ -88,7 +93,8 @@ extension DeskPage {
             }
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
-                school: try account?.schoolID ?? visit.school(among: schools, in: tx), waiting: try account == nil ? queues(tx) : [],
+                school: try account?.schoolID ?? visit.school(among: schools, in: tx),
+                waiting: try account == nil && !isLookup ? queues(tx) : [],
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
@@ -96,7 +102,8 @@ extension DeskPage {
         let purse = read.account.map { Purse($0, outlook: AccountOutlook(), for: visit) }
         if let purse { visit.looks(at: purse.child) }
         self.init(
-            title: visit.tr("Cash desk"), code: purse?.accountNumber ?? code,
+            title: isToday ? visit.tr("Today") : visit.tr("Personal account"), section: isToday ? "desk" : "account", isToday: isToday,
+            code: purse?.accountNumber ?? code,
             codeError: !code.isEmpty && purse == nil
                 ? visit.tr("No account has this number or code. Check the digits on the contract.") : nil,
             purse: purse, isStaff: read.account?.isStaff ?? false, form: typed ?? Typed(id: .v7(at: visit.now)),

@@ -49,7 +49,7 @@ struct LeaversPage: Page {
 
     static let template = "leavers/list"
     let title: String
-    let section = "desk"
+    let section = "cash-outs"
     let totals: LeaverTotals
     let summary: String?
     /// Whether the chosen account is a former member of staff's; no pupil is listed beside it.

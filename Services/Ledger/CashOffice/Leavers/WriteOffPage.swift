@@ -7,7 +7,7 @@ import Web
 struct WriteOffPage: Page {
     static let template = "leavers/write-off"
     let title: String
-    let section = "desk"
+    let section = "cash-outs"
     let accountNumber: String
     let back: String
     /// Nil when nothing can be written off.

@@ -174,7 +174,7 @@ extension SettlementPage {
         func unlessZero(_ title: String, _ sum: Money) -> [TableRow] {
             sum == .zero ? [] : [TableRow([.text(title), .empty, .empty, .money(sum)])]
         }
-        var all = rows(visit.tr("Accrued"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
+        var all = rows(visit.tr("Top-ups and the budget's part"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
         all += rows(visit.tr("Went back"), page.went)
         all += unlessZero(visit.tr("With pupils and staff of other schools"), page.moved)
         all += unlessZero(visit.tr("Meals booked in another month than their own"), page.ofOtherMonths)

@@ -39,7 +39,8 @@ struct PaySupplier: Sendable {
         let account: SupplierAccount = all.account(of: chosen.id)
         let payment = try SupplierPayment(
             id: id, amount: isReturn ? -amount : amount, paidOn: paidOn, number: number, month: month, reverses: nil, reason: "",
-            fund: fund, isReturn: isReturn, contract: chosen.id, payer: payer(under: all.terms), payee: payee(under: chosen, in: tx))
+            fund: fund, isReturn: isReturn, contract: chosen.id, payer: payer(under: all.terms), payee: payee(under: chosen, in: tx),
+            isAdvance: month.map(account.isOpen) ?? false)
         if let known = all.account(of: nil).payments.first(where: { $0.id == id }) {
             guard known.amount == payment.amount, known.paidOn == paidOn, known.number == number, known.month == month,
                 known.fund == fund, contract == nil || known.contract == contract
@@ -110,11 +111,11 @@ extension Transaction {
             with paid as (update supplier_paid set balance = balance + \(payment.amount) where school_id = \(school))
             insert into supplier_payment
                 (id, school_id, source, target, amount, paid_on, number, month, reverses, reason, fund, made_by, made_at,
-                    is_return, contract_id, payer, payee)
+                    is_return, contract_id, payer, payee, is_advance)
             values (\(payment.id), \(school), \(source), \(target), \(payment.amount.absolute), \(payment.paidOn), \(payment.number),
                 \(payment.month?.first), \(payment.reverses), \(payment.reason), \(payment.fund?.rawValue),
                 \(person), \(now), \(payment.isReturn), \(payment.contract), \(payment.payer.map { JSON($0) }),
-                \(payment.payee.map { JSON($0) }))
+                \(payment.payee.map { JSON($0) }), \(payment.isAdvance))
             """)
     }
 }

@@ -10,7 +10,7 @@ struct PaymentForm {
     struct Fields: Inputs {
         let token = FormKey.token
         /// The month whose act is paid; empty for an advance.
-        let month = Input.month("month", .tr("For the act of")).optional
+        let month = Input.month("month", .tr("What is paid")).optional
         let fund: Input<Fund?> = Input.choice("source", .tr("Whose money"), of: Fund.allCases).optional
         let amount = Input.sum("amount", .tr("Sum"), upTo: .mostWritten)
         let day = Input.day("day", .tr("Day of the payment")).within(days: -1830...0)
@@ -96,8 +96,13 @@ struct RecordedPayment: Sendable {
     /// The payment order for the bank; nil while a side's details are missing.
     var order: PaymentOrder? {
         guard !payment.isReturn, let payer = payment.payer, let supplier = payment.payee else { return nil }
-        let act: String? = payment.month.map { "по акту № \($0.iso) от \(($0.next.first - 1).dotted)" }
-        let what: String = act.map { "Оплата за питание обучающихся \($0)" } ?? "Аванс за питание обучающихся"
+        let ofMonth: String? = payment.month.map { month in
+            let last: String = (month.next.first - 1).dotted
+            return payment.isAdvance
+                ? "Аванс за питание обучающихся с \(month.first.dotted) по \(last)"
+                : "Оплата за питание обучающихся по акту № \(month.iso) от \(last)"
+        }
+        let what: String = ofMonth ?? "Аванс за питание обучающихся"
         let contract: String = supplier.contract.isEmpty ? "" : ", договор \(supplier.contract)"
         return PaymentOrder(
             number: payment.number, day: payment.paidOn, amount: payment.amount, payer: payer.details,

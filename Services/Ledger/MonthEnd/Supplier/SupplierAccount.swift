@@ -23,6 +23,8 @@ struct SupplierPayment: Sendable, Equatable {
     var payee: SupplyParty?
     /// Who should have paid what an agent has paid, by the holders as they are entered now; nil for the school's own payments.
     var dueFrom: MoneyHolder?
+    /// Whether `month` was still open when the payment was recorded, so that it had no final act.
+    var isAdvance: Bool = false
 }
 
 /// All that a supplier has served and was paid under one contract.
@@ -54,6 +56,9 @@ struct SupplierAccount: Sendable {
         func counts(_ day: Day) -> Bool { month.map { day < $0.next.first } ?? true }
         return acts.filter { counts($0.day) }.map(\.total).total - payments.filter { counts($0.paidOn) }.map(\.amount).total
     }
+
+    /// Returns whether a month's act may still change, which makes a payment for it an advance.
+    func isOpen(_ month: Month) -> Bool { acts.contains { $0.month == month && !$0.isClosed } }
 
     func reversal(of payment: UUID) -> SupplierPayment? { payments.first { $0.reverses == payment } }
 

@@ -57,7 +57,7 @@ extension Transaction {
         return try records(
             """
             select p.id, case p.target when 'supplier' then p.amount else -p.amount end as amount, p.paid_on, p.number, p.month,
-                p.reverses, p.reason, o.fund, o.is_return, o.contract_id, o.payer, o.payee, o.made_at,
+                p.reverses, p.reason, o.fund, o.is_return, o.contract_id, o.payer, o.payee, o.made_at, o.is_advance,
                 coalesce(o.month, o.paid_on) as about
             from supplier_payment p cross join lateral (select * from supplier_payment where id = coalesce(p.reverses, p.id) offset 0) o
             where p.school_id = \(terms.school) order by p.paid_on, p.made_at, p.reverses is not null, p.number
@@ -78,7 +78,8 @@ extension Transaction {
                 id: row["id"], amount: row["amount"], paidOn: row["paid_on"], number: row["number"],
                 month: row["month", as: Day?.self].map(Month.init(of:)), reverses: row["reverses"], reason: row["reason"], fund: fund,
                 isReturn: row["is_return"], contract: contract.id, payer: payer,
-                payee: row["payee", as: JSON<SupplyParty>?.self]?.value ?? ofItsTime ?? contract.versions.first?.party, dueFrom: dueFrom)
+                payee: row["payee", as: JSON<SupplyParty>?.self]?.value ?? ofItsTime ?? contract.versions.first?.party, dueFrom: dueFrom,
+                isAdvance: row["is_advance"])
         }
     }
 }

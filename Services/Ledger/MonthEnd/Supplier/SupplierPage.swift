@@ -14,6 +14,13 @@ struct SupplierPage: Page {
         let amountText: String
     }
 
+    /// A link to the form of a payment, which names the sum that the form proposes.
+    struct Offer: Encodable, Sendable, Equatable {
+        let title: String
+        let amount: Money
+        let address: String
+    }
+
     /// What one source owes altogether, or has paid ahead.
     struct Source: Encodable, Sendable, Equatable {
         let title: String
@@ -22,10 +29,13 @@ struct SupplierPage: Page {
         let debtText: String
         /// The form for its oldest unpaid act; nil when it owes nothing.
         let address: String?
+        /// Its oldest unpaid months. Each is paid by an order of its own.
+        let offers: [Offer]
     }
 
     /// The query: the act and the source that the form proposes to pay.
     static let query: any Inputs = PaymentForm.fields.month.and(PaymentForm.fields.fund).and(MealContract.input)
+    private static let mostOffers: Int = 3
     static let template = "supplier/show"
     let title: String
     let section = "settlement"
@@ -115,7 +125,10 @@ extension SupplierPage {
         let ofAct: [SupplierAccount.Due] = dues.filter { $0.month == asked }
         let proposed: SupplierAccount.Due? = ofAct.first { $0.fund == askedFund } ?? ofAct.first ?? dues.first
         let choices: [(value: Month?, title: String)] = unpaid.filter { $0.left > .zero || $0.act.month == sent }
-            .map { act, left in (act.month, "\(visit.monthWithYear(act.month)): \(visit.money(left))") }
+            .map { act, left in
+                let title: String = act.isClosed ? visit.title(ofAct: act.month) : visit.title(ofAdvance: act.month)
+                return (act.month, "\(title): \(visit.money(left))")
+            }
         let hasAgent: Bool = all.terms.separateHolders.contains { $0.kind == .agent }
         let funds: [(value: Fund?, title: String)] = Fund.allCases.filter { hasAgent || $0 != .agent }.map { ($0, visit.words($0)) }
         fields = [
@@ -139,16 +152,23 @@ extension SupplierPage {
             }
             let owed: String = visit.tr("left to pay: %@", parts.joined(separator: "; "))
             var paid: String = left == .zero ? visit.tr("nothing left to pay") : owed
-            if act.shares.cash != .zero {
-                paid += " · " + visit.tr("without %@ taken in cash", visit.money(act.shares.cash))
-            }
-            if act.shares.withSupplier != .zero {
-                paid += " · " + visit.tr("without %@ paid in to the supplier", visit.money(act.shares.withSupplier))
-            }
+            for words in setOffs(in: act.shares, visit) { paid += " · " + words }
             return Row(
                 title: visit.title(ofAct: act.month), address: ActPage.address(school, act.month, contract: contract),
                 words: act.isClosed ? paid : "\(visit.tr("not closed")) · \(paid)", amount: act.total, amountText: visit.money(act.total))
         }
+    }
+
+    /// Returns why the sum to pay differs from the act's: the supplier has taken some of it already, or has given more back.
+    private static func setOffs(in shares: Shares, _ visit: Visit) -> [String] {
+        let cash: String = visit.money(shares.cash.absolute)
+        let paidIn: String = visit.money(shares.withSupplier.absolute)
+        var words: [String] = []
+        if shares.cash > .zero { words.append(visit.tr("without %@ taken in cash", cash)) }
+        if shares.cash < .zero { words.append(visit.tr("including %@ that the supplier gave back in cash", cash)) }
+        if shares.withSupplier > .zero { words.append(visit.tr("without %@ paid in to the supplier", paidIn)) }
+        if shares.withSupplier < .zero { words.append(visit.tr("including %@ that went back to the accounts he holds", paidIn)) }
+        return words
     }
 
     private static func payments(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Row] {
@@ -208,19 +228,25 @@ extension SupplierPage {
         let used: [Fund] = Fund.allCases.filter { fund in
             ahead[fund] != nil || account.acts.contains { $0.shares.part(of: fund) != .zero }
         }
-        func source(_ title: String, _ debt: Money, _ address: String?) -> Source {
+        func source(_ title: String, _ debt: Money, _ offers: [Offer]) -> Source {
             let text: String = debt < .zero ? visit.tr("paid ahead: %@", visit.money(-debt)) : visit.money(debt)
-            return Source(title: title, debt: debt, debtText: text, address: address)
+            return Source(title: title, debt: debt, debtText: text, address: offers.first?.address, offers: offers)
         }
         let named: [Source] = used.map { fund in
             let own: [SupplierAccount.Due] = open.filter { $0.fund == fund }
-            let address: String? = own.first.map {
-                Routes.address(
-                    "/ledger/schools/{school}/supplier", school,
-                    query: ["month": $0.month.iso, "source": fund.rawValue, "contract-id": contract], fragment: "pay")
+            let offers: [Offer] = own.prefix(mostOffers).map { due in
+                let sum: String = visit.money(due.left)
+                let month: String = visit.monthWithYear(due.month)
+                return Offer(
+                    title: account.isOpen(due.month)
+                        ? visit.tr("Pay an advance of %@ for %@", sum, month) : visit.tr("Pay %@ for %@", sum, month),
+                    amount: due.left,
+                    address: Routes.address(
+                        "/ledger/schools/{school}/supplier", school,
+                        query: ["month": due.month.iso, "source": fund.rawValue, "contract-id": contract], fragment: "pay"))
             }
-            return source(visit.words(fund), own.map(\.left).total - (ahead[fund] ?? .zero), address)
+            return source(visit.words(fund), own.map(\.left).total - (ahead[fund] ?? .zero), offers)
         }
-        return named + (ahead[Fund?.none].map { [source(visit.tr("Without a source"), -$0, nil)] } ?? [])
+        return named + (ahead[Fund?.none].map { [source(visit.tr("Without a source"), -$0, [])] } ?? [])
     }
 }

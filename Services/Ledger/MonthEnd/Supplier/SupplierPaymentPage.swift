@@ -75,9 +75,11 @@ extension Visit {
     /// Returns what a payment is for: a month's act, or an advance.
     func object(of payment: SupplierPayment) -> String {
         let other: String = payment.isReturn ? tr("Overpayment sent back by the supplier") : tr("Advance, without an act")
-        let act: String = payment.month.map(title(ofAct:)) ?? other
+        let act: String = payment.month.map { payment.isAdvance ? title(ofAdvance: $0) : title(ofAct: $0) } ?? other
         return payment.fund.map { "\(act) · \(words($0))" } ?? act
     }
 
     func title(ofAct month: Month) -> String { tr("Act for %@", monthWithYear(month)) }
+
+    func title(ofAdvance month: Month) -> String { tr("Advance for %@", monthWithYear(month)) }
 }

@@ -19,7 +19,7 @@ struct ExportPage: Page {
 
     static let template = "export/years"
     let title: String
-    let section = "desk"
+    let section = "settlement"
     let schools: [School]
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Counts what waits for an accountant at one school. The cash desk, her first page, lists the lines that are not zero.
+/// Counts what waits for an accountant at one school. «Сегодня», her first page, lists the lines that are not zero.
 struct AccountantsQueues {
     private typealias Counts = (cashOuts: Int, cardDifferences: Int, formerStaff: Int, hasCrossingsOrOrders: Bool)
 
@@ -24,6 +24,9 @@ struct AccountantsQueues {
 
         // Corrections.
         lines.append(try recounts(in: tx))
+
+        // The month.
+        lines += try MonthsToClose(of: school, before: Month(of: visit.today), in: tx).lines(visit)
 
         // What is still to be paid.
         lines += try payments(in: tx)

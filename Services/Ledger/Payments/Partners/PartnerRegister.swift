@@ -112,7 +112,7 @@ struct PartnerRegister: Equatable, Sendable {
             }
             // A bank may begin each day with 1.
             guard isStatement || seen.insert(RegisterNumber.canHaveDay(number) ? "\(day) \(number)" : number).inserted else {
-                refuse(Sentence("The payment %@ stands in the register twice.", number))
+                refuse(Sentence("The payment %@ stands in the statement twice.", number))
                 continue
             }
             if row["date"].count > 10 { account.guess(Sentence("Of a payment's time only the day is kept.")) }

@@ -10,10 +10,10 @@ import Web
 /// Bringing a register in by hand, and putting a payment on its account that stands in a register only (AC-03, AC-04).
 struct ReconciliationForm: Sendable {
     struct Fields: Inputs {
-        let partner = Input.line("partner", .tr("Whose register"), maximumLength: 500).explained(.tr("Choose whose register it is."))
+        let partner = Input.line("partner", .tr("Whose statement"), maximumLength: 500).explained(.tr("Choose whose statement it is."))
         let day = Input.day("day", .tr("Day, if nothing was paid on it")).optional
         let file = Input.file(
-            "file", .tr("The register's file"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,.odt,text/csv,text/plain",
+            "file", .tr("The statement's file"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,.odt,text/csv,text/plain",
             hint: .tr(
                 "Excel, Word or CSV, with the header txn_id,date,account,sum. What was known of its days is replaced. One of more than a megabyte is brought in by the operator."
             )
@@ -58,12 +58,12 @@ struct ReconciliationForm: Sendable {
         if register.lines.isEmpty, days.isEmpty, wrong.messages.isEmpty {
             wrong[place] =
                 file == nil && pasted.isEmpty
-                ? visit.tr("Choose the file or paste the register. If nothing was paid, name the day.")
+                ? visit.tr("Choose the file or paste the statement. If nothing was paid, name the day.")
                 : visit.tr("There is no payment in it. If nothing was paid, name the day.")
         }
         let name = reader[inputs.partner]
         let known = try await database.read { try $0.partners().first { $0.name == name } }
-        if known == nil { wrong[inputs.partner] = visit.tr("Choose whose register it is.") }
+        if known == nil { wrong[inputs.partner] = visit.tr("Choose whose statement it is.") }
         try wrong.throwIfAny()
         guard let partner = known else { throw Problem.notFound }
         let fileName = file?.name ?? visit.tr("typed at the desk")

@@ -60,7 +60,7 @@ struct ReconciliationPage: Page {
 
     static let template = "desk/reconciliation"
     let title: String
-    let section = "desk"
+    let section = "statements"
     let partners: [Partners]
     let hasPartners: Bool
     /// The latest days of registers, newest first.
@@ -149,12 +149,12 @@ extension ReconciliationPage {
         let (partners, lines, conflicts, days) = (read.partners, read.lines, read.conflicts, read.days)
         let shown = lines.map { Line($0, ready: read.queues.flatMap(\.ready), visit) }
         self.init(
-            title: visit.tr("Registers of terminals and banks"),
+            title: visit.tr("Statements"),
             partners: partners.map { partner in
                 Partners(
                     title: partner.title,
-                    latest: partner.latestDay.map { visit.tr("the latest register is of %@", visit.date($0)) } ?? visit.tr(
-                        "no register has come yet"))
+                    latest: partner.latestDay.map { visit.tr("the latest statement is of %@", visit.date($0)) } ?? visit.tr(
+                        "no statement has come yet"))
             },
             hasPartners: !partners.isEmpty,
             days: days.map { day in
@@ -165,7 +165,7 @@ extension ReconciliationPage {
             },
             hasDays: !days.isEmpty,
             done: visit.query(Self.lineCount).map {
-                visit.trn($0, "The register of one payment is in.", "The register of %d payments is in.")
+                visit.trn($0, "The register of one payment is in.", "The statement of %d payments is in.")
             } ?? visit.query(PaymentForms.credited).map { visit.tr("Payments credited: %@.", $0) },
             unused: read.account.map { AccountView($0, visit) }, wrong: wrong[ReconciliationForm.notCredited], form: Form(partners.map { ($0.name, $0.title) }, form),
             bring: read.school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty,
@@ -193,7 +193,7 @@ extension ReconciliationPage.Line {
             case (_, nil): ("onlyOurs", visit.tr("only with us"))
             case (nil, _) where difference.isCancelled: ("cancelled", visit.tr("cancelled with us"))
             case (nil, _) where difference.theirAccount == "": ("onlyTheirs", visit.tr("waits: the account is not clear"))
-            case (nil, _): ("onlyTheirs", visit.tr("only in the register"))
+            case (nil, _): ("onlyTheirs", visit.tr("only in the statement"))
             case (let ours, let theirs) where ours == theirs: ("otherAccount", visit.tr("another account"))
             default: ("otherSum", visit.tr("another sum"))
             }

@@ -11,13 +11,13 @@ extension ListDoor {
     /// and for banks' statements.
     static let registers = ListDoor(
         "/ledger/schools/{school}/register-lists", .topUpAtDesk,
-        from: [Home("desk", "Registers of terminals and banks", "/ledger/desk/registers")],
+        from: [Home("desk", "Statements", "/ledger/desk/registers")],
         .init(
-            title: "Load a register", field: "The register's file",
+            title: "Load a statement", field: "The statement's file",
             hint:
-                "Number, day, account and sum of each payment, or a bank's statement for 1C. A register replaces what was known of its days; a statement adds to it."
+                "A bank's statement for 1C adds to what is known. A table with each payment's number, day, account and sum replaces its days."
         ),
-        about: About("Whose register", nothing: "No terminal and no bank brings money here.") { _, tx in
+        about: About("Whose statement", nothing: "No terminal and no bank brings money here.") { _, tx in
             try [Choice(SchoolBank.choice, SchoolBank.title)] + tx.partners().map { Choice($0.name, $0.title) }
         }, kind: LedgerLists.register, reading: Reading(keepsOnlyKnown: true) { try BankStatement.table(of: $0) },
         example: [("Номер платежа", "100234"), ("Дата", "14.05.2026"), ("Лицевой счёт", "0270000001"), ("Сумма", "1250,00")]
@@ -58,7 +58,7 @@ extension ListDoor {
         }
         // A terminal's register under this partner would show as unpaid what the terminal has brought itself.
         if isOwnBank, !register.isStatement {
-            return answer([], Sentence("This is no bank's statement for 1C. Choose whose register it is."))
+            return answer([], Sentence("This is no bank's statement for 1C. Choose whose statement it is."))
         }
         if try tx.speaksOfOthers(register, of: partner, days: Array(days), than: schools) {
             return answer([], Sentence("It speaks of accounts of other schools too: the operator brings it in by a command."))
@@ -78,7 +78,7 @@ extension ListDoor {
             guard left.ready > 0 else { return answer(counts, isNews: isNews) }
             return answer(
                 counts, isNews: isNews,
-                Sentence("Loading credits nothing. After it, press «Credit all» on the page of registers."))
+                Sentence("Loading credits nothing. After it, press «Credit all» under «Statements»."))
         }
         let differing = try tx.registerDifferences(schools: schools).count { $0.name == partner.name && days.contains($0.day) }
         return answer([.init("differ from what came here", differing)], isNews: isNews)

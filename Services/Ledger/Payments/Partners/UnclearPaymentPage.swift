@@ -40,7 +40,7 @@ struct UnclearPaymentPage: Page {
 
     static let template = "desk/payment"
     let title: String
-    let section = "desk"
+    let section = "statements"
     let partner: String
     let payment: PaymentRow
     let isSettled: Bool

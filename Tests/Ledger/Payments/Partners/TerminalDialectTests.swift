@@ -160,7 +160,7 @@ import Web
             #expect(damaged.status == .unprocessableContent && damaged.body.contains("Ничего не загружено") && damaged.body.contains("3,вчера"))
             for (fields, words) in [
                 (["partner": "osmp", "text": "txn_id,date,account,sum\n"], "В нём нет платежей"),
-                (["partner": "x", "text": text], "Выберите, чей это реестр"), (["partner": "osmp", "text": text, "day": "вчера"], "14.05.2013"),
+                (["partner": "x", "text": text], "Выберите, чья это выписка"), (["partner": "osmp", "text": text, "day": "вчера"], "14.05.2013"),
             ] {
                 let wrong = try await accountant.post(path, fields)
                 #expect(wrong.status == .unprocessableContent && wrong.body.contains(words), "\(words)")
@@ -171,7 +171,7 @@ import Web
             try await expectEqual(accountant.post(path, ["partner": "osmp", "text": text]).location, path + "?lines=2")
             let credit = "/ledger/schools/\(school.school.text)/registers"
             let page = try await accountant.get(path + "?lines=2")
-            for text in ["Загружен реестр из 2 платежей", "\(credit)/1/credit", "25,00 · 2", "0,00 · 0", "расходится"] { #expect(page.body.contains(text), "\(text)") }
+            for text in ["Загружена выписка из 2 платежей", "\(credit)/1/credit", "25,00 · 2", "0,00 · 0", "расходится"] { #expect(page.body.contains(text), "\(text)") }
             #expect(!page.body.contains("\(credit)/2/credit") && !page.body.contains("[[") && !page.body.contains("{{"))
             try await expectEqual(accountant.post("\(credit)/2/credit", ["partner": "osmp"]).status, .notFound)
             for stranger in [try await cabinet.mother(), try await cabinet.reader(cabinet.otherAccountant)] {

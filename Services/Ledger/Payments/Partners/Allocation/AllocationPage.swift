@@ -36,7 +36,7 @@ struct AllocationPage: Page {
 
     static let template = "desk/allocation"
     let title: String
-    let section = "desk"
+    let section = "statements"
     let payment: PaymentRow
     let partner: String
     let action: String

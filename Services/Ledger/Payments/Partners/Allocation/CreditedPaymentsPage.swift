@@ -16,7 +16,7 @@ struct CreditedPaymentsPage: Page {
     private static let maximumRows = 100
 
     let title: String
-    let section = "desk"
+    let section = "statements"
     let fields: [Field]
     let payments: [PaymentRow]
     /// Says that older ones are left out.

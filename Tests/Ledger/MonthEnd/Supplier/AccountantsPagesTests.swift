@@ -1,0 +1,89 @@
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+@Suite("The accountant's pages", .database(LedgerService.migrations)) struct AccountantsPagesTests {
+    let school: SchoolOfTests = SchoolOfTests()
+
+    private var root: String { "/ledger/schools/\(school.school.text)" }
+
+    /// Serves free lunches for 1,000 ₽ in October and for 250 ₽ in November.
+    private func feed() async throws {
+        try await school.lunch(school.masha, on: school.october.first, "все", 100_000, rate: 100_000)
+        try await school.lunch(school.masha, on: school.today, "все", 25_000, rate: 25_000)
+    }
+
+    /// Records a payment for October, and returns the address of its page.
+    private func pay(_ amount: String, number: Int, by accountant: Browser) async throws -> String {
+        let form: [String: String] = [
+            "id": UUID.v7().text, "month": "2026-10", "amount": amount, "day": "10.11.2026", "number": "\(number)",
+        ]
+        let sent: Browser.Seen = try await accountant.post("\(root)/supplier/payments", form)
+        return String(try #require(sent.location).prefix { $0 != "?" })
+    }
+
+    @Test("«Сегодня» asks to close a month that is over, and «Лицевой счёт» lists no queue") func monthToClose() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await cabinet.bookkeeper()
+            try await feed()
+            _ = try await PublishMealMonths(context: JobContext(school.database)).round(at: school.now)
+            let today: String = try await accountant.get("/ledger/desk").body
+            for text in ["<h1>Сегодня</h1>", "Закрыть месяц: октябрь", "\(root)/month?month"] { expect(today.contains(text), "\(text)") }
+            expect(!today.contains("Закрыть месяц: ноябрь"))
+            let lookup: String = try await accountant.get("/ledger/desk?part=account").body
+            expect(lookup.contains("<h1>Лицевой счёт</h1>"))
+            expect(!lookup.contains("Закрыть месяц"))
+            try await school.closeOctober()
+            try await expect(!accountant.get("/ledger/desk").body.contains("Закрыть месяц"))
+        }
+    }
+
+    @Test("Each unpaid month has a link that names the sum of its form") func offers() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await cabinet.bookkeeper()
+            try await feed()
+            try await school.closeOctober()
+            let json: String = try await accountant.get("\(root)/supplier.json").body
+            let page: [String: Any] = try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
+            let offers: [[String: Any]] = try #require((page["sources"] as? [[String: Any]])?.first?["offers"] as? [[String: Any]])
+            expectEqual(offers.map { $0["amount"] as? Int }, [100_000, 25_000])
+            for (offer, (words, roubles)) in zip(offers, [("Оплатить", "1000"), ("Внести аванс", "250")]) {
+                let title: String = try #require(offer["title"] as? String)
+                expect(title.filter { !$0.isWhitespace }.hasPrefix(words.filter { !$0.isWhitespace } + roubles), "\(title)")
+                let address: String = try #require(offer["address"] as? String)
+                let form: String = try await accountant.get(String(address.prefix { $0 != "#" })).body
+                expect(form.contains("value=\"\(roubles)\"") || form.contains("value=\"\(roubles),00\""), "\(address)")
+            }
+        }
+    }
+
+    @Test("An order for an open month is an advance, and stays one after the closing") func advance() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await cabinet.bookkeeper()
+            try await feed()
+            for side in [SupplierPaymentTests.supplier, SupplierPaymentTests.payer] {
+                try await expectEqual(accountant.post("\(root)/supplier/details", side).status, .seeOther)
+            }
+            let early: String = try await pay("600", number: 1, by: accountant)
+            try await school.closeOctober()
+            let late: String = try await pay("400", number: 2, by: accountant)
+            let cases: [(page: String, title: String, purpose: String)] = [
+                (early, "Аванс за октябрь", "Аванс за питание обучающихся с 01.10.2026 по 31.10.2026"),
+                (late, "Акт за октябрь", "Оплата за питание обучающихся по акту № 2026-10 от 31.10.2026"),
+            ]
+            for (page, title, purpose) in cases {
+                try await expect(accountant.get(page).body.contains(title), "\(title)")
+                let order: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(page)/order.txt"))
+                expect(order.contains(purpose), "\(order)")
+            }
+            try await expectEqual(school.database.read { try $0.unpaidActs(of: school.school) }, 0)
+        }
+    }
+}
