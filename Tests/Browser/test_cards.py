@@ -229,7 +229,7 @@ def test_an_accountant_uploads_a_register(visitor, demo, family, tmp_path):
     photo = tmp_path / "фото.png"
     photo.write_bytes(b"\x89PNG\r\n\x1a\n" + bytes(range(256)))
     page = visitor("accountant").go("/ledger/desk")
-    page.locator("main").get_by_role("link", name="Выписки").click()
+    page.locator("main").get_by_role("link", name="Выписки", exact=True).click()
     page.get_by_text("Вставить строки вручную").click()
     page.get_by_label("Чья выписка").select_option(name)
     page.get_by_label("Файл выписки").set_input_files(photo)
@@ -241,7 +241,7 @@ def test_an_accountant_uploads_a_register(visitor, demo, family, tmp_path):
     expect(page.get_by_role("heading", level=1)).to_have_text("Что изменит список")
     page.get_by_role("button", name="Загрузить", exact=True).click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Список загружен")
-    page.locator("main").get_by_role("link", name="Выписки").click()
+    page.locator("main").get_by_role("link", name="Выписки", exact=True).click()
     expect(page.get_by_text("реестр 20.11.csv").first).to_be_visible()
     expect(page.get_by_role("region", name="Платежи к зачислению")).to_contain_text("с верным лицевым счётом")
 

@@ -23,7 +23,7 @@ RULES = [
     (r"transfer", r"просьб", "заявление"),
     (r"request.*activat|activat.*request", r"заявк", "запрос"),
     (r"statement", r"реестр", "выписка"),
-    (r"register.*(terminal|bank|partner)|(terminal|partner).*register|page of registers", r"реестр(?!у банка)", "выписка"),
+    (r"register.*(terminal|partner)|(terminal|partner).*register|page of registers|whose register|register's file", r"реестр", "выписка"),
     (r"control work", r".", "«class test» or «tests and exams» in English"),
 ]
 

@@ -74,7 +74,7 @@ extension CookingTotals {
         let byRation: [UUID: [Place]] = Dictionary(grouping: eaters, by: \.served.id)
         for served in eaters.map(\.served) where seen.insert(served.id).inserted {
             for dish in served.meal.dishes {
-                let key: String = dish.name.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+                let key: String = FoodName.key(dish.name)
                 let place: Int = places[key] ?? groups.count
                 if places.updateValue(place, forKey: key) == nil { groups.append([]) }
                 let grams: Double? = grams(ofYield: dish.yieldGrams)

@@ -160,7 +160,7 @@ extension SupplierPage {
     }
 
     /// Returns why the sum to pay differs from the act's: the supplier has taken some of it already, or has given more back.
-    private static func setOffs(in shares: Shares, _ visit: Visit) -> [String] {
+    static func setOffs(in shares: Shares, _ visit: Visit) -> [String] {
         let cash: String = visit.money(shares.cash.absolute)
         let paidIn: String = visit.money(shares.withSupplier.absolute)
         var words: [String] = []

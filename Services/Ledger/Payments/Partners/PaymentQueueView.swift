@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One school's waiting and lately decided payments, on the page of registers.
+/// One school's waiting and lately decided payments, on the page of statements.
 struct PaymentQueueView: Encodable, Sendable, Equatable {
     /// The most rows that a list shows; the oldest come first.
     static let maximumRows = 300

@@ -15,7 +15,7 @@ extension ListDoor {
         .init(
             title: "Load a statement", field: "The statement's file",
             hint:
-                "A bank's statement for 1C adds to what is known. A table with each payment's number, day, account and sum replaces its days."
+                "A bank's statement for 1C adds to what is known. A table of numbers, days, accounts and sums replaces its days."
         ),
         about: About("Whose statement", nothing: "No terminal and no bank brings money here.") { _, tx in
             try [Choice(SchoolBank.choice, SchoolBank.title)] + tx.partners().map { Choice($0.name, $0.title) }

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import HTTPTypes
@@ -8,6 +9,7 @@ import Support
 import Testing
 
 @testable import Ledger
+@testable import Web
 
 @Suite("The accountant's pages", .database(LedgerService.migrations)) struct AccountantsPagesTests {
     let school: SchoolOfTests = SchoolOfTests()
@@ -33,7 +35,7 @@ import Testing
         try await Cabinet.story(school) { cabinet in
             let accountant: Browser = try await cabinet.bookkeeper()
             try await feed()
-            _ = try await PublishMealMonths(context: JobContext(school.database)).round(at: school.now)
+            _ = try await PublishMealMonths(context: JobContext(school.database, school.outbox)).round(at: school.now)
             let today: String = try await accountant.get("/ledger/desk").body
             for text in ["<h1>Сегодня</h1>", "Закрыть месяц: октябрь", "\(root)/month?month"] { expect(today.contains(text), "\(text)") }
             expect(!today.contains("Закрыть месяц: ноябрь"))
@@ -62,6 +64,27 @@ import Testing
                 expect(form.contains("value=\"\(roubles)\"") || form.contains("value=\"\(roubles),00\""), "\(address)")
             }
         }
+    }
+
+    @Test("Money that the supplier gave back is named without a minus") func givenBack() async throws {
+        let catalogue: Catalogue = try await LedgerService.parts(database: school.database).pages.catalogue
+        let visit: Visit = Visit(
+            viewer: Viewer(personID: school.accountant, sessionID: .v7(), rightsNumber: 1, name: ""), isSignedIn: true, sections: [],
+            closed: [], schools: [], language: .russian, now: school.now, zone: .moscow, method: .get, path: "/ledger/desk", head: [:],
+            subject: .oneself, wantsJSON: false, address: "", device: nil, parameters: [:], queryItems: Form(encoded: ""), body: Data(),
+            catalogue: catalogue)
+        let sum: String = visit.money(.roubles(80))
+        var shares: Shares = Shares()
+        shares.cash = .roubles(-80)
+        shares.withSupplier = .roubles(80)
+        expectEqual(
+            SupplierPage.setOffs(in: shares, visit),
+            ["включая \(sum), которые поставщик вернул наличными", "без \(sum), внесённых поставщику напрямую"])
+        shares.cash = .roubles(80)
+        shares.withSupplier = .roubles(-80)
+        expectEqual(
+            SupplierPage.setOffs(in: shares, visit),
+            ["без \(sum), полученных наличными", "включая \(sum), возвращённые на лицевые счета у поставщика"])
     }
 
     @Test("An order for an open month is an advance, and stays one after the closing") func advance() async throws {

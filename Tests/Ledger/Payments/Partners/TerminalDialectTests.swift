@@ -160,7 +160,8 @@ import Web
             #expect(damaged.status == .unprocessableContent && damaged.body.contains("Ничего не загружено") && damaged.body.contains("3,вчера"))
             for (fields, words) in [
                 (["partner": "osmp", "text": "txn_id,date,account,sum\n"], "В нём нет платежей"),
-                (["partner": "x", "text": text], "Выберите, чья это выписка"), (["partner": "osmp", "text": text, "day": "вчера"], "14.05.2013"),
+                (["partner": "x", "text": text], "Выберите, чья это выписка"),
+                (["partner": "osmp", "text": text, "day": "вчера"], "14.05.2013"),
             ] {
                 let wrong = try await accountant.post(path, fields)
                 #expect(wrong.status == .unprocessableContent && wrong.body.contains(words), "\(words)")
