@@ -51,7 +51,7 @@ PAGES = {
                       "/journal/classes/{class}/register", "/journal/children/{child}/earlier-marks", "/journal/children/{child}/written-marks", "/journal/classes/{class}/missed", "/journal/classes/{class}/releases", "/journal/classes/{class}/papers", "/access/class-books"],
     "subjectTeacher": ["/", "/journal/gradebook", "/journal/report", "/access/my-books", "/ledger/my-account"],
     "accountant": ["/", "/ledger/desk", "/ledger/desk/receipts", "/ledger/settlement", "/ledger/cash-outs", "/canteen/categories", "/ledger/subsidies", "/ledger/certificates", "/canteen/sales",
-                   "/ledger/desk/paying-in", "/ledger/schools/{school}/paying-in/shop",
+                   "/ledger/desk?part=account", "/ledger/desk/paying-in", "/ledger/schools/{school}/paying-in/shop",
                    "/ledger/schools/{school}/paying-in/terms", "/ledger/schools/{school}/paying-in/details",
                    "/ledger/schools/{school}/card-differences", "/ledger/desk/debts", "/ledger/desk/auto-top-ups"],
     "cashier": ["/", "/canteen/till", "/canteen/till?cash=1", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
