@@ -140,6 +140,7 @@ holds("a payment succeeds while its receipt fails", advance.paid and advance.rec
 offset = {"type": "payment", "payment_id": advance.id, "send": True, "customer": receipt["customer"],
           "items": [{**line, "payment_mode": "full_payment"}],
           "settlements": [{"type": "prepayment", "amount": line["amount"]}]}
+refused(BadRequestError, "no refund receipt takes an offset back", lambda: Receipt.create({**offset, "type": "refund"}, str(uuid.uuid4())))
 made = [Receipt.create(offset, str(uuid.uuid4())) for _ in range(29)]
 holds("an advance is offset", made[0].status == "succeeded" and made[0].settlements[0].type == "prepayment")
 refused(BadRequestError, "a payment has 30 receipts at most", lambda: Receipt.create(offset, str(uuid.uuid4())))

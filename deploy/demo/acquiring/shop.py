@@ -258,17 +258,25 @@ class Shop:
     # Receipts
 
     def offset(self, body: JSON) -> JSON:
-        """The receipt that offsets an advance, or as a refund takes an offset back."""
+        """The receipt that offsets an advance.
+
+        ЮKassa's OpenAPI file allows a separate refund receipt only in the scenario «payment first, receipt later», for a refund or for
+        a cancelled or partly captured payment. These shops send their receipts with the payment, so they take none.
+        """
         number, settlements = body.get("payment_id", ""), body.get("settlements") or []
         if body.get("type") not in ("payment", "refund") or body.get("send") is not True or not settlements:
             raise invalid("Type, send and settlements are required")
+        if body["type"] == "refund":
+            raise invalid("This shop sends a refund receipt only together with its refund", "type")
+        if "refund_id" in body:
+            raise invalid("A payment receipt names no refund", "refund_id")
         if self.payments.get(number, {}).get("status") != "succeeded":
             raise invalid("Payment takes no receipt", "payment_id")
         if sum(receipt.get("payment_id") == number for receipt in self.receipts.values()) >= MOST_RECEIPTS:
             raise invalid("Too many receipts for this payment", "payment_id")
         total = sum(kopecks(settlement.get("amount"), "settlements.amount") for settlement in settlements)
         self.check_receipt(body, total)
-        return self.register_receipt(body, settlements[0].get("type"), total, None, payment_id=number, type=body["type"])
+        return self.register_receipt(body, settlements[0].get("type"), total, None, payment_id=number)
 
     def register_receipt(self, data: JSON, settlement: str, total: int, owner: JSON | None, **of: str) -> JSON:
         fails, waits = self.bank.spends("failReceipts"), self.bank.trouble["slowReceipts"]

@@ -24,6 +24,7 @@ enum FamilyBankInputs {
         guard let name, let account, let bic else { return nil }
         let unfit: String = reader.visit.tr("This account does not fit the BIC: a digit of one of them is mistyped.")
         if !CheckDigits.isAccount(account, at: bic) { errors[party.account] = unfit }
+        if CheckDigits.isAtTreasury(account) { errors[party.account] = reader.visit.notAPersonsAccount }
         if !correspondent.isEmpty, !CheckDigits.isCorrespondent(correspondent, of: bic) {
             errors[party.correspondent] = unfit
         }

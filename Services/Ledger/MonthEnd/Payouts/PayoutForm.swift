@@ -183,6 +183,6 @@ extension Payout {
         }
         return PaymentOrder(
             number: order.number, day: order.day, amount: order.amount, payer: payer.details, payee: order.payee,
-            subject: subject, expenseCode: code)
+            subject: subject, expenseCode: code, incomeCode: month == nil ? nil : payer.incomeCode)
     }
 }

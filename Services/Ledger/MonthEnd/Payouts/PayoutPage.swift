@@ -152,6 +152,11 @@ extension PayoutPage {
         }
         if let order = read.payer.flatMap(payout.paymentOrder(from:)) {
             facts.append(Fact(name: visit.tr("Purpose of the payment"), value: order.purpose))
+            if payout.month != nil, order.incomeCode != nil || !payout.isPaid {
+                let code: String =
+                    order.incomeCode?.title.text(for: visit) ?? visit.tr("None. Choose it in the payer's details, then save the order.")
+                facts.append(Fact(name: visit.tr("Income code of compensation (field 20)"), value: code))
+            }
         }
         return facts
     }

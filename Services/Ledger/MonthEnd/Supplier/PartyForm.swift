@@ -32,6 +32,7 @@ struct PartyForm: Inputs {
         BankPartyInputs.kbk("kbk-municipal", .tr("KBK of the municipal budget")),
         BankPartyInputs.kbk("kbk-compensation", .tr("KBK of compensation at home")),
     ]
+    let incomeCode: Input<Int> = IncomeCode.input
 
     static func key(of code: Input<String>) -> String { String(code.name.dropFirst("kbk-".count)) }
 
@@ -43,9 +44,12 @@ struct PartyForm: Inputs {
         for code in codes where side == .payer {
             if let typed = reader.read(code, noting: &errors), !typed.isEmpty { expenseCodes[Self.key(of: code)] = typed }
         }
-        let (read, signer, contract, vat) = try reader.read(details, signer, contract, vatPercent, besides: errors)
+        let income: Int? = side == .payer ? reader.read(incomeCode, noting: &errors) : nil
+        let ofSide: BankPartyInputs = side == .payer ? details.ofPayer : details
+        let (read, signer, contract, vat) = try reader.read(ofSide, signer, contract, vatPercent, besides: errors)
         return SupplyParty(
-            side: side, details: read, signer: signer, contract: contract, vatPercent: vat, expenseCodes: expenseCodes)
+            side: side, details: read, signer: signer, contract: contract, vatPercent: vat, expenseCodes: expenseCodes,
+            incomeCode: income.flatMap(IncomeCode.init(rawValue:)))
     }
 
     /// - Parameter isNew: whether the form is that of a new contract.
@@ -58,7 +62,10 @@ struct PartyForm: Inputs {
             let contract: MealContract? =
                 try party.side == .payer ? nil : ContractForm(terms: terms, reader: reader).store(party, isNew: isNew, in: tx)
             let before: SupplyParty? = party.side == .payer ? terms.payer : contract?.supplier
-            try tx.save(party, of: school, contract: contract?.id, by: visit.viewer.personID, at: visit.now)
+            var saved: SupplyParty = party
+            // A program that does not know the field leaves the code as it is.
+            if !reader.has(inputs.incomeCode) { saved.incomeCode = before?.incomeCode }
+            try tx.save(saved, of: school, contract: contract?.id, by: visit.viewer.personID, at: visit.now)
             guard before?.destination != party.destination else { return contract?.id }
             let change = SupplyAccountChanged(
                 changeID: .v7(at: visit.now), schoolID: school, isSupplier: party.side == .supplier,

@@ -70,7 +70,8 @@ extension PartyPage {
             form.field(inputs.contract, party?.contract), form.field(inputs.vatPercent, party?.vatPercent),
             form.field(inputs.signer, party?.signer), form.field(inputs.endsOn, edited?.endsOn),
         ]
-        let ofPayer: [Field] = inputs.codes.map { form.field($0, party?.expenseCodes[PartyForm.key(of: $0)]) }
+        let codes: [Field] = inputs.codes.map { form.field($0, party?.expenseCodes[PartyForm.key(of: $0)]) }
+        let ofPayer: [Field] = codes + [form.field(inputs.incomeCode, party?.incomeCode?.rawValue ?? 0)]
         let asksStart: Bool = isNew || isOpen || form.errors[inputs.startsOn] != nil
         let start: [Field] = asksStart ? [form.field(inputs.startsOn, edited?.startsOn ?? visit.today)] : []
         fields = start + common + (chosen == .supplier ? ofSupplier : ofPayer)

@@ -22,7 +22,7 @@ struct BankDetails: Equatable, Sendable {
     var oktmo: String?
 
     /// Whether the account is at the Treasury and lacks the codes without which banks do not pay to it.
-    var lacksTreasuryCodes: Bool { account.hasPrefix("03") && (kbk == nil || oktmo == nil) }
+    var lacksTreasuryCodes: Bool { CheckDigits.isAtTreasury(account) && (kbk == nil || oktmo == nil) }
 
     /// Which accounts cannot be at the bank of the BIC, a sentence each. Details of the Treasury are not checked.
     var doubts: [String] {

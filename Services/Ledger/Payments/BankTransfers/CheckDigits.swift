@@ -13,6 +13,8 @@ enum CheckDigits {
         account.hasPrefix("0") || hasKey(account, prefix: isBankOfRussia(bic) ? division(of: bic) : String(bic.suffix(3)))
     }
 
+    static func isAtTreasury(_ account: String) -> Bool { account.hasPrefix("03") }
+
     static func isCorrespondent(_ account: String, of bic: String) -> Bool {
         hasKey(account, prefix: division(of: bic)) && (!account.hasPrefix("30101") || account.suffix(3) == bic.suffix(3))
     }

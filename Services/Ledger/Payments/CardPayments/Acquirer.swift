@@ -125,6 +125,9 @@ struct AcquirerPayment: Equatable, Sendable {
     var method: AcquirerMethod?
     var description: String?
     var madeAt: Date?
+    /// What the shop gets of it after the acquirer's commission; nil until it is paid.
+    var income: Money?
+    var capturedAt: Date?
 }
 
 /// A refund as the acquirer tells it.

@@ -21,7 +21,7 @@ struct AdvanceOffset: Equatable, Sendable {
     let id: UUID
     /// The acquirer's ID of the payment that brought the advance.
     let payment: String
-    /// Below zero for what was named as given and has been taken back.
+    /// Above zero, because the acquirer takes no receipt that undoes an offset.
     let amount: Money
     let receipt: CardReceipt
 }

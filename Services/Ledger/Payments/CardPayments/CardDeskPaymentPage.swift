@@ -209,7 +209,7 @@ extension CardDeskPaymentPage {
         return switch offset.state {
         case .asked where offset.amount < .zero: visit.tr("%@ is an advance again: the refund receipt is being made", sum)
         case .made where offset.amount < .zero: visit.tr("%@ is an advance again: the refund receipt is sent", sum)
-        case .failed where offset.amount < .zero: visit.tr("%@ is an advance again: ЮKassa has not made the refund receipt", sum)
+        case .failed where offset.amount < .zero: visit.tr("%@ is an advance again: the refund receipt is left to the accountant", sum)
         case .asked: visit.tr("%@ up to %@: the receipt is being made", sum, day)
         case .made: visit.tr("%@ up to %@: the receipt is sent", sum, day)
         case .failed: visit.tr("%@ up to %@: ЮKassa has not made the receipt", sum, day)

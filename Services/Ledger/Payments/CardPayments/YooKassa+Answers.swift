@@ -69,6 +69,8 @@ extension YooKassa {
         let refunded_amount: Amount?
         let receipt_registration: String?
         let created_at: String?
+        let income_amount: Amount?
+        let captured_at: String?
 
         var told: AcquirerPayment {
             AcquirerPayment(
@@ -76,7 +78,8 @@ extension YooKassa {
                 payAt: confirmation?.confirmation_url, card: payment_method?.card?.last4,
                 reason: cancellation_details?.reason, isTest: test ?? false, refunded: refunded_amount?.money ?? .zero,
                 receipt: receipt_registration.map { .init(rawValue: $0) ?? .pending }, method: payment_method?.told,
-                description: description, madeAt: created_at.flatMap { Date(iso8601: $0) })
+                description: description, madeAt: created_at.flatMap { Date(iso8601: $0) }, income: income_amount?.money,
+                capturedAt: captured_at.flatMap { Date(iso8601: $0) })
         }
     }
 

@@ -85,9 +85,9 @@ extension YooKassa {
         let amount: Amount
     }
 
-    /// «Чек зачёта предоплаты»: a service given in full, and paid by the advance. As a refund it takes such a receipt back.
+    /// «Чек зачёта предоплаты»: a service given in full, and paid by the advance.
     struct NewOffset: Encodable {
-        let type: String
+        let type = "payment"
         let payment_id: String
         let send = true
         let customer: Customer
@@ -96,17 +96,16 @@ extension YooKassa {
         let settlements: [ReceiptSettlement]
 
         init(_ offset: AdvanceOffset) {
-            type = offset.amount < .zero ? "refund" : "payment"
             payment_id = offset.payment
             customer = Customer(email: offset.receipt.email)
             tax_system_code = offset.receipt.taxSystem
             items = [
                 Item(
-                    description: String(offset.receipt.line.prefix(128)), amount: Amount(offset.amount.absolute),
+                    description: String(offset.receipt.line.prefix(128)), amount: Amount(offset.amount),
                     vat_code: offset.receipt.vat, payment_mode: .fullPayment, payment_subject: "service",
                     measure: "piece")
             ]
-            settlements = [ReceiptSettlement(type: "prepayment", amount: Amount(offset.amount.absolute))]
+            settlements = [ReceiptSettlement(type: "prepayment", amount: Amount(offset.amount))]
         }
     }
 }

@@ -18,6 +18,8 @@ struct SupplyParty: Codable, Sendable, Equatable {
     var vatPercent: Int?
     /// The payer's budget classification codes (КБК), by the raw value of a source of money or by `compensationKey`.
     var expenseCodes: [String: String] = [:]
+    /// The code of the payer's orders for meal compensation; nil where it has chosen none.
+    var incomeCode: IncomeCode?
 
     static let compensationKey = "compensation"
 
@@ -38,7 +40,8 @@ extension SupplyParty: Record {
         try self.init(
             side: Side(rawValue: row["side"]) ?? .supplier, details: BankParty(row: row), signer: row["signer"],
             contract: row["contract"], vatPercent: row["vat_percent"],
-            expenseCodes: row["expense_codes", as: JSON<[String: String]>.self].value)
+            expenseCodes: row["expense_codes", as: JSON<[String: String]>.self].value,
+            incomeCode: row["income_code", as: Int?.self].flatMap(IncomeCode.init(rawValue:)))
     }
 }
 
@@ -49,11 +52,11 @@ extension Transaction {
         try execute(
             """
             insert into supply_party (school_id, side, name, inn, kpp, account, bank, city, bic, correspondent,
-                kbk, oktmo, signer, contract, vat_percent, expense_codes, changed_by, changed_at, contract_id)
+                kbk, oktmo, signer, contract, vat_percent, expense_codes, changed_by, changed_at, contract_id, income_code)
             values (\(school), \(party.side.rawValue), \(details.name), \(details.inn), \(details.kpp),
                 \(details.account), \(details.bank), \(details.city), \(details.bic), \(details.correspondent),
                 \(details.kbk), \(details.oktmo), \(party.signer), \(party.contract), \(party.vatPercent),
-                \(JSON(party.expenseCodes)), \(person), \(now), \(contract))
+                \(JSON(party.expenseCodes)), \(person), \(now), \(contract), \(party.incomeCode?.rawValue))
             """)
     }
 }

@@ -25,7 +25,7 @@ struct SupplyTerms: Sendable {
         let versions: [PartyVersion] = try tx.records(
             """
             select side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, signer, contract, vat_percent,
-                expense_codes, contract_id, changed_at
+                expense_codes, income_code, contract_id, changed_at
             from supply_party where school_id = \(school) order by number
             """
         ) { try PartyVersion(party: SupplyParty(row: $0), contract: $0["contract_id"], changedAt: $0["changed_at"]) }

@@ -35,8 +35,6 @@ struct BankDetailsForm: Inputs {
             payee: text(payee) ?? "", account: text(account) ?? "", bank: text(bank) ?? "", bic: text(bic) ?? "",
             correspondent: text(correspondent) ?? "0", inn: text(inn), kpp: text(kpp), encoding: letters, kbk: text(kbk),
             oktmo: text(oktmo))
-        // A program that knows no such fields stores the account as before, and the accountant's page warns of it.
-        if details.lacksTreasuryCodes, reader.has(kbk) { throw FieldErrors(kbk, reader.visit.treasuryWarning) }
         do {
             _ = try details.code(for: "0000000000")
         } catch .field(let name) {

@@ -98,8 +98,6 @@ extension PayingInPage {
 }
 
 extension Visit {
-    var treasuryWarning: String { tr("Banks pay to an account at the Treasury only with a KBK and an OKTMO.") }
-
     var feeWarning: String {
         tr("A seller may not pass the bank's fee on to the payer (law on consumers' rights, art. 16.1, p. 4).")
     }

@@ -20,11 +20,21 @@ struct BankPartyInputs: Inputs, ReadableInput {
             .tr("An OKTMO has 8 or 11 digits."),
             read: { $0.groupedDigits.flatMap { [8, 11].contains($0.count) ? $0 : nil } }, written: { $0 }
         ).or("")
+    private let isPerson: Bool
+    private var isPayer: Bool = false
+
+    /// The same inputs for the side that pays, whose account at the Treasury needs no codes.
+    var ofPayer: BankPartyInputs {
+        var inputs: BankPartyInputs = self
+        inputs.isPayer = true
+        return inputs
+    }
 
     /// - Parameters:
     ///   - isPerson: whether the details are a private person's, who need not give his ИНН or his bank's town.
     ///   - needsCity: false where the details are proposed from a QR code's, which have no town.
     init(isPerson: Bool = false, needsCity: Bool = true) {
+        self.isPerson = isPerson
         name = Self.text(
             "name", isPerson ? .tr("Payee's full name") : .tr("Name of the organisation"), maximumLength: 160)
         let lengths: [Int] = isPerson ? [12] : [10, 12]
@@ -77,7 +87,9 @@ struct BankPartyInputs: Inputs, ReadableInput {
             form.field(account, party?.account), form.field(bic, party?.bic), form.field(bank, party?.bank),
             form.field(city, party?.city), form.field(correspondent, party?.correspondent),
         ]
-        return isPayee ? common + [form.field(kbk, party?.kbk), form.field(oktmo, party?.oktmo)] : common
+        let lacksCodes: Bool = party.map { CheckDigits.isAtTreasury($0.account) && $0.kbk.isEmpty } ?? false
+        let hint: String? = lacksCodes ? form.visit.treasuryWarning : nil
+        return isPayee ? common + [form.field(kbk, party?.kbk, hint: hint), form.field(oktmo, party?.oktmo)] : common
     }
 
     /// The form's fields for a private person.
@@ -104,7 +116,7 @@ struct BankPartyInputs: Inputs, ReadableInput {
             oktmo: text(oktmo))
     }
 
-    /// Notes the errors between fields that are valid alone: KPP against INN, and accounts against the BIC.
+    /// Notes the errors between fields that are valid alone: KPP against INN, and accounts against the BIC and the Treasury's codes.
     func noteMismatches(in reader: FormReader, _ errors: inout FieldErrors) {
         let visit = reader.visit
         let digits = reader[inn]?.count
@@ -114,6 +126,14 @@ struct BankPartyInputs: Inputs, ReadableInput {
         if digits == 12, reader[kpp]?.isEmpty == false { errors[kpp] = visit.tr("A sole trader has none.") }
         if reader[kbk]?.isEmpty == false, reader[oktmo] == "" { errors[oktmo] = visit.tr("A KBK goes with an OKTMO.") }
         if reader[oktmo]?.isEmpty == false, reader[kbk] == "" { errors[kbk] = visit.tr("A KBK goes with an OKTMO.") }
+        if let typed = reader[account], CheckDigits.isAtTreasury(typed), !isPayer {
+            if isPerson {
+                errors[account] = visit.notAPersonsAccount
+            } else if reader.has(kbk), reader[kbk] == "", reader[oktmo] == "" {
+                // A program that knows no such fields stores the account without them, and the form then warns of it.
+                errors[kbk] = visit.treasuryWarning
+            }
+        }
         guard let bic = reader[bic] else { return }
         let unfit = visit.tr("This account does not fit the BIC: a digit of one of them is mistyped.")
         if let typed = reader[account], !CheckDigits.isAccount(typed, at: bic) { errors[account] = unfit }
@@ -126,6 +146,11 @@ struct BankPartyInputs: Inputs, ReadableInput {
             errors[correspondent] = unfit
         }
     }
+}
+
+extension Visit {
+    var treasuryWarning: String { tr("Banks pay to an account at the Treasury only with a KBK and an OKTMO.") }
+    var notAPersonsAccount: String { tr("This is an account at the Treasury, which a person cannot have.") }
 }
 
 extension Input<Int> {

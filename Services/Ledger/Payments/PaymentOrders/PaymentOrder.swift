@@ -15,6 +15,8 @@ struct PaymentOrder: Sendable {
     var vatPercent: Int?
     /// The budget classification code (КБК) of the payer's expense; empty where he has none.
     var expenseCode = ""
+    /// Field 20; nil unless the payment is a person's income.
+    var incomeCode: IncomeCode?
 
     /// The sentence about VAT that ends the purpose.
     private static func vat(in amount: Money, percent vatPercent: Int?) -> String {
@@ -49,7 +51,8 @@ struct PaymentOrder: Sendable {
         ]
         let sides: [(String, String)] = Self.fields(of: payer, "Плательщик") + Self.fields(of: payee, "Получатель")
         let tail: [(String, String)] = [("ВидОплаты", "01"), ("Очередность", "5"), ("НазначениеПлатежа", purpose)]
-        let fields: [String] = (head + sides + treasuryFields + tail).map { "\($0)=\(Self.value($1))" }
+        let income: [(String, String)] = incomeCode.map { [("КодНазПлатежа", "\($0.rawValue)")] } ?? []
+        let fields: [String] = (head + sides + treasuryFields + income + tail).map { "\($0)=\(Self.value($1))" }
         let lines: [String] = ["1CClientBankExchange"] + fields + ["КонецДокумента", "КонецФайла", ""]
         return Data(Windows1251.encode(lines.joined(separator: "\r\n")) ?? [])
     }

@@ -92,6 +92,47 @@ import Testing
         }
     }
 
+    @Test("SM-10: a compensation's order has the school's income code, and none until one is chosen") func incomeCode() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let details: String = "/ledger/schools/\(school.school.text)/supplier/details"
+            let path: String = try await Self.list(100_000, for: school.october, at: school)
+            func order(after fields: [String: String]) async throws -> String {
+                try await expectEqual(accountant.post(details, SupplierPaymentTests.payer.merging(fields) { $1 }).status, .seeOther)
+                try await expectEqual(accountant.post("\(path)/order", Self.order).status, .seeOther)
+                return try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
+            }
+            try await expect(!order(after: [:]).contains("КодНазПлатежа"))
+            try await expect(accountant.get(path).body.contains("Выберите его в реквизитах плательщика"))
+            try await expect(order(after: ["income-code": "2"]).contains("\nКодНазПлатежа=2\n"))
+            try await expect(order(after: [:]).contains("\nКодНазПлатежа=2\n"))
+            try await expect(!order(after: ["income-code": "0"]).contains("КодНазПлатежа"))
+            let unknown: [String: String] = SupplierPaymentTests.payer.merging(["income-code": "6"]) { $1 }
+            try await expectEqual(accountant.post(details, unknown).status, .unprocessableContent)
+        }
+    }
+
+    @Test("EX-8: an account at the Treasury needs its codes for a payee and not for a payer, and is no person's") func treasury()
+        async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let details: String = "/ledger/schools/\(school.school.text)/supplier/details"
+            let treasury: [String: String] = [
+                "account": "03224643450000007300", "bic": "004525988", "correspondent": "40102810545370000003", "kbk": "", "oktmo": "",
+            ]
+            var supplier: [String: String] = SupplierPaymentTests.supplier.merging(treasury) { $1 }
+            try await expect(accountant.post(details, supplier).body.contains("только с КБК и ОКТМО"))
+            supplier.merge(["kbk": "00000000000000000130", "oktmo": "45382000"]) { $1 }
+            try await expectEqual(accountant.post(details, supplier).status, .seeOther)
+            try await expectEqual(accountant.post(details, SupplierPaymentTests.payer.merging(treasury) { $1 }).status, .seeOther)
+            let path: String = try await Self.list(100_000, for: school.october, at: school)
+            try await expect(accountant.post("\(path)/order", Self.order.merging(treasury) { $1 }).body.contains("Это казначейский счёт"))
+        }
+    }
+
     @Test("SM-10: a compensation is what is owed until it is ordered, and an excess that was never paid is not withheld")
     func owed() async throws {
         try await Cabinet.story(school) { cabinet in

@@ -34,6 +34,8 @@ actor BadAcquirer: Acquirer {
     private var receiptsEnd: AcquirerReceipt.Status = .succeeded
     /// When things are made; while it is nil they have no time, and are in every list.
     private var clock: Date?
+    /// What is withheld of each payment; while it is nil, payments name no income.
+    private var commission: Money?
 
     init(seed: UInt64, losses: Int, capturesAtOnce: Bool = true) {
         dice = SeededGenerator(seed: seed)
@@ -270,6 +272,8 @@ extension BadAcquirer {
     /// When the next things are made.
     func setClock(_ now: Date) { clock = now }
 
+    func withhold(_ commission: Money) { self.commission = commission }
+
     /// What becomes of the next receipts.
     func receipts(end status: AcquirerReceipt.Status) { receiptsEnd = status }
 
@@ -283,7 +287,7 @@ extension BadAcquirer {
     func offset(_ offset: AdvanceOffset) throws(AcquirerFailure) -> AcquirerReceipt {
         try question()
         if let known = receipts.first(where: { $0.receipt.id == keys[offset.id] }) { return try answer(known.receipt) }
-        guard payments[offset.payment]?.payment.status == .succeeded,
+        guard offset.amount > .zero, payments[offset.payment]?.payment.status == .succeeded,
             receipts.count(where: { $0.receipt.payment == offset.payment }) < 30
         else { throw .refused(code: "invalid_request", "the payment takes no receipt") }
         let receipt: AcquirerReceipt = register(offset.payment, offset: offset.amount)
@@ -322,6 +326,7 @@ extension BadAcquirer {
         var told: AcquirerPayment = payment
         let done: [AcquirerRefund] = given.values.filter { $0.payment == payment.id && $0.status == .succeeded }
         told.refunded = done.compactMap(\.amount).total
+        if payment.status == .succeeded, let commission { told.income = payment.total.map { $0 - commission } }
         return told
     }
 }

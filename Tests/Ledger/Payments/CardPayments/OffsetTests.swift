@@ -115,8 +115,8 @@ import Testing
     }
 
     @Test(
-        "AC-02: a trip is receipted only when it has begun, and its receipt is taken back when it is cancelled",
-        arguments: [(5, [580, -300]), (25, [280])] as [(Int, [Int64])])
+        "AC-02: a trip is receipted only when it has begun, and the accountant takes its receipt back when it is cancelled",
+        arguments: [(5, [580]), (25, [280])] as [(Int, [Int64])])
     func cancelledTrip(inDays days: Int, receipts: [Int64]) async throws {
         try await shop.open(terms)
         let payment: UUID = try await shop.pay(1000)
@@ -126,6 +126,7 @@ import Testing
         try await school.trip(payment, costs: 0, inDays: days, version: 2, at: second(ofMonth: 1))
         try await round(at: second(ofMonth: 1) + 60)
         await expectEqual(offsets(), receipts)
+        try await expectEqual(shop.differences().map(\.amount), days == 5 ? [.roubles(-300)] : [])
         try await shop.settle.refunds.run(try await shop.askRefund(720, of: payment), at: school.now)
         try await expectEqual(shop.balances(), [0, 0])
         try await round(at: second(ofMonth: 2))
@@ -133,7 +134,7 @@ import Testing
         try await expectEqual(addresses(), 0)
     }
 
-    @Test("AC-02: a spent payment's receipt is corrected too; once its address is gone, the accountant is asked to", arguments: [1, 5])
+    @Test("AC-02: a spent payment's refund receipt waits for the accountant at once, and cannot be sent", arguments: [1, 5])
     func spentPayment(month: Int) async throws {
         try await shop.open(terms)
         let payment: UUID = try await shop.pay(300)
@@ -141,10 +142,12 @@ import Testing
         try await round(at: second(ofMonth: month))
         try await school.trip(payment, costs: 100, version: 2, at: second(ofMonth: month))
         try await round(at: second(ofMonth: month) + 60)
-        try await expectEqual(shop.differences().map(\.amount), month == 1 ? [] : [.roubles(-200)])
+        try await expectEqual(shop.differences().map(\.amount), [.roubles(-200)])
+        let difference: CardDifference = try #require(try await shop.differences().first)
+        await #expect(throws: DecideDifference.Refused.noDifference) { try await shop.decide(.sendAgain, difference) }
         try await eat(200, inMonth: month)
         try await round(at: second(ofMonth: month + 1))
-        await expectEqual(offsets(), month == 1 ? [300, -200, 200] : [300])
+        await expectEqual(offsets(), month == 1 ? [300, 200] : [300])
     }
 
     @Test("The oldest money pays first; what is taken back or paid out is not given, and a debt is paid by the next")

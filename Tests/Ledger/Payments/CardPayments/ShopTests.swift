@@ -159,13 +159,16 @@ import Testing
         }
     }
 
-    @Test("A refund receipt reads back below zero, and the emulator refuses sums outside the limits") func wire() async throws {
+    @Test("An offset and a payment's income read back, and the emulator refuses sums outside the limits") func wire() async throws {
         try await story { scene in
             let client: YooKassa = scene.emulator.client()
             let payment: String = try #require(try await scene.pay(scene.begin(["amount": "100"]))?.acquirerID)
             let receipt = CardReceipt(email: "olga@example.ru", line: "Поездка", taxSystem: 1, vat: 1)
-            _ = try await client.offset(AdvanceOffset(id: .v7(), payment: payment, amount: .roubles(-30), receipt: receipt))
-            try await expectEqual(client.receipts(of: payment).map(\.offset), [.roubles(-30)])
+            _ = try await client.offset(AdvanceOffset(id: .v7(), payment: payment, amount: .roubles(30), receipt: receipt))
+            try await expectEqual(client.receipts(of: payment).map(\.offset), [.roubles(30)])
+            let told: AcquirerPayment = try await client.payment(payment)
+            expectEqual(told.income, Money(kopecks: 9720))
+            expect(told.capturedAt != nil)
             for total in [Money(kopecks: 99), .roubles(350_001)] {
                 let failure: AcquirerFailure? = await #expect(throws: AcquirerFailure.self) {
                     try await client.debit(CardDebit(id: .v7(), total: total, description: "", method: "any", receipt: nil))

@@ -84,7 +84,9 @@ struct RegisterForms: Sendable {
     }
 
     func saveDetails(_ visit: Visit) async throws -> Answer {
-        let (side, party, vatPercent) = try await visit.formReader().read(Self.side, Self.details, IncludedVAT.input)
+        let reader: FormReader = try await visit.formReader()
+        let details: BankPartyInputs = reader[Self.side] == .organisation ? Self.details : Self.details.ofPayer
+        let (side, party, vatPercent) = try reader.read(Self.side, details, IncludedVAT.input)
         let parties: RegisterParties = try await database.transaction { tx in
             let parties: RegisterParties = try .named(by: visit, in: tx)
             try RegisterDetails.save(party, vatPercent: vatPercent, as: side, of: parties, by: visit.viewer.personID, at: visit.now, in: tx)

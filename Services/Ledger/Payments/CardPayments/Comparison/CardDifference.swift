@@ -23,6 +23,8 @@ struct CardDifference: Equatable, Sendable {
         case paymentReceipt, refundReceipt, offsetReceipt
         /// The receipt that offsets an advance is known not to be made, so it can be sent again.
         case offsetRefused
+        /// The bank statements show less than the shop has earned, or with an amount below zero more (``ShopTransfers``).
+        case transfers
 
         /// Those that a comparison finds anew each time, and so can also find gone.
         static let compared: [Kind] = [
@@ -32,7 +34,7 @@ struct CardDifference: Equatable, Sendable {
 
     let kind: Kind
     let shop: String
-    /// The acquirer's ID of the payment or refund, or ours of an offset.
+    /// The acquirer's ID of the payment or refund, or ours of an offset or of a difference in transfers.
     let thing: String
     var paymentID: UUID?
     var accountID: UUID?
@@ -43,6 +45,9 @@ struct CardDifference: Equatable, Sendable {
 
     /// How long a receipt may be pending before a person must act.
     static let receiptMayTake: TimeInterval = 3 * 86_400
+
+    /// Whether it asks for the refund receipt that takes back an offset.
+    var undoesOffset: Bool { (kind == .offsetReceipt || kind == .offsetRefused) && amount < .zero }
 
     func id(at school: UUID) -> UUID { .derived(from: school, "ledger.card.difference.\(shop).\(kind).\(thing)") }
 

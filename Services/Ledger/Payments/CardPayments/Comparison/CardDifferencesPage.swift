@@ -93,10 +93,10 @@ extension CardDifferencesPage {
 
 extension CardDifferencesPage.Line {
     fileprivate init(_ difference: CardDifference, at school: UUID, _ numbers: [UUID: String], _ visit: Visit) {
-        let mend: DecideDifference.Decision? = DecideDifference.Decision(mending: difference.kind)
+        let mend: DecideDifference.Decision? = difference.undoesOffset ? nil : DecideDifference.Decision(mending: difference.kind)
         self.init(
             id: difference.id(at: school), kind: difference.kind, title: visit.title(of: difference),
-            advice: visit.advice(about: difference.kind), amount: difference.amount,
+            advice: visit.advice(about: difference), amount: difference.amount,
             amountText: visit.money(difference.amount.absolute),
             when: visit.format.moment(difference.happenedAt, now: visit.now),
             account: difference.accountID.flatMap { numbers[$0]?.spacedNumber },

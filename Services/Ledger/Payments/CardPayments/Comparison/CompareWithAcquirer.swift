@@ -56,7 +56,7 @@ struct CompareWithAcquirer: RepeatedWork {
             insert into card_comparison as c (shop, tried_at) values (\(number), \(now))
             on conflict (shop) do update set tried_at = greatest(excluded.tried_at, c.asked_at), failure = null
             where \(isDue(at: now))
-            returning coalesce(c.compared_at, \(now - Self.firstSpan + Self.overlap))
+            returning coalesce(least(c.compared_at, c.flows_until), \(now - Self.firstSpan + Self.overlap))
             """, as: Date.self)
         guard let last = taken.first else { return 0 }
         do {

@@ -22,7 +22,7 @@ struct DecideDifference {
             case .notCredited: self = .credit
             case .notPaid, .testPayment: self = .takeOff
             case .offsetRefused: self = .sendAgain
-            case .cabinetRefund, .otherSum, .disputed, .notRefunded, .paymentReceipt, .refundReceipt, .offsetReceipt:
+            case .cabinetRefund, .otherSum, .disputed, .notRefunded, .paymentReceipt, .refundReceipt, .offsetReceipt, .transfers:
                 return nil
             }
         }

@@ -62,7 +62,10 @@ struct ShopComparison: Sendable {
         }
         findings += try await notRefunded(returned, among: refunds)
         findings += try await database.read { try cancelledOffsets(among: receipts, in: $0) }
-        return try await keep(findings, having: payments.map(\.id) + refunds.map(\.id))
+        let count: Int = try await keep(findings, having: payments.map(\.id) + refunds.map(\.id))
+        let transfers = ShopTransfers(shop: shop.number, installation: settle.shops.installation?.number, now: now)
+        try await database.transaction { [payments] in try transfers.note(payments, refunds, since: since, in: $0) }
+        return try await count + database.transaction { try transfers.compare(in: $0) }
     }
 
     private var isOfShop: SQL {

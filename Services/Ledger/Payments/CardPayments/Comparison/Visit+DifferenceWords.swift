@@ -4,8 +4,9 @@ import Web
 extension Visit {
     func title(of difference: CardDifference) -> String {
         switch difference.kind {
-        case .offsetReceipt where difference.amount < .zero, .offsetRefused where difference.amount < .zero:
-            tr("The refund receipt that takes back an offset was not made")
+        case _ where difference.undoesOffset: tr("The refund receipt that takes back an offset was not made")
+        case .transfers where difference.amount > .zero: tr("The statements show less than ЮKassa had to transfer")
+        case .transfers: tr("The statements show more than ЮKassa had to transfer")
         case .cabinetRefund: tr("Refunded in the shop's dashboard")
         case .notCredited: tr("Paid, but on no account")
         case .notPaid: tr("Credited, but not paid")
@@ -20,8 +21,13 @@ extension Visit {
     }
 
     /// What has happened to the money, and what the accountant can do.
-    func advice(about kind: CardDifference.Kind) -> String {
-        switch kind {
+    func advice(about difference: CardDifference) -> String {
+        switch difference.kind {
+        case _ where difference.undoesOffset:
+            tr("Zvonok cannot send such a receipt through ЮKassa. Make it by hand on your cash register, or ask ЮKassa's support.")
+        case .transfers where difference.amount > .zero:
+            tr("It has been open for five working days. Load any missing statement and compare again, or check ЮKassa's registers.")
+        case .transfers: tr("It has been open for five working days. Check the transfers against ЮKassa's registers.")
         case .cabinetRefund: tr("What the account had got of it has been taken off, into debt if need be.")
         case .notCredited: tr("Find it in ЮKassa's dashboard by its number. If it is a top-up, credit it.")
         case .notPaid: tr("ЮKassa has no such payment, or has cancelled it. Check that in its dashboard first.")
@@ -41,7 +47,7 @@ extension Visit {
         case (.close, .cabinetRefund): tr("Take note")
         case (.close, .notCredited): tr("It is no top-up")
         case (.close, .notPaid), (.close, .testPayment): tr("Leave it on the account")
-        case (.close, .otherSum), (.close, .disputed), (.close, .notRefunded): tr("Mark as settled")
+        case (.close, .otherSum), (.close, .disputed), (.close, .notRefunded), (.close, .transfers): tr("Mark as settled")
         case (.close, .paymentReceipt), (.close, .refundReceipt), (.close, .offsetReceipt), (.close, .offsetRefused):
             tr("The receipt has been made")
         }

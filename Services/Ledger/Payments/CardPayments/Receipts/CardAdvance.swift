@@ -94,7 +94,7 @@ struct CardAdvance: Sendable {
             """
             insert into card_offset (id, payment_id, person_id, payer_id, month, amount, receipt, asked_at, ask_at)
             values (\(offset.id), \(paymentID), \(payment.child), \(payment.by), \(month.first), \(offset.amount),
-                \(receipt.email.isEmpty ? nil : JSON(offsetting)), \(now), \(now))
+                \(receipt.email.isEmpty || offset.amount < .zero ? nil : JSON(offsetting)), \(now), \(now))
             on conflict do nothing
             """) == 1
     }

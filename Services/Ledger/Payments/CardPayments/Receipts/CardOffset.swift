@@ -13,7 +13,7 @@ struct CardOffset: Equatable, Sendable {
     let id: UUID
     let paymentID: UUID
     let month: Month
-    /// Below zero for a refund receipt, which takes back what earlier receipts named as given.
+    /// Below zero for a refund receipt, which takes back what earlier receipts named as given. The accountant issues it by hand.
     let amount: Money
     /// Nil once it is made, or the address has been erased.
     let receipt: CardReceipt?

@@ -5,6 +5,8 @@ import Postgres
 import Service
 
 /// When a month has ended, writes the receipts that offset advances, and asks the acquirer until each is made (54-ФЗ).
+///
+/// A refund receipt goes to the accountant at once, because ЮKassa's API has none for a payment that keeps its money.
 struct OffsetAdvances: ScheduledJob {
     static let name = "advances offset"
     let context: JobContext
@@ -57,6 +59,8 @@ struct OffsetAdvances: ScheduledJob {
     /// - Returns: nil when it was not made and will not be.
     private func ask(_ offset: CardOffset, of shared: SharedPayment, at now: Date) async throws -> AcquirerReceipt? {
         guard let payment = shared.first.acquirerID else { return nil }
+        // A refund receipt with an address was written by release 1.1.0, which may have sent it.
+        if offset.amount < .zero, offset.receipt == nil, offset.acquirerID == nil { return nil }
         let acquirer: any Acquirer = try await database.read { try shops.shop(of: shared.first, in: $0) }.acquirer
         // A key lives for a day, and an answer may have been lost: the acquirer's own list comes first.
         let listed: [AcquirerReceipt] = try await acquirer.receipts(of: payment)
@@ -69,7 +73,7 @@ struct OffsetAdvances: ScheduledJob {
             $0.offset == offset.amount && $0.status != .canceled && !others.contains($0.id)
         }
         let isKeyAlive: Bool = now.timeIntervalSince(offset.askedAt) <= CardRules.keyLives
-        guard let receipt = offset.receipt, isKeyAlive || made == nil else { return made }
+        guard offset.amount > .zero, let receipt = offset.receipt, isKeyAlive || made == nil else { return made }
         do {
             return try await acquirer.offset(
                 AdvanceOffset(id: offset.key, payment: payment, amount: offset.amount, receipt: receipt))
@@ -102,7 +106,7 @@ struct OffsetAdvances: ScheduledJob {
         }
         guard state != .made else { return }
         try CardDifference(
-            kind: state == .failed ? .offsetRefused : .offsetReceipt, shop: shop, thing: offset.id.text,
+            kind: state == .failed && offset.amount > .zero ? .offsetRefused : .offsetReceipt, shop: shop, thing: offset.id.text,
             paymentID: payment.id, accountID: payment.accountID, amount: offset.amount, happenedAt: offset.askedAt
         ).raise(at: [payment.schoolID], in: tx)
     }
