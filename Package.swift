@@ -227,6 +227,7 @@ let executables: [Target] = [
             "Bookkeeping/Books/check_return", "Bookkeeping/Books/check_transfers", "Bookkeeping/Books/follow_school",
             "Bookkeeping/Books/leg", "Bookkeeping/Books/movement", "Bookkeeping/Books/organisation_line",
             "Bookkeeping/Books/refuse_change", "Payments/CardPayments/keep_card_payment_forward",
+            "Payments/CardPayments/check_card_refund",
             "Payments/CardPayments/keep_card_refund_forward", "Purchases/Charging/charge_limit_left",
             "Purchases/Charging/charge_refusal", "Purchases/Charging/charge_spent", "Purchases/Charging/charge_spent_on",
             "Purchases/Charging/decide_charge", "Purchases/Charging/decide_charges", "Purchases/Charging/keep_charge_ended",

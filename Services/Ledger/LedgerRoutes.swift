@@ -116,6 +116,8 @@ struct LedgerRoutes {
             "/ledger/schools/{school}/receipts/{receipt}/reversal", .topUpAtDesk, about: .school(parameter: "school"),
             again: { try await ReceiptPage(for: $0, database, errors: $1) }
         ) { try await ReverseCash.answer($0, database, outbox) }
+        AllocationForm(database: database, outbox: outbox, kind: .cash)
+            .add(at: "/ledger/schools/{school}/receipts/{receipt}/allocation", to: &book)
     }
 
     /// What the accountant closes and compares at the end of a day (AC-03, AC-04).
@@ -137,6 +139,8 @@ struct LedgerRoutes {
             inputs: CardRefundInputs.ofRefund,
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await refunds.giveBack($0) }
+        AllocationForm(database: database, outbox: outbox, kind: .card)
+            .add(at: "/ledger/schools/{school}/card-payments/{payment}/allocation", to: &book)
         let chargebacks = ChargebackForm(database: database, outbox: outbox, settle: settle)
         book.form(
             "/ledger/schools/{school}/card-payments/{payment}/chargebacks", .topUpAtDesk, about: .school(parameter: "school"),

@@ -66,6 +66,7 @@ enum WhatIsKept {
             "statement_payment", about: ["person_id"], hides: ["payer", "purpose", "payer_digest", "purpose_digest"],
             .blanked("payer = null, purpose = null, words_until = null, payer_digest = '', purpose_digest = ''")),
         KeptTable("payment_part", about: [], where: ofAccount, .kept(books)),
+        KeptTable("top_up_part", about: [], where: ofAccount, .kept(books)),
         KeptTable("register_decision", about: [], merely: ["decided_by"], .kept(books)),
         KeptTable("funding", about: ["person_id"], .kept(books)),
         KeptTable("funding_month", about: [], where: ofContract, .kept(books)),

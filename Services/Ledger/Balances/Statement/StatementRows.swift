@@ -108,8 +108,7 @@ struct StatementRows {
         case .correction(.debt) where line.corrected?.cause == WrittenOffDebt.paidCause:
             visit.tr("Written-off debt paid")
         case .correction(.debt): visit.tr("Debt written off")
-        case .correction(.payment) where line.amount > .zero: visit.tr("Bank payment moved to this account")
-        case .correction(.payment): visit.tr("Bank payment taken off: it was credited by mistake")
+        case .correction(.payment): what(ofCorrectedPayment: line)
         case .correction(.till) where line.amount > .zero: visit.tr("Cash paid at the canteen's till")
         case .correction(.till): visit.tr("Cash given back at the canteen's till")
         case .returned(.bankCard) where line.what == TopUp.sbp: visit.tr("Returned through SBP")
@@ -117,6 +116,22 @@ struct StatementRows {
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
         case .returned: visit.tr("Top-up cancelled by the payment system")
         case .refusal(let purchase, _): visit.tr("Not paid: %@, %@", goods(purchase), visit.money(line.amount))
+        }
+    }
+
+    /// Names no other account, because that may be another family's.
+    private func what(ofCorrectedPayment line: StatementLine) -> String {
+        let isGain: Bool = line.amount > .zero
+        return switch line.corrected?.cause.flatMap(PaymentCause.init) {
+        case nil: isGain ? visit.tr("Bank payment moved to this account") : visit.tr("Bank payment taken off: it was credited by mistake")
+        case .cashMoved: isGain ? visit.tr("Cash payment moved to this account") : visit.tr("Cash payment moved to another account")
+        case .cardMoved: isGain ? visit.tr("Online payment moved to this account") : visit.tr("Online payment moved to another account")
+        case .refunded: visit.tr("Moved payment goes back to its payer")
+        case .disputed: visit.tr("Moved payment disputed at the bank")
+        case .reversed: visit.tr("Moved payment cancelled")
+        case .restored: visit.tr("Moved payment restored: it did not go back to its payer")
+        case .collected: visit.tr("Moved money brought back for the return of the payment")
+        case .passedOn: visit.tr("Money goes back to where the payment was moved")
         }
     }
 

@@ -54,6 +54,18 @@ extension Transaction {
     /// - Returns: the account afterwards.
     @discardableResult
     func post(_ topUp: TopUp, to account: Account, _ outbox: Outbox, at now: Date) throws -> Account {
+        try postUnannounced(topUp, to: account, at: now)
+        guard let after = try self.account(of: account.personID, at: now) else { return account }
+        try outbox.publish(
+            TopUpPosted(
+                topUpID: topUp.id, personID: account.personID, amount: topUp.amount, method: topUp.method,
+                receipt: topUp.receipt, by: topUp.by, postedAt: now, account: after.state, chargebackID: topUp.chargeback?.id),
+            in: self)
+        return after
+    }
+
+    /// Posts a top-up of which the caller tells the family. The account's row must be locked.
+    func postUnannounced(_ topUp: TopUp, to account: Account, at now: Date) throws {
         let source = topUp.source ?? topUp.chargeback?.source ?? OrganisationAccount(topUp.method).id(of: account.schoolID)
         try execute(
             """
@@ -74,13 +86,6 @@ extension Transaction {
             union all
             select \(topUp.id), \(source), \(-topUp.amount), null, null
             """)
-        guard let after = try self.account(of: account.personID, at: now) else { return account }
-        try outbox.publish(
-            TopUpPosted(
-                topUpID: topUp.id, personID: account.personID, amount: topUp.amount, method: topUp.method,
-                receipt: topUp.receipt, by: topUp.by, postedAt: now, account: after.state, chargebackID: topUp.chargeback?.id),
-            in: self)
-        return after
     }
 }
 

@@ -69,6 +69,22 @@ struct VerifyBooks {
                 order by t.id limit 1
                 """),
         Claim(
+            text: "a cash or card payment that was moved gains and loses nothing, and no account gives more of it than it has",
+            firstBreach: """
+                select format('top-up %s', found.top_up_id) from (
+                    select x.top_up_id from top_up_part x
+                    left join entry e on e.transfer_id = x.transfer_id and e.account_id = x.account_id
+                    group by x.top_up_id, x.step having sum(x.amount) <> 0 or bool_or(e.amount is distinct from x.amount)
+                    union all
+                    select t.id from top_up_part x join transfer t on t.id = x.top_up_id
+                    group by t.id, x.account_id
+                    having sum(x.amount) < case when x.account_id <> t.account_id then 0 else (
+                        select coalesce(sum(r.amount), 0) from transfer r
+                        where r.returns = t.id and not exists (select from chargeback_reversal u where u.return_id = r.id)) - t.amount end
+                ) found
+                order by found.top_up_id limit 1
+                """),
+        Claim(
             text: "a transfer in a family takes its amount from one child and brings it to the other",
             firstBreach: """
                 select format('movement %s of account %s', t.id, t.account_id)
@@ -305,7 +321,7 @@ struct VerifyBooks {
                 order by found.id limit 1
                 """),
         Claim(
-            text: "an account goes below zero only by a sale without a connection, a correction, or what went back to a card",
+            text: "an account goes below zero only by a sale without a connection, a correction, or what went back to a payer",
             firstBreach: """
                 select format('movement %s left %s', e.movement_id, e.balance)
                 from leg e join movement t on t.id = e.movement_id

@@ -13,7 +13,7 @@ struct Correction: Sendable, Equatable {
         case certificate
         /// A debt is written off.
         case debt
-        /// Which child a bank payment is for.
+        /// Which child a payment is for.
         case payment
         /// The family's share of a sale is paid in cash at the till, and not with the account's money.
         case till

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The receipt for cash, to print for the payer, and to reverse when it was a mistake (AC-04). It shows no name and no balance (D-05).
+/// The receipt for cash, to print for the payer, and to move or reverse when it was a mistake (AC-04). It shows no name (D-05).
 struct ReceiptPage: Page {
     static let template = "desk/receipt"
     let title: String
@@ -24,6 +24,7 @@ struct ReceiptPage: Page {
     let obstacle: String?
     /// Why a reversal has just been refused.
     let alarm: String?
+    let whereabouts: PaymentWhereabouts?
 }
 
 extension ReceiptPage {
@@ -36,7 +37,12 @@ extension ReceiptPage {
             let name: String = try Directory.name(ofSchool: schoolID, at: receipt.takenAt, in: tx) ?? ""
             return (receipt, try ReverseCash.refusal(of: receipt, account, in: tx), name)
         }
+        let (standing, holders): (DirectPayment?, [AllocatePayment.Difference]) = try await database.read { tx in
+            let standing: DirectPayment? = try DirectPayment.of(id, in: tx)
+            return (standing, try AllocatePayment.Difference.all(standing?.parts ?? [], in: tx, at: visit.now))
+        }
         visit.looks(at: receipt.child)
+        whereabouts = PaymentWhereabouts(standing, at: schoolID, visit)
         title = visit.tr("Receipt no. %@", receipt.number)
         school = name
         when = visit.fullMoment(receipt.takenAt, in: receipt.zone)
@@ -55,10 +61,21 @@ extension ReceiptPage {
             ? nil
             : Confirmation(
                 id: "reverse", button: visit.tr("Reverse the receipt"), heading: visit.tr("Reverse the receipt?"),
-                sentence: visit.tr(
-                    "%@ leaves account %@, and the family is told. Then put the cash on the right account with a new receipt, or hand it back.",
-                    amountText, accountNumberText),
+                sentence: Self.outcome(for: holders, visit),
                 action: Routes.address("/ledger/schools/{school}/receipts/{receipt}/reversal", schoolID, id), decision: visit.tr("Reverse"))
+    }
+
+    /// Says what a reversal does to each account that has money of the receipt.
+    private static func outcome(for holders: [AllocatePayment.Difference], _ visit: Visit) -> String {
+        var sentences: [String] = []
+        for holder in holders {
+            sentences.append(
+                visit.tr("%@ leaves account %@, and the family is told.", visit.money(holder.amount), holder.account.number.spacedNumber))
+            if holder.account.free < holder.amount {
+                sentences.append(visit.tr("The money is spent already: the account will be in debt."))
+            }
+        }
+        return (sentences + [visit.tr("Then hand the cash back, or write a new receipt.")]).joined(separator: " ")
     }
 }
 

@@ -214,6 +214,8 @@ extension Visit {
         case ("topUp", "terminal"): tr("Terminals")
         case ("topUp", "bankRegister"): tr("Banks")
         case ("correction", "terminal"), ("correction", "bankRegister"): tr("Bank payments corrected")
+        case ("correction", "cashDesk"): tr("Cash payments moved between accounts")
+        case ("correction", "acquiring"): tr("Online payments moved between accounts")
         case (_, "till"): tr("Families' shares paid in cash at the till")
         case (_, "writeOffs"): line.amount < .zero ? tr("Written-off debts paid after all") : tr("Debts written off")
         case ("accrual", _): tr("Subsidies of the municipality")

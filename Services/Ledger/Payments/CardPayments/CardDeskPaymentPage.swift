@@ -79,6 +79,7 @@ struct CardDeskPaymentPage: Page {
     let offsets: [String]
     /// Of a debit: the terms that its payer has agreed to.
     let consent: [String]
+    var whereabouts: PaymentWhereabouts?
 }
 
 extension CardDeskPaymentPage {
@@ -89,6 +90,10 @@ extension CardDeskPaymentPage {
         let terms: CardTerms
         let differences: [CardDifference]
         let offsets: [CardOffset]
+        /// Nil unless it was credited.
+        let standing: DirectPayment?
+        /// The largest refund that its accounts can spare.
+        let most: Money
 
         init?(_ id: UUID, at school: UUID, in tx: borrowing Transaction, _ now: Date) throws {
             guard let found = try tx.cardPayments(.id(id), schools: [school]).first,
@@ -100,6 +105,8 @@ extension CardDeskPaymentPage {
             terms = try tx.cardTerms(of: found.payment.schoolID)
             differences = try tx.cardDifferences(at: school, of: id)
             offsets = try tx.cardOffsets(of: [id])
+            standing = try DirectPayment.of(card: id, in: tx)
+            most = try standing?.mostRefundable(in: tx, at: now) ?? .zero
         }
 
         var payment: CardPayment { found.payment }
@@ -143,6 +150,7 @@ extension CardDeskPaymentPage {
             differences: read.differences.map { visit.title(of: $0) },
             differencesPath: CardDifferencesPage.address(school), offsets: read.offsets.map { Self.words($0, visit) },
             consent: read.found.consent?.split(separator: "\n").map(String.init) ?? [])
+        whereabouts = PaymentWhereabouts(read.standing, at: school, visit)
     }
 
     private static func title(of found: CardPaymentAtDesk, _ visit: Visit) -> String {
@@ -169,20 +177,21 @@ extension CardDeskPaymentPage {
 
     private static func form(_ read: Read, at school: UUID, _ fields: FormRenderer, _ visit: Visit) -> Form {
         let left: RefundShare = read.left
-        let most: Money = min(left.amount, read.account.available)
+        let most: Money = read.most
         let isWhole: Bool = most == read.payment.amount && !read.payment.isShared
         let hint: String =
             left.fee > .zero && most == left.amount
             ? visit.tr(
                 "Up to %@. With the whole sum the fee of %@ goes back too.", visit.money(most), visit.money(left.fee))
             : visit.tr("Up to %@.", visit.money(most))
+        let shares: String? = read.standing?.isMoved == true ? visit.tr("The accounts where the payment lies give it in proportion.") : nil
         let email: Field = fields.field(
             isWhole ? CardRefundInputs.email.or("") : CardRefundInputs.email,
             hint: isWhole ? visit.tr("Only for a part: with the whole sum the bank sends the receipt by itself.") : nil)
         return Form(
             id: fields.token,
             action: Routes.address("/ledger/schools/{school}/card-payments/{payment}/refunds", school, read.payment.id),
-            amount: fields.field(CardRefundInputs.amount, most, hint: hint),
+            amount: fields.field(CardRefundInputs.amount, most, hint: [hint, shares].compactMap(\.self).joined(separator: " ")),
             reason: fields.field(CardRefundInputs.reason), email: read.terms.receipts ? email : nil)
     }
 
@@ -197,9 +206,13 @@ extension CardDeskPaymentPage {
             return visit.tr("Nothing is left to refund: the bank has taken the disputed sum.")
         }
         if read.left.amount == .zero { return visit.tr("All of it has gone back.") }
-        if read.account.schoolID != school { return visit.tr("The pupil has moved: his new school gives money back.") }
+        if read.standing?.refundingSchool(paid: read.account) != school {
+            return read.account.schoolID == school
+                ? visit.tr("The school that was paid has moved this payment, so its accountant gives money back.")
+                : visit.tr("The pupil has moved: his new school gives money back.")
+        }
         if !takesCards { return visit.tr("No bank is connected just now.") }
-        guard read.account.available <= .zero else { return nil }
+        guard read.most <= .zero else { return nil }
         return visit.tr("The money has been spent or is held: nothing of it is free on the account.")
     }
 

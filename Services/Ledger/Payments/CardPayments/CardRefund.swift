@@ -93,8 +93,10 @@ struct AskCardRefund {
     /// - Throws: ``CardRefundRefused``; nothing was changed then.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> CardRefund {
         guard !reason.isEmpty, reason.count <= Self.longestReason else { throw CardRefundRefused.noReason }
+        try DirectPayment.lock([CardPayment.transferID(of: paymentID)], in: transaction)
         guard let child = try transaction.cardPayment(.id(paymentID))?.child,
-            let account = try transaction.lockedAccount(.child(child), at: now), account.schoolID == schoolID
+            let account = try transaction.lockedAccount(.child(child), at: now),
+            let standing = try DirectPayment.of(card: paymentID, in: transaction), standing.refundingSchool(paid: account) == schoolID
         else { throw CardRefundRefused.noPayment }
         if let known = try transaction.cardRefund(id) {
             guard known.paymentID == paymentID, known.amount == amount, known.reason == reason, known.by == by,
@@ -112,13 +114,15 @@ struct AskCardRefund {
         let refunds = try transaction.cardRefunds(of: [paymentID])
         guard !refunds.contains(where: { $0.state == .asked }) else { throw CardRefundRefused.waitsAlready }
         let left = RefundShare(leftOf: payment, after: refunds)
-        let most = max(.zero, min(left.amount, account.available))
+        let most: Money = try standing.mostRefundable(in: transaction, at: now)
         guard amount > .zero, amount <= most else { throw CardRefundRefused.tooMuch(most) }
         let total = CardRules.back(amount, of: left.amount, fee: left.fee)
         let rouble = Money(roubles: 1)
         guard total >= rouble, total == left.total || left.total - total >= rouble else { throw CardRefundRefused.belowRouble }
         // With the whole payment the acquirer repeats its receipt by itself, and wants no other.
         let receipt = total == payment.total && !payment.isShared ? nil : try receipt(payment, account, in: transaction)
+        let own: Money = try standing.collect(
+            DirectPayment.Return(id: id, amount: amount, reason: reason, by: by), as: .refunded, in: transaction, outbox, at: now)
         let isNew = try transaction.execute(
             """
             insert into card_refund (id, payment_id, account_id, school_id, amount, total, reason, receipt, asked_by, asked_at, ask_at)
@@ -131,7 +135,7 @@ struct AskCardRefund {
         guard isNew else { throw CardRefundRefused.repeatedWithOtherContents }
         try transaction.execute(
             "update meals_account set held = held + \(amount), version = version + 1 where id = \(account.id)")
-        try transaction.pauseAutoTopUps(of: account.id, because: .cardRefund)
+        if own > .zero { try transaction.pauseAutoTopUps(of: account.id, because: .cardRefund) }
         try transaction.tell(child, outbox, at: now)
         guard let made = try transaction.cardRefund(id) else { throw CardRefundRefused.noPayment }
         return made

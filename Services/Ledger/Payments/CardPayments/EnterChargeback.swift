@@ -18,6 +18,7 @@ struct EnterChargeback {
 
     /// - Throws: ``CardRefundRefused``; nothing was changed then.
     func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        try DirectPayment.lock([CardPayment.transferID(of: paymentID)], in: tx)
         guard let payment = try tx.cardPayment(.id(paymentID)), payment.state == .credited,
             let account = try tx.lockedAccount(.child(payment.child), at: now),
             [payment.schoolID, account.schoolID].contains(schoolID)

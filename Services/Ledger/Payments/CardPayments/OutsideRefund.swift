@@ -4,7 +4,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Money of a payment that has gone back without our asking. It leaves the account whatever is left there (AC-02).
+/// Money of a payment that has gone back without our asking. It leaves the accounts where the payment lies, whatever is left
+/// there (AC-02).
 struct OutsideRefund {
     /// The key of idempotence.
     let id: UUID
@@ -16,19 +17,20 @@ struct OutsideRefund {
     var acquirerID: String?
     var by: UUID?
 
-    /// Stands for the author of a refund in the cabinet.
-    private static let nobody = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
-
-    /// Writes it and tells the family; the account must be locked.
+    /// Writes it and tells the families; the caller holds ``DirectPayment/lock(_:and:in:)``.
     func post(on account: Account, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         let transferID: UUID? = share.amount > .zero ? CardRefund.transferID(of: id) : nil
+        let back = DirectPayment.Return(id: id, amount: share.amount, reason: reason, by: by ?? DirectPayment.Return.nobody)
+        let cause: PaymentCause = origin == .chargeback ? .disputed : origin == .unpaid ? .reversed : .refunded
+        guard try tx.cardRefund(id) == nil else { throw CardRefundRefused.repeatedWithOtherContents }
+        let own: Money = try DirectPayment.of(card: payment.id, in: tx)?.collect(back, as: cause, in: tx, outbox, at: now) ?? share.amount
         let isNew: Bool =
             try tx.execute(
                 """
                 insert into card_refund (id, payment_id, account_id, school_id, amount, total, reason, asked_by,
                     asked_at, state, acquirer_id, ended_at, transfer_id, origin)
                 values (\(id), \(payment.id), \(account.id), \(account.schoolID), \(share.amount), \(share.total),
-                    \(reason), \(by ?? Self.nobody), \(now), 'returned', \(acquirerID), \(now), \(transferID),
+                    \(reason), \(back.by), \(now), 'returned', \(acquirerID), \(now), \(transferID),
                     \(origin.rawValue))
                 on conflict (id) do nothing
                 """) == 1
@@ -36,10 +38,12 @@ struct OutsideRefund {
         if origin == .chargeback { try tx.endAutoTopUps(of: account.id, disputedBy: payment.by, at: now) }
         guard let transferID else { return }
         let intervention: AutoTopUpIntervention = origin == .chargeback ? .chargeback : origin == .unpaid ? .topUpCancelled : .cardRefund
-        try tx.pauseAutoTopUps(of: account.id, because: intervention)
+        if own > .zero { try tx.pauseAutoTopUps(of: account.id, because: intervention) }
         try tx.postReturn(transferID, share.amount, of: payment, from: account, by: by, at: now)
         let kind: MovementKind = origin == .unpaid ? .cancelledTopUp : .cardReturn
-        try tx.say(kind, transferID, of: payment.child, -share.amount, by: by, isChargeback: origin == .chargeback, outbox, at: now)
+        if own > .zero {
+            try tx.say(kind, transferID, of: payment.child, -own, by: by, isChargeback: origin == .chargeback, outbox, at: now)
+        }
         try tx.tell(payment.child, outbox, at: now)
     }
 }

@@ -73,11 +73,14 @@ struct SettleCardRefund: Sendable {
         _ asked: CardRefund, _ state: CardRefund.State, _ acquirerID: String?, answer: String?, unlessAskedSince: Bool = false, at now: Date
     ) async throws {
         try await database.transaction { [outbox] tx in
+            try DirectPayment.lock([CardPayment.transferID(of: asked.paymentID)], in: tx)
             guard let payment = try tx.cardPayment(.id(asked.paymentID)),
                 let account = try tx.lockedAccount(.child(payment.child), at: now),
                 let refund = try tx.cardRefund(asked.id, isLocked: true), refund.state == .asked,
                 !unlessAskedSince || refund.asks <= asked.asks + 1
             else { return }
+            let standing: DirectPayment? = try DirectPayment.of(card: payment.id, in: tx)
+            let own: Money = refund.amount - (standing?.collected(for: refund.id) ?? .zero)
             if state == .returned {
                 try tx.postReturn(refund.transferID, refund.amount, of: payment, from: account, by: refund.by, at: now)
             }
@@ -89,8 +92,11 @@ struct SettleCardRefund: Sendable {
                 """)
             try tx.execute(
                 "update meals_account set held = held - \(refund.amount), version = version + 1 where id = \(account.id)")
-            if state == .returned {
-                try tx.say(.cardReturn, refund.transferID, of: payment.child, -refund.amount, by: refund.by, outbox, at: now)
+            if state == .refused, own < refund.amount {
+                let back = DirectPayment.Return(id: refund.id, amount: refund.amount, reason: refund.reason, by: refund.by)
+                _ = try standing?.restore(back, in: tx, outbox, at: now)
+            } else if state == .returned, own > .zero {
+                try tx.say(.cardReturn, refund.transferID, of: payment.child, -own, by: refund.by, outbox, at: now)
             }
             try tx.tell(payment.child, outbox, at: now)
         }

@@ -55,8 +55,9 @@ struct TakeCabinetRefunds: Sendable {
     private func take(
         _ told: [AcquirerRefund], of first: CardPayment, shop: String, in tx: borrowing Transaction, at now: Date
     ) throws -> Int? {
-        guard let children = try tx.sharedPayment(of: first.id)?.rows.map(\.child) else { return 0 }
-        let accounts: [UUID: Account] = try tx.lockedAccounts(ofChildren: children, at: now)
+        guard let rows = try tx.sharedPayment(of: first.id)?.rows else { return 0 }
+        try DirectPayment.lock(rows.map(\.transferID), and: rows.map(\.accountID), in: tx)
+        let accounts: [UUID: Account] = try tx.lockedAccounts(ofChildren: rows.map(\.child), at: now)
         guard let shared = try tx.sharedPayment(of: first.id) else { return 0 }
         let ours: [CardRefund] = try tx.cardRefunds(of: shared.ids)
         let unknown: [AcquirerRefund] = Self.unknown(among: told, shared, ours)

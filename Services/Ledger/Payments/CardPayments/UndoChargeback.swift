@@ -21,11 +21,13 @@ struct UndoChargeback: Sendable {
     ///
     /// - Throws: ``CardRefundRefused/noPayment`` if the school has no such chargeback.
     func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        try DirectPayment.lock([CardPayment.transferID(of: paymentID)], in: tx)
         guard let payment = try tx.cardPayment(.id(paymentID)), let account = try tx.lockedAccount(.child(payment.child), at: now),
             [payment.schoolID, account.schoolID].contains(schoolID), let chargeback = try tx.cardRefund(id),
             chargeback.paymentID == paymentID, chargeback.origin == .chargeback
         else { throw CardRefundRefused.noPayment }
         guard chargeback.state == .returned else { return }
+        let standing: DirectPayment? = try DirectPayment.of(card: paymentID, in: tx)
         let source: UUID? = try tx.first(
             "select account_id from entry where transfer_id = \(chargeback.transferID) and position is null", as: UUID.self)
         let transferID: UUID = .derived(from: id, "ledger.card.reversal")
@@ -39,8 +41,14 @@ struct UndoChargeback: Sendable {
         let topUp = TopUp(
             id: transferID, amount: chargeback.amount, method: .bankCard, what: payment.card ?? "", by: by,
             chargeback: TopUp.UndoneChargeback(id: id, source: source))
-        try tx.post(topUp, to: account, outbox, at: now)
-        try WrittenOffDebt.cover(from: (id, "chargeback", chargeback.amount), on: account.number, by: by, in: tx, outbox, at: now)
+        try tx.postUnannounced(topUp, to: account, at: now)
+        let back = DirectPayment.Return(id: id, amount: chargeback.amount, reason: reason, by: by)
+        let own: Money = try standing?.restore(back, in: tx, outbox, at: now) ?? chargeback.amount
+        if own > .zero {
+            try AllocatePayment.Difference(account: account, amount: own)
+                .announceGain(transferID, method: .bankCard, by: by, chargeback: id, in: tx, outbox, at: now)
+        }
+        try WrittenOffDebt.cover(from: (id, "chargeback", own), on: account.number, by: by, in: tx, outbox, at: now)
         try tx.payMonths(ofLeaver: account, outbox, at: now)
         try tx.reviewReceipts(of: account.id, after: transferID)
         try tx.tell(payment.child, outbox, at: now)

@@ -42,8 +42,13 @@ struct PaymentRow: Encodable, Sendable, Equatable {
 
     private static func holders(of payment: ListedPayment, _ visit: Visit) -> String {
         guard !payment.isCancelled else { return visit.tr("cancelled with us") }
-        let numbers: String = payment.holders.map(\.spacedNumber).joined(separator: ", ")
-        return switch payment.holders.count {
+        return state(ofHolders: payment.holders, visit)
+    }
+
+    /// Says which accounts have the money of a credited payment.
+    static func state(ofHolders holders: [String], _ visit: Visit) -> String {
+        let numbers: String = holders.map(\.spacedNumber).joined(separator: ", ")
+        return switch holders.count {
         case 0: visit.tr("taken off the accounts")
         case 1: visit.tr("credited to the account %@", numbers)
         default: visit.tr("divided between the accounts %@", numbers)

@@ -246,7 +246,7 @@ struct Words: Sendable {
         case .familyTransfer: tr("To another child of the family: %@", sum)
         case .payout: tr("Paid out of the account: %@", sum)
         case .cardReturn: tr("An online payment was returned: %@", sum)
-        case .cancelledTopUp where isMisdirected: tr("The accountant reversed a bank payment that was credited by mistake: %@", sum)
+        case .cancelledTopUp where isMisdirected: tr("The accountant reversed a payment that was credited by mistake: %@", sum)
         case .cancelledTopUp: tr("A top-up was cancelled: %@", sum)
         }
     }

@@ -115,6 +115,7 @@ struct DecideDifference {
         _ difference: CardDifference, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
         guard let id = difference.paymentID, let shared = try tx.sharedPayment(of: id) else { return }
+        try DirectPayment.lock(shared.rows.map(\.transferID), and: shared.rows.map(\.accountID), in: tx)
         let accounts: [UUID: Account] = try tx.lockedAccounts(ofChildren: shared.rows.map(\.child), at: now)
         let refunds: [CardRefund] = try tx.cardRefunds(of: shared.ids)
         guard !refunds.contains(where: { $0.state == .asked }) else { throw Refused.refundWaits }

@@ -9,7 +9,10 @@ extension AdvanceUse {
             """
             select l.id, l.purchase, l.moved, l.made_at, (l.balance - l.moved)::bigint as before,
                 coalesce(l.returns, case when l.method = 'bankCard' then (
-                    select t.returns from chargeback_reversal u join transfer t on t.id = u.return_id where u.transfer_id = l.id) end
+                    select t.returns from chargeback_reversal u join transfer t on t.id = u.return_id where u.transfer_id = l.id) end,
+                    case when l.kind = 'correction' then (
+                        select t.id from top_up_part x join transfer t on t.id = x.top_up_id
+                        where x.transfer_id = l.id and t.account_id = l.line_of) end
                 ) as returns,
                 case when l.purchase = 'service' then coalesce(l.refunds, l.id) end as charge_id,
                 case when l.purchase = 'service' then (select d.first_on from service_due d where d.id = l.sale_id) end as first_on,

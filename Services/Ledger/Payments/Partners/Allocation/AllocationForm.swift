@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Handles the form that divides, moves or takes off a bank payment. It posts only what its preview has shown.
+/// Handles the form that divides or moves a payment, or takes a bank payment off. It posts only what its preview has shown.
 struct AllocationForm: Sendable {
     struct Fields: Inputs {
         let partner: Input<String> = PaymentForms.partner
@@ -18,21 +18,29 @@ struct AllocationForm: Sendable {
     }
 
     static let inputs = Fields()
+    /// A cash or card payment has no partner, and cannot be taken off.
+    static let directInputs: any Inputs = inputs.account.and(inputs.amount, inputs.reason, inputs.seen)
     static let rows: ClosedRange<Int> = 1...6
 
     let database: Database
     let outbox: Outbox
+    var kind: AllocatedPayment.Kind = .bank
 
     func answer(_ visit: Visit) async throws -> Answer {
         let form: FormReader = try await visit.formReader()
         let seen: String? = form[Self.inputs.seen]
-        let done: ListedPayment? = try await database.transaction { [outbox] tx in
-            try tx.lockRegisters()
-            _ = try tx.lock(accounts: Self.plan(form, in: tx).differences.map(\.account.id))
-            let plan: AllocatePayment = try Self.plan(form, in: tx)
+        let done: AllocatedPayment? = try await database.transaction { [outbox, kind] tx in
+            if kind == .bank {
+                try tx.lockRegisters()
+            } else if case .direct(let payment) = try AllocatedPayment(kind, partner: nil, visit, in: tx) {
+                try DirectPayment.lockRows([payment.topUp], in: tx)
+            }
+            _ = try tx.lock(accounts: Self.plan(form, kind, in: tx).differences.map(\.account.id))
+            let plan: AllocatePayment = try Self.plan(form, kind, in: tx)
             guard !plan.differences.isEmpty else {
                 if seen != nil { return plan.payment }
-                throw FieldErrors(Self.inputs.partner, visit.tr("The payment lies just so already. Change an account or a sum."))
+                let whole: String = kind == .bank ? Self.inputs.partner.name : Self.inputs.seen.name
+                throw FieldErrors([whole: visit.tr("The payment lies just so already. Change an account or a sum.")])
             }
             guard let seen else { return nil }
             guard seen == plan.digest else {
@@ -46,8 +54,18 @@ struct AllocationForm: Sendable {
             }
             return plan.payment
         }
-        guard let done else { return .page(try await AllocationPage(for: visit, database, typed: form.form)) }
-        return .seeOther(PaymentRow.address(done.number, of: done.partnerName, at: done.school))
+        guard let done else { return .page(try await AllocationPage(for: visit, database, kind, typed: form.form)) }
+        return .seeOther(done.address)
+    }
+
+    /// Adds the page and the form of a cash or card payment.
+    func add(at path: String, to book: inout RouteBook) {
+        let school: RouteSubject = .school(parameter: "school")
+        book.page(path, .topUpAtDesk, about: school) { try await AllocationPage(for: $0, database, kind) }
+        book.form(
+            path, .topUpAtDesk, about: school, inputs: Self.directInputs,
+            again: { try await AllocationPage(for: $0, database, kind, typed: $0.formReader().form, errors: $1) }
+        ) { try await answer($0) }
     }
 
     /// Returns the payment that the path and a partner's name stand for, if it is of the path's school.
@@ -61,13 +79,24 @@ struct AllocationForm: Sendable {
     /// Returns what a form would change.
     ///
     /// - Throws: `FieldErrors`.
-    static func plan(_ form: FormReader, in tx: borrowing Transaction) throws -> AllocatePayment {
-        let payment: ListedPayment = try payment(of: form[inputs.partner], form.visit, in: tx)
-        guard payment.canBeAllocated else { throw settled(form.visit) }
-        // A corrected register may name another sum than was credited.
-        let whole: Money = try PaymentAllocation(payment.number, of: payment.partnerID, in: tx)?.amount ?? payment.amount
-        let wanted: [AccountPart] = try form[inputs.off] == true ? [] : parts(of: whole, form, payment, in: tx)
-        return try AllocatePayment(payment, to: wanted, in: tx, at: form.visit.now)
+    static func plan(_ form: FormReader, _ kind: AllocatedPayment.Kind, in tx: borrowing Transaction) throws -> AllocatePayment {
+        let visit: Visit = form.visit
+        let payment = try AllocatedPayment(kind, partner: kind == .bank ? form[inputs.partner] : nil, visit, in: tx)
+        let wanted: [AccountPart]
+        switch payment {
+        case .listed(let listed):
+            guard listed.canBeAllocated else { throw settled(visit) }
+            // A corrected register may name another sum than was credited.
+            let whole: Money = try payment.standing(in: tx)?.amount ?? listed.amount
+            wanted = try form[inputs.off] == true ? [] : parts(of: whole, form, at: listed.school, holders: listed.holders, in: tx)
+        case .direct(let direct):
+            if direct.isReturning {
+                throw FieldErrors(inputs.seen, visit.tr("A part of it is on its way back: wait for the bank's answer."))
+            }
+            guard direct.canBeMoved else { throw FieldErrors(inputs.seen, visit.tr("All of it has gone back.")) }
+            wanted = try parts(of: direct.left, form, at: direct.school, holders: direct.parts.map(\.number), in: tx)
+        }
+        return try AllocatePayment(payment, to: wanted, in: tx, at: visit.now)
     }
 
     private static func settled(_ visit: Visit) -> FieldErrors {
@@ -76,7 +105,7 @@ struct AllocationForm: Sendable {
 
     /// One account may have no sum: it gets the rest.
     private static func parts(
-        of whole: Money, _ form: FormReader, _ payment: ListedPayment, in tx: borrowing Transaction
+        of whole: Money, _ form: FormReader, at school: UUID, holders: [String], in tx: borrowing Transaction
     ) throws -> [AccountPart] {
         let visit: Visit = form.visit
         var named: [(row: Int, number: String, amount: Money?)] = []
@@ -88,7 +117,7 @@ struct AllocationForm: Sendable {
                 throw FieldErrors(field, visit.tr("Name the account."))
             }
             guard let number = try tx.accounts(.typed(code), at: visit.now).first?.number,
-                try tx.payable([number], at: payment.school).union(payment.holders).contains(number)
+                try tx.payable([number], at: school).union(holders).contains(number)
             else { throw FieldErrors(field, visit.tr("No pupil of this school, present or former, has this account.")) }
             guard !named.contains(where: { $0.number == number }) else {
                 throw FieldErrors(field, visit.tr("This account is named twice."))

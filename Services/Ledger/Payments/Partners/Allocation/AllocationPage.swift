@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The form that says which accounts a bank payment is for, and the preview of what that changes.
+/// The form that says which accounts a payment is for, and the preview of what that changes.
 struct AllocationPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let place: Int
@@ -38,6 +38,7 @@ struct AllocationPage: Page {
     let title: String
     let section = "desk"
     let payment: PaymentRow
+    /// Empty for a cash or card payment.
     let partner: String
     let action: String
     let rows: [Row]
@@ -47,20 +48,29 @@ struct AllocationPage: Page {
     let preview: Preview?
     let wrong: String?
 
-    init(for visit: Visit, _ database: Database, typed: Form? = nil, errors: FieldErrors? = nil) async throws {
+    init(
+        for visit: Visit, _ database: Database, _ kind: AllocatedPayment.Kind = .bank, typed: Form? = nil, errors: FieldErrors? = nil
+    ) async throws {
         let inputs: AllocationForm.Fields = AllocationForm.inputs
         let form = FormRenderer(for: visit, typed: typed, errors: errors)
-        let sent: String? = form.reader?[inputs.partner]
-        let (listed, parts, named, preview): (ListedPayment, [AccountPart], [String], Preview?) = try await database.read { tx in
-            let payment: ListedPayment = try AllocationForm.payment(of: sent ?? visit.query(inputs.partner), visit, in: tx)
-            let parts: [AccountPart] = try PaymentAllocation(payment.number, of: payment.partnerID, in: tx)?.parts ?? []
-            let named: [String] = try payment.waits && form.typed == nil ? LikelyAccounts(payment: payment).named(in: tx) : []
-            return try (payment, parts, named, Preview(form, in: tx))
+        let sent: String? = kind == .bank ? form.reader?[inputs.partner] ?? visit.query(inputs.partner) : nil
+        let (found, parts, named, preview): (AllocatedPayment, [AccountPart], [String], Preview?) = try await database.read { tx in
+            let payment = try AllocatedPayment(kind, partner: sent, visit, in: tx)
+            let parts: [AccountPart] = try payment.standing(in: tx)?.parts ?? []
+            var named: [String] = []
+            if let listed = payment.listed, listed.waits, form.typed == nil { named = try LikelyAccounts(payment: listed).named(in: tx) }
+            return try (payment, parts, named, Preview(form, kind, in: tx))
         }
-        title = visit.tr("Whom the payment of %@ is for", visit.money(listed.amount))
-        payment = PaymentRow(listed, visit)
-        partner = listed.partnerName
-        action = Routes.address("/ledger/schools/{school}/registers/{number}/allocation", listed.school, listed.number)
+        switch found {
+        case .listed(let listed):
+            payment = PaymentRow(listed, visit)
+            action = Routes.address("/ledger/schools/{school}/registers/{number}/allocation", listed.school, listed.number)
+        case .direct(let direct):
+            payment = PaymentRow(direct, visit)
+            action = direct.allocationAddress
+        }
+        title = visit.tr("Whom the payment of %@ is for", payment.amountText)
+        partner = payment.partnerName
         var all: [Row] = []
         var shown: Int = 2
         for place in AllocationForm.rows {
@@ -73,7 +83,7 @@ struct AllocationPage: Page {
         }
         rows = Array(all.prefix(shown))
         moreRows = Array(all.dropFirst(shown))
-        canBeTakenOff = !parts.isEmpty
+        canBeTakenOff = kind == .bank && !parts.isEmpty
         self.preview = preview
         wrong = form.errors[inputs.partner] ?? form.errors[inputs.seen]
     }
@@ -81,17 +91,18 @@ struct AllocationPage: Page {
 
 extension AllocationPage.Preview {
     /// Returns nil unless a form was sent that would change something.
-    fileprivate init?(_ form: FormRenderer, in tx: borrowing Transaction) throws {
+    fileprivate init?(_ form: FormRenderer, _ kind: AllocatedPayment.Kind, in tx: borrowing Transaction) throws {
         guard let reader = form.reader else { return nil }
         let plan: AllocatePayment
         do {
-            plan = try AllocationForm.plan(reader, in: tx)
+            plan = try AllocationForm.plan(reader, kind, in: tx)
         } catch is FieldErrors {
             return nil
         }
         guard !plan.differences.isEmpty else { return nil }
         let inputs: AllocationForm.Fields = AllocationForm.inputs
-        let names: [String] = [inputs.off.name] + AllocationForm.rows.flatMap { [inputs.account.row($0).name, inputs.amount.row($0).name] }
+        let rows: [String] = AllocationForm.rows.flatMap { [inputs.account.row($0).name, inputs.amount.row($0).name] }
+        let names: [String] = kind == .bank ? [inputs.off.name] + rows : rows
         try self.init(
             changes: plan.differences.map { try AllocationPage.Change($0, of: plan.payment, form.visit, in: tx) },
             fields: names.compactMap { name in reader.form[name].map { AllocationPage.Hidden(name: name, value: $0) } },
@@ -101,7 +112,7 @@ extension AllocationPage.Preview {
 
 extension AllocationPage.Change {
     fileprivate init(
-        _ difference: AllocatePayment.Difference, of payment: ListedPayment, _ visit: Visit, in tx: borrowing Transaction
+        _ difference: AllocatePayment.Difference, of payment: AllocatedPayment, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
         let account: Account = difference.account
         let isHere: Bool = account.schoolID == payment.school
@@ -109,7 +120,7 @@ extension AllocationPage.Change {
         if isHere { visit.looks(at: account.personID) }
         var warnings: [String] = []
         if difference.amount > .zero {
-            if try payment.hasTwin(on: account.number, in: tx) {
+            if try payment.listed?.hasTwin(on: account.number, in: tx) == true {
                 warnings.append(visit.tr("This account has got the same sum from another source in these days. It may be the same money."))
             }
             if !account.isOpen {

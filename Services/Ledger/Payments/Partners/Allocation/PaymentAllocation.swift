@@ -9,7 +9,7 @@ struct AccountPart: Sendable, Equatable {
     let amount: Money
 }
 
-/// Where the money of a credited bank payment lies, after all divisions and corrections.
+/// Where the money of a credited payment lies, after all divisions and corrections.
 struct PaymentAllocation: Sendable {
     /// What one correction did to one account.
     struct Change: Sendable {
@@ -40,6 +40,16 @@ struct PaymentAllocation: Sendable {
     let changes: [Change]
 
     var nextStep: Int { (changes.last?.step ?? 0) + 1 }
+
+    /// Its `amount` is what has not gone back to the payer.
+    init(_ payment: DirectPayment) {
+        topUp = payment.topUp
+        source = payment.source
+        method = payment.method
+        amount = payment.left
+        parts = payment.parts
+        changes = payment.changes.map { Change(step: $0.step, part: $0.part, reason: $0.reason, day: $0.day) }
+    }
 
     /// Returns nil for a payment that was never credited.
     init?(_ number: String, of partner: UUID, in tx: borrowing Transaction) throws {
