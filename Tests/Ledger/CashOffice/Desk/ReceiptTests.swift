@@ -55,18 +55,22 @@ import Testing
         }
     }
 
-    @Test("AC-04: a reversal leaves no debt, and changes no day that is closed")
+    @Test("AC-04: a reversal warns of the debt that it leaves, and changes no day that is closed")
     func refusals() async throws {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school
             let accountant = try await cabinet.accountant()
             let path = try await take(at: school.now - 86_400)
             try await school.decide([school.charge(school.masha, 80)])
-            let spent = try await accountant.post("\(path)/reversal", [:])
-            expect(spent.status == .unprocessableContent && spent.body.contains("осталось только 420\u{a0}₽"))
-            try await school.topUp(school.masha, 80)
+            try await expect(accountant.get(path).body.contains("Деньги уже потрачены: на счёте появится долг."))
+            try await expectEqual(accountant.post("\(path)/reversal", [:]).location, path)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(-80))
+            try await expect(school.firstDifference() == nil)
+            try await school.topUp(school.masha, 580, receipt: "ПКО-8")
+            let latest = try await school.database.read { try DeskReceipt.latest(1, at: [school.school], number: "ПКО-8", in: $0) }
+            let next = "/ledger/schools/\(school.school.text)/receipts/\(try #require(latest.first).id.text)"
             _ = try await accountant.post("/ledger/desk/day/\(school.school.text)/\(school.today)", [:])
-            try await expect(accountant.post("\(path)/reversal", [:]).body.contains("Сторнируйте чек завтра."))
+            try await expect(accountant.post("\(next)/reversal", [:]).body.contains("Сторнируйте чек завтра."))
             try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
         }
     }
