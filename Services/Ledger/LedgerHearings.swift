@@ -22,7 +22,11 @@ enum LedgerHearings {
         queue: "ledger.directory", afterBatch: { _ = try? await ReviewSubsidies.run($0, at: Date()) },
         DirectoryParts.hearing(
             queue: "ledger.directory", names: false,
-            daysChanged: { schools, tx, _ in try ReviewSubsidies.request(for: schools, in: tx) },
+            placed: { placed, tx, _ in try WhenPlacesChange.follow(pupils: placed.pupils, at: Date(), in: tx) },
+            daysChanged: { schools, tx, _ in
+                try ReviewSubsidies.request(for: schools, in: tx)
+                try WhenPlacesChange.follow(calendarsOf: schools, at: Date(), in: tx)
+            },
             rightsChanged: { people, tx, outbox in
                 try LapseCashOuts.follow(rightsOf: people, at: Date(), in: tx, outbox)
                 try ReviewAutoTopUps.request(forPayers: people, in: tx)

@@ -39,6 +39,7 @@ enum WhatIsKept {
         KeptTable("transfer", about: [], where: ofAccount, .kept(books)),
         KeptTable("budget_part", about: [], where: ofAccount, .kept(books)),
         KeptTable("correction", about: [], merely: ["made_by"], hides: ["reason"], where: ofAccount, .kept(books)),
+        KeptTable("meal_decision", about: [], merely: ["made_by"], hides: ["reason"], where: ofAccount, .kept(books)),
         KeptTable("account_to_recount", about: [], where: ofAccount, .deleted),
         KeptTable("meal_entitlement", about: ["person_id"], .deleted),
         KeptTable("limit_change", about: [], where: ofAccount, .kept(books)),

@@ -52,6 +52,8 @@ def test_a_late_document_is_recounted(visitor, demo, is_closed):
     form.get_by_label("Документ", exact=True).fill("Справка")
     for field in ("from", "until"):
         form.locator(f"[name={field}]").fill(day)
+    form.locator("[name=until]").blur()
+    expect(form).to_contain_text("Затронуто списаний за питание: 1")
     submit(page, "Назначить категорию")
 
     accountant = visitor("accountant", PHONE)
@@ -69,18 +71,20 @@ def test_a_late_document_is_recounted(visitor, demo, is_closed):
         expect(page.locator("#unclaimed")).to_contain_text(number)
         page.locator("#unclaimed").get_by_role("link", name="Пересчитать").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Перерасчёт питания")
-    row = page.get_by_role("row").filter(has=page.locator(f"a[href*='{child}']"))
+    row = page.locator("li").filter(has=page.locator(f"a[href*='{child}']"))
     for _ in reloaded(page):
         if row.count():
             break
     if is_closed:
         expect(page.get_by_text("Закрытые месяцы не меняются")).to_be_visible()
-    expect(row).to_contain_text("действует льгота")
+    group = page.locator("details.fold").filter(has=page.locator(f"a[href*='{child}']"))
+    group.evaluate("part => part.open = true")
+    expect(group).to_contain_text("действует льгота")
     expect(row).to_contain_text("+82,00")
     fits(page)
-    page.get_by_label("Причина исправления").fill("Справку принесли позже")
-    submit(page, "Пересчитать")
-    expect(page.get_by_role("heading", name="Пересчитывать нечего")).to_be_visible()
+    group.get_by_label("Причина исправления").fill("Справку принесли позже")
+    group.get_by_role("button", name="Применить решение").click()
+    expect(row).to_have_count(0)
     expect(page.locator("main")).to_contain_text("Справку принесли позже")
 
     moved = demo.ask(f"""

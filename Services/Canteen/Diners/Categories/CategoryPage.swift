@@ -74,6 +74,9 @@ struct CategoryPage: Page {
     let lastDay: Field
     /// The address that deletes the category; nil once the category is in use.
     let deletion: String?
+    /// The addresses of Ledger's counts of the charges that a typed document or rate touches.
+    let touchedByDocument: String
+    let touchedByRate: String
 }
 
 extension CategoryPage {
@@ -132,6 +135,8 @@ extension CategoryPage {
                 isRemovable: category.rates.count > 1)
         }
         ratesAddress = Routes.address("/canteen/schools/{school}/categories/{category}/rates", school, category.id)
+        touchedByDocument = Routes.address("/ledger/schools/{school}/touched-charges/document", school, query: ["category": category.id])
+        touchedByRate = Routes.address("/ledger/schools/{school}/touched-charges/rate", school, query: ["category": category.id])
         isRateOpen = refused == .rate
         rate = form(.rate).field(CategoryForm.rate.amount)
         rateFrom = form(.rate).field(CategoryForm.rate.from, today)

@@ -18,6 +18,8 @@ struct DocumentPage: Page {
     let from: Field
     let until: Field
     let deletion: String
+    /// The address of Ledger's count of the charges that the typed days touch.
+    let touchedCharges: String
 }
 
 extension DocumentPage {
@@ -39,5 +41,7 @@ extension DocumentPage {
         from = form.field(inputs.from, one.validFrom)
         until = form.field(inputs.until, one.validUntil)
         deletion = Routes.address("/canteen/schools/{school}/categories/{category}/documents/{document}/deletion", school, id, one.id)
+        touchedCharges = Routes.address(
+            "/ledger/schools/{school}/touched-charges/document", school, query: ["category": id, "document": one.id, "pupil": one.personID])
     }
 }

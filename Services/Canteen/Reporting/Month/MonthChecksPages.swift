@@ -240,7 +240,7 @@ extension MonthChecks.Kind {
         case .absent:
             visit.tr(
                 "By the register, a note or the school's order the child was away. Ask the class teacher, whose sheet has the names. If he did not eat, dispute the charge."
-            )
+            ) + " " + visit.tr("The accountant decides the charges of late orders and days at home together, in «Recount of meals».")
         case .overclaimed:
             visit.tr("A document or a rate was changed after these meals. If the change is right, the accountant recounts them.")
         case .unclaimed:

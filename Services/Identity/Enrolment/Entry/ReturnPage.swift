@@ -57,6 +57,6 @@ struct ReturnPage: Page {
             form.field(inputs.since, .some(visit.today), hint: hint),
         ]
         fields = leaver.hasLeft ? asked : []
-        closedPeriods = ClosedPeriodsNote(at: school, watching: inputs.since.name, today: visit.today)
+        closedPeriods = ClosedPeriodsNote(at: school, watching: inputs.since.name, today: visit.today, of: id)
     }
 }

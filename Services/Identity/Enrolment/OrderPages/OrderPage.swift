@@ -215,7 +215,9 @@ struct OrderLinePage: Page {
         let mayRedate = histories.changed[stored.personID]?.canRedate(stored, open: open) ?? false
         closedPeriods =
             mayRedate
-            ? ClosedPeriodsNote(at: school.id, watching: inputs.effective.name, today: visit.today, insteadOf: stored.effectiveOn) : nil
+            ? ClosedPeriodsNote(
+                at: school.id, watching: inputs.effective.name, today: visit.today, insteadOf: stored.effectiveOn, of: stored.personID)
+            : nil
         let offered: [Field?] = [
             mayRedate
                 ? form.field(

@@ -24,6 +24,8 @@ struct HomePeriodPreview: Encodable, Sendable, Equatable {
     private(set) var warnings: [String] = []
     /// The address of Canteen's fragment about the portions; nil where days return to the school.
     private(set) var portions: String?
+    /// The address of Ledger's fragment about the meals that are charged already; nil where the period can contradict none.
+    private(set) var charges: String?
     private(set) var displaced: DisplacementView?
     let action: String
     let sent: [Sent]
@@ -58,6 +60,11 @@ extension HomePeriodPreview {
             "/canteen/schools/{school}/home-portions", snapshot.days.school,
             query: ["first": effect.days.lowerBound, "last": effect.days.upperBound, "shift": period.shift, "pupil": period.pupilID])
         portions = address + period.classIDs.map { "&class=\($0.text)" }.joined() + "&kind=\(period.kind.rawValue)"
+        guard period.kind != .mayStayHome, effect.days.lowerBound <= visit.today else { return }
+        let touched: String = Routes.address(
+            "/ledger/schools/{school}/touched-charges/home", snapshot.days.school,
+            query: ["first": effect.days.lowerBound, "last": effect.days.upperBound, "shift": period.shift, "pupil": period.pupilID])
+        charges = touched + period.classIDs.map { "&class=\($0.text)" }.joined()
     }
 
     /// Adds what happens to the days that the period loses.

@@ -17,7 +17,7 @@ struct KnownCategory: Sendable, Equatable {
     let isByGrade: Bool
     let grades: [Int]
     let meals: [String]
-    let rates: [MealRate]
+    var rates: [MealRate]
     let validUntil: Day?
 
     /// A school's categories that pay for meals.
@@ -48,18 +48,20 @@ struct KnownCategory: Sendable, Equatable {
 ///
 /// It is the rule of Canteen's view `entitled`, read from Ledger's copies.
 struct Entitlements: Sendable {
-    private struct Document: Sendable {
+    struct Document: Sendable {
+        /// Nil for one that is not saved yet.
+        let id: UUID?
         let category: UUID
         let from: Day
         let until: Day?
     }
 
-    private let categories: [KnownCategory]
+    private var categories: [KnownCategory]
     private let stays: [UUID: [ClassStay]]
     /// By child and day, the class in which he began a day at the school before an order moved him.
     private let begun: [UUID: [Day: UUID]]
     private let grades: [UUID: Int]
-    private let documents: [UUID: [Document]]
+    private var documents: [UUID: [Document]]
 
     init(of children: [UUID], at school: UUID, in transaction: borrowing Transaction) throws {
         categories = try KnownCategory.all(of: school, in: transaction)
@@ -75,12 +77,15 @@ struct Entitlements: Sendable {
         let finished: [UUID] = begun.values.flatMap(\.values)
         let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID) + finished)), in: transaction)
         grades = Dictionary(classes.map { ($0.id, $0.name.grade) }, uniquingKeysWith: { $1 })
-        let held: [(UUID, [Document])] = try transaction.rows(
+        let held: [(UUID, [Document])] = try transaction.records(
             """
-            select person_id, category_id, valid_from, valid_until from meal_entitlement
+            select id, person_id, category_id, valid_from, valid_until from meal_entitlement
             where person_id = any(\(children)) and not ended
-            """, as: UUID.self, UUID.self, Day.self, Day?.self
-        ).map { ($0.0, [Document(category: $0.1, from: $0.2, until: $0.3)]) }
+            """
+        ) { row in
+            let document = try Document(id: row["id"], category: row["category_id"], from: row["valid_from"], until: row["valid_until"])
+            return try (row["person_id", as: UUID.self], [document])
+        }
         documents = Dictionary(held, uniquingKeysWith: +)
     }
 
@@ -98,8 +103,34 @@ struct Entitlements: Sendable {
         return stay.flatMap { grades[$0.classID] }
     }
 
+    /// Returns the class of his stay at the school on a day.
+    func schoolClass(of child: UUID, on day: Day) -> UUID? { stays[child]?.last { $0.includes(day) }?.classID }
+
+    /// Returns the grade of his last stay at the school that began by a day, or else of his first one.
+    func nearestGrade(of child: UUID, to day: Day) -> Int? {
+        let own: [ClassStay] = stays[child] ?? []
+        let begun: ClassStay? = own.filter { $0.from ?? day <= day }.max { $0.until ?? day < $1.until ?? day }
+        return (begun ?? own.min { $0.from ?? day < $1.from ?? day }).flatMap { grades[$0.classID] }
+    }
+
+    /// Counts with a new or corrected document, for a preview.
+    mutating func assume(_ document: Document, of child: UUID) {
+        documents[child] = (documents[child] ?? []).filter { $0.id != document.id } + [document]
+    }
+
+    /// Counts with a new rate, for a preview.
+    mutating func assume(_ rate: MealRate, of category: UUID) {
+        guard let index = categories.firstIndex(where: { $0.id == category }) else { return }
+        categories[index].rates = (categories[index].rates.filter { $0.from != rate.from } + [rate]).sorted { $0.from < $1.from }
+    }
+
     func categories(of child: UUID, on day: Day) -> [BudgetDay.Category] {
-        guard let grade = grade(of: child, on: day) else { return [] }
+        categories(of: child, on: day, inGrade: grade(of: child, on: day))
+    }
+
+    /// Returns the categories that he would have in a grade; none without a grade.
+    func categories(of child: UUID, on day: Day, inGrade grade: Int?) -> [BudgetDay.Category] {
+        guard let grade else { return [] }
         let held: [UUID] = (documents[child] ?? []).filter { $0.from <= day && day <= ($0.until ?? day) }.map(\.category)
         return categories.filter { $0.isByGrade || held.contains($0.id) }.compactMap { $0.terms(on: day) }
             .filter { $0.grades.contains(grade) }.map(\.category)

@@ -3,7 +3,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The differences between what the budget owes for a school's meals, by the facts as known now, and what it has paid.
+/// The differences between what the budget owes for a school's meals, by the facts as known now, and what it has paid;
+/// and the days whose charges contradict those facts.
 struct Recount: Sendable, Equatable {
     /// What is to be corrected in one charge.
     struct Difference: Sendable, Equatable {
@@ -39,6 +40,8 @@ struct Recount: Sendable, Equatable {
 
     /// By account, day and time of sale.
     let differences: [Difference]
+    /// By account and day. A day that an order or a period at home contradicts is here even if it has no difference.
+    let contradictions: [ContradictedDay]
 
     /// The first day that is recounted: older documents may have been deleted after their term of keeping.
     static func firstDay(today: Day) -> Day { (1...12).reduce(Month(of: today)) { month, _ in month.previous }.first }
@@ -58,39 +61,50 @@ struct Recount: Sendable, Equatable {
     init(
         of school: UUID, _ scopes: [Scope], only days: Set<Day>? = nil, today: Day, in transaction: borrowing Transaction
     ) throws {
-        var charges: [UUID: StandingCharge] = [:]
-        for scope in scopes {
-            let ids: SQL = scope.charges(at: school, since: Self.firstDay(today: today))
-            for charge in try StandingCharge.all(among: ids, in: transaction) { charges[charge.id] = charge }
+        let chosen: [StandingCharge] = try Self.charges(at: school, scopes, today: today, in: transaction)
+            .filter { days?.contains($0.day) ?? true }
+        let verdicts: [ServedDays.Verdict] = try Self.compare(chosen, at: school, in: transaction)
+        let found: [Difference] = verdicts.flatMap(\.differences).sorted {
+            ($0.charge.accountID, $0.charge.day, $0.charge.sale.soldAt, $0.charge.id)
+                < ($1.charge.accountID, $1.charge.day, $1.charge.sale.soldAt, $1.charge.id)
         }
-        let chosen: [StandingCharge] = charges.values.filter { days?.contains($0.day) ?? true }
-        let found: [Difference] = try Self.compare(chosen, at: school, in: transaction)
         differences = try found.isEmpty ? [] : Self.shared(found, in: transaction)
+        contradictions = verdicts.compactMap(\.contradiction).sorted { ($0.accountID, $0.day) < ($1.accountID, $1.day) }
     }
+
+    /// Returns the charges for meals that a school has served within some scopes, back to the first day that is recounted.
+    static func charges(at school: UUID, _ scopes: [Scope], today: Day, in transaction: borrowing Transaction) throws -> [StandingCharge] {
+        let parts: [SQL] = scopes.map { $0.charges(at: school, since: firstDay(today: today)) }
+        guard let first = parts.first else { return [] }
+        let ids: SQL = parts.dropFirst().reduce(first) { "(\($0)) union (\($1))" }
+        return try StandingCharge.all(among: ids, in: transaction)
+    }
+
+    /// The contradicted days that can be decided: those of which no refund waits.
+    var undecided: [ContradictedDay] { contradictions.filter { !$0.awaitsRefund } }
+
+    /// How many accounts have such days.
+    var undecidedAccounts: Int { Set(undecided.map(\.accountID)).count }
 
     /// The differences of each account.
     var accounts: [[Difference]] {
         Dictionary(grouping: differences, by: \.charge.accountID).sorted { $0.key < $1.key }.map(\.value)
     }
 
-    private struct ChildDay: Hashable {
+    struct ChildDay: Hashable {
         let child: UUID
         let day: Day
     }
 
     private static func compare(
         _ charges: [StandingCharge], at school: UUID, in transaction: borrowing Transaction
-    ) throws -> [Difference] {
+    ) throws -> [ServedDays.Verdict] {
         guard let first = charges.map(\.day).min() else { return [] }
-        let rights = try Entitlements(of: Array(Set(charges.map(\.personID))), at: school, in: transaction)
-        let found: [Difference] = Dictionary(grouping: charges) { ChildDay(child: $0.personID, day: $0.day) }
-            .filter { rights.knows($0.key.child) }
-            .flatMap { key, charges in
-                differences(
-                    in: charges, rights.categories(of: key.child, on: key.day),
-                    grade: rights.grade(of: key.child, on: key.day))
-            }
-        guard !found.isEmpty else { return [] }
+        let served = try ServedDays(of: charges, since: first, at: school, in: transaction)
+        let verdicts: [ServedDays.Verdict] = Dictionary(grouping: charges) { ChildDay(child: $0.personID, day: $0.day) }
+            .values.map(served.judge)
+        let found: [Difference] = verdicts.flatMap(\.differences)
+        guard !found.isEmpty else { return verdicts }
         // A meal is paid once. After a move that was dated back, the school that has paid gives its part back first.
         let paid: [(ChildDay, [String])] = try transaction.rows(
             """
@@ -102,19 +116,19 @@ struct Recount: Sendable, Equatable {
         ).map { (ChildDay(child: $0.0, day: $0.1), [$0.2]) }
         let paidElsewhere: [ChildDay: [String]] = Dictionary(paid, uniquingKeysWith: +)
         // On the day of a move each school pays for the meals that it served.
-        let waiting: [ChildDay] = found.compactMap { difference in
-            let day = ChildDay(child: difference.charge.personID, day: difference.charge.day)
-            let meals: [String] = paidElsewhere[day] ?? []
-            return difference.parts.contains { $0.amount > .zero && meals.contains($0.meal) } ? day : nil
-        }
-        return found.filter { !waiting.contains(ChildDay(child: $0.charge.personID, day: $0.charge.day)) }.sorted {
-            ($0.charge.accountID, $0.charge.day, $0.charge.sale.soldAt, $0.charge.id)
-                < ($1.charge.accountID, $1.charge.day, $1.charge.sale.soldAt, $1.charge.id)
+        return verdicts.map { verdict in
+            let isWaiting: Bool = verdict.differences.contains { difference in
+                let meals: [String] = paidElsewhere[ChildDay(child: difference.charge.personID, day: difference.charge.day)] ?? []
+                return difference.parts.contains { $0.amount > .zero && meals.contains($0.meal) }
+            }
+            guard isWaiting else { return verdict }
+            if case .benefit = verdict.contradiction?.cause { return ServedDays.Verdict(differences: [], contradiction: nil) }
+            return ServedDays.Verdict(differences: [], contradiction: verdict.contradiction)
         }
     }
 
     /// Compares one child's day. While each category has paid what it owes, it does not matter in which sale.
-    private static func differences(
+    static func differences(
         in charges: [StandingCharge], _ categories: [BudgetDay.Category], grade: Int?
     ) -> [Difference] {
         let owed = BudgetDay(sales: charges.map(\.sale), categories: categories)

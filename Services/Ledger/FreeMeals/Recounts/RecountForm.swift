@@ -6,7 +6,7 @@ import Postgres
 import Service
 import Web
 
-/// The accountant confirms the differences that the page of a recount has shown.
+/// The routes of the list of contradicted charges, and the form with which a program posts all differences of its `preview` at once.
 struct RecountForm {
     static let month: Input<Month> = Input.month("month").checked(.tr("Choose one.")) { month, _ in month.year >= 2000 }
 
@@ -24,6 +24,8 @@ struct RecountForm {
             again: { try await RecountPage(for: $0, database, errors: $1) }
         ) { try await confirm($0) }
         book.awaitUpgrade(of: ["canteen", "notifier"], to: "0.5.0", at: "/ledger/schools/{school}/recount", database)
+        MealDecisionForm(database: database, outbox: outbox).add(to: &book)
+        TouchedCharges.add(to: &book, database)
     }
 
     /// The month that was asked for; this one by default.

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The preview of a recount, and the recounts that were made.
+/// The list of charges that contradict today's facts, by cause, and the decisions and recounts that were made.
 struct RecountPage: Page {
     /// The corrections of one press of the button.
     struct Made: Encodable, Sendable, Equatable {
@@ -22,11 +22,19 @@ struct RecountPage: Page {
     let month: String
     let months: Pager
     let refusal: String?
+    let groups: [ContradictionGroupView]
+    /// Where a group's form goes.
+    let decisions: String
+    let notes: [String]
+    /// Counts the contradicted charges that are left out of the groups while their refunds wait.
+    let awaitingRefunds: String?
+    /// For programs: the corrections that today's facts call for, with one form for all of them.
     let preview: CorrectionPreview?
     let nothing: StateBlock?
     /// What the families get back together; below zero what they are charged.
     let toFamilies: Money
     let made: [Made]
+    let decided: [Made]
     let back: String
 
     static func address(_ school: UUID, _ month: Month) -> String {
@@ -43,11 +51,12 @@ extension RecountPage {
         /// The first month that is open; nil while none is closed.
         let firstOpen: Month?
         let made: [Made]
+        let decided: [Made]
 
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
             name = try Directory.school(school, in: transaction)?.name ?? ""
             recount = try Recount(of: school, month: month, today: visit.today, in: transaction)
-            let children: [UUID] = Array(Set(recount.differences.map(\.charge.personID)))
+            let children: [UUID] = Array(Set(recount.contradictions.map(\.personID)))
             accounts = Dictionary(
                 try transaction.accounts(.children(children), at: visit.now).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
             titles = Dictionary(
@@ -81,6 +90,22 @@ extension RecountPage {
                     author: isOwn ? visit.tr("you") : visit.tr("accountant"), reason: row["reason"],
                     sums: sums)
             }
+            decided = try transaction.records(
+                """
+                select made_at, made_by, reason, choice, count(distinct account_id) as accounts, min(day) as first_day, max(day) as last_day
+                from meal_decision where school_id = \(school) and made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
+                group by made_at, made_by, reason, choice order by made_at desc limit 20
+                """
+            ) { row in
+                let choice: String? = try MealChoice(rawValue: row["choice"]).map { ContradictionGroupView.title(of: $0, visit) }
+                let accounts: String = try visit.trn(row["accounts", as: Int.self], "%d account", "%d accounts")
+                let days: [Day] = try Set([row["first_day", as: Day.self], row["last_day", as: Day.self]]).sorted()
+                let isOwn: Bool = try row["made_by", as: UUID.self] == visit.viewer.personID
+                return try Made(
+                    when: visit.format.moment(row["made_at"], now: visit.now),
+                    author: isOwn ? visit.tr("you") : visit.tr("accountant"), reason: row["reason"],
+                    sums: "\(choice ?? ""): \(accounts), \(days.map { visit.date($0) }.joined(separator: " – "))")
+            }
         }
     }
 
@@ -98,7 +123,20 @@ extension RecountPage {
             visit.tr("Month"), visit.monthTitle(shown), before: shown > oldest ? Self.address(school, shown.previous) : nil,
             visit.tr("Earlier"), after: shown < Month(of: visit.today) ? Self.address(school, shown.next) : nil,
             visit.tr("Later"))
-        refusal = form.errors[CorrectionPreview.inputs.seen]
+        let fields: MealDecisionForm.Fields = MealDecisionForm.inputs
+        refusal =
+            form.errors[CorrectionPreview.inputs.seen] ?? form.errors[fields.rows] ?? form.errors[fields.choice]
+            ?? form.errors[fields.group]
+        groups = ContradictionGroup.all(in: read.recount).enumerated().map { index, group in
+            ContradictionGroupView(group, isFirst: index == 0, at: school, accounts: read.accounts, titles: read.titles, form)
+        }
+        decisions = Routes.address("/ledger/schools/{school}/recount/decisions", school, query: ["month": shown.iso])
+        let closed: String? = Self.closedMonths(among: read.recount.undecided.map(\.day), read, visit)
+        let told: String = visit.tr("A family whose balance changes is told why; the parents also read your reason.")
+        notes = groups.isEmpty ? [] : [told] + [closed].compactMap(\.self)
+        let waiting: Int = read.recount.contradictions.filter(\.awaitsRefund).flatMap(\.charges).count
+        awaitingRefunds = waiting == 0 ? nil : visit.tr("Charges that wait for a decision about their refund: %@", waiting)
+        decided = read.decided
         toFamilies = differences.map(\.family).total
         made = read.made
         back = Routes.address("/ledger/schools/{school}/month", school, query: ["month": shown.iso])
@@ -106,7 +144,7 @@ extension RecountPage {
             shown < oldest
             ? visit.tr("Meals are recounted for this month and the twelve before it.")
             : visit.tr("The budget and the families have paid what today's documents and rates say.")
-        nothing = differences.isEmpty ? .empty(visit.tr("Nothing to recount"), why) : nil
+        nothing = read.recount.contradictions.isEmpty ? .empty(visit.tr("Nothing to recount"), why) : nil
         preview =
             differences.isEmpty
             ? nil
@@ -160,14 +198,16 @@ extension RecountPage {
         let families: [Money] = read.recount.accounts.map { $0.map(\.family).total }
         let back: Money = families.filter { $0 > .zero }.total
         let charged: Money = -families.filter { $0 < .zero }.total
-        let late: Month? = read.firstOpen.flatMap { open in
-            read.recount.differences.contains { $0.charge.day < open.first } ? open : nil
-        }
         return [
             back == .zero ? nil : visit.tr("Families get back %@.", visit.money(back)),
             charged == .zero ? nil : visit.tr("Families are charged %@ more.", visit.money(charged)),
             visit.tr("The supplier's sum stays. A family whose balance changes is told why; the parents also read your reason."),
-            late.map { visit.tr("Closed months stay as they are. Their corrections stand in %@.", visit.monthName($0)) },
+            closedMonths(among: read.recount.differences.map(\.charge.day), read, visit),
         ].compactMap(\.self)
+    }
+
+    private static func closedMonths(among days: [Day], _ read: Reading, _ visit: Visit) -> String? {
+        guard let open = read.firstOpen, days.contains(where: { $0 < open.first }) else { return nil }
+        return visit.tr("Closed months stay as they are. Their corrections stand in %@.", visit.monthName(open))
     }
 }

@@ -86,8 +86,8 @@ enum WhenRightsChange {
             delete from account_to_recount
             where school_id = \(school) and (\(compared) or first_day < \(Recount.firstDay(today: today) - 366))
             """)
-        let firsts: [StandingCharge] = try Recount(of: school, [scope], today: today, in: transaction).accounts
-            .compactMap { $0.first?.charge }
+        let days: [ContradictedDay] = try Recount(of: school, [scope], today: today, in: transaction).contradictions
+        let firsts: [ContradictedDay] = ContradictionGroup.byAccount(days).compactMap(\.first)
         guard !firsts.isEmpty else { return }
         try transaction.execute(
             """

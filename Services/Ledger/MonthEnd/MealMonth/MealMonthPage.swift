@@ -97,7 +97,7 @@ extension MealMonthPage {
         var firstMonths: [Month] = []
         let terms: SupplyTerms
         let waitingRefunds: Int
-        /// How many accounts a recount would correct.
+        /// How many accounts have charges that contradict today's facts.
         let differing: Int
 
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
@@ -114,7 +114,7 @@ extension MealMonthPage {
             name = try Directory.school(school, in: transaction)?.name ?? ""
             mayClose =
                 try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: transaction) == .allowed
-            differing = try mayClose ? Recount(of: school, month: month, today: visit.today, in: transaction).accounts.count : 0
+            differing = try mayClose ? Recount(of: school, month: month, today: visit.today, in: transaction).undecidedAccounts : 0
             firstOpen = try transaction.first(
                 "select month from told_month where school_id = \(school) and not is_closed order by month limit 1", as: Day.self
             ).map(Month.init(of:))

@@ -93,7 +93,7 @@ struct AccountantsQueues {
     private func recounts(in tx: borrowing Transaction) throws -> WaitingLine {
         let recount = try Recount(of: school, month: nil, today: visit.today, in: tx)
         return WaitingLine(
-            title: visit.tr("Accounts whose meals are to be recounted"), count: recount.accounts.count,
+            title: visit.tr("Accounts whose meals are to be recounted"), count: recount.undecidedAccounts,
             address: RecountPage.address(school, Month(of: visit.today)))
     }
 

@@ -17,6 +17,8 @@ struct AskRefund {
     let by: UUID
     /// The indexes of the charge's lines that it names.
     var lines: Set<Int> = []
+    /// The accountant's decision that asks for it together with others.
+    var group: UUID?
 
     static let longestReason = 300
 
@@ -59,8 +61,9 @@ struct AskRefund {
         guard
             try transaction.execute(
                 """
-                insert into refund_request (id, charge_id, account_id, school_id, amount, reason, asked_by, asked_at, lines)
-                values (\(id), \(chargeID), \(accountID), \(school), \(amount), \(reason), \(by), \(now), \(named.map { JSON($0) }))
+                insert into refund_request (id, charge_id, account_id, school_id, amount, reason, asked_by, asked_at, lines, group_id)
+                values (\(id), \(chargeID), \(accountID), \(school), \(amount), \(reason), \(by), \(now), \(named.map { JSON($0) }),
+                    \(group))
                 on conflict (charge_id) where state = 'asked' do nothing
                 """) == 1
         else { throw RefundRefused.waitsAlready }

@@ -128,7 +128,7 @@ extension RefundRequest: Record {
 enum RefundKey {
     /// Charges of one account.
     case charges([UUID], of: UUID)
-    /// Those that wait, and those decided since a moment.
+    /// Those that wait, and those decided since a moment, without the requests of groups.
     case schools([UUID], since: Date)
 }
 
@@ -148,7 +148,7 @@ extension Transaction {
             switch key {
             case .charges(let charges, let account): "r.account_id = \(account) and r.charge_id = any(\(charges))"
             case .schools(let schools, let since):
-                "r.school_id = any(\(schools)) and (r.state = 'asked' or r.decided_at >= \(since))"
+                "r.school_id = any(\(schools)) and r.group_id is null and (r.state = 'asked' or r.decided_at >= \(since))"
             }
         let requests = try records(
             """

@@ -67,6 +67,8 @@ struct RefundsPage: Page {
     let pages: Pager?
     /// The request that the reader has just decided.
     let done: Decided?
+    /// The accountant's requests that are decided together; only staff of the whole school see them.
+    let groups: [RefundGroupView]
 
     static let decidedID = Input.identifier("decided").optional
 }
@@ -100,7 +102,9 @@ extension RefundsPage {
                 leavers: Set(
                     requests.filter { asked in
                         asked.isOfStaff || children.contains { $0.id == asked.child && ($0.hasLeft || $0.schoolID != asked.schoolID) }
-                    }.map(\.id)))
+                    }.map(\.id)),
+                groups: try RefundGroup.waiting(at: seen.filter { $0.schoolClass == nil }.map(\.school), in: tx),
+                decidingSchools: Set(decides.filter { $0.schoolClass == nil }.map(\.school)))
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
             return Waiting(
@@ -137,10 +141,12 @@ extension RefundsPage {
         self.init(
             title: visit.tr("Mistaken charges"), waiting: waiting, hasWaiting: !waiting.isEmpty, decided: decided,
             hasDecided: !decided.isEmpty, sales: sales, maySell: read.maySell, mayWatch: read.mayWatch, hasSales: !sales.isEmpty,
-            wrong: wrong["amount"] ?? wrong["id"], search: search.field(hasFound: !sales.isEmpty, visit), salesCount: count,
+            wrong: wrong["amount"] ?? wrong["id"] ?? wrong["group"] ?? wrong["seen"],
+            search: search.field(hasFound: !sales.isEmpty, visit), salesCount: count,
             pages: latest.pager(hasMore: latest.offset + sales.count < count, visit) {
                 Routes.address("/ledger/refunds", query: ["code": search.code, "page": $0], fragment: "sales")
-            }, done: decided.first { $0.id == visit.query(Self.decidedID) })
+            }, done: decided.first { $0.id == visit.query(Self.decidedID) },
+            groups: read.groups.map { RefundGroupView($0, decides: read.decidingSchools.contains($0.schoolID), refusedForm) })
     }
 
     private struct Place {
@@ -159,6 +165,8 @@ extension RefundsPage {
         let mayWatch: Bool
         /// The requests of employees, and of pupils who have left or moved since.
         let leavers: Set<UUID>
+        let groups: [RefundGroup]
+        let decidingSchools: Set<UUID>
     }
 }
 

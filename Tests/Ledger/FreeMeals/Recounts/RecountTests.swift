@@ -55,7 +55,7 @@ import Testing
             _ = try await accountant.post(preview.action, ["seen": preview.seen, "reason": " "])
             try await expect(school.paid(by: masha) == 44_000 && page.toFamilies == .roubles(352))
             try await expect(accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
-            try await expect(accountant.get(path).body.contains("«Малоимущие»: бюджет доплатит 352"))
+            try await expect(accountant.get(path).body.contains("«Малоимущие»: действует льгота"))
             let form: [String: String] = ["seen": preview.seen, "reason": "Справка <соцзащиты>"]
             for stranger in [try await cabinet.reader(cabinet.otherAccountant), try await cabinet.mother()] {
                 try await expect(stranger.get(path).status != .ok)

@@ -1,0 +1,133 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The fragment for other services' forms that counts the charges which an order, days at home, a document or a rate would touch.
+struct TouchedCharges: Page {
+    /// The names are those of the forms' own fields, whose values the script `touched-charges.js` sends.
+    struct Query: Inputs {
+        let pupils: Input<[UUID]> = Input<UUID>.identifier("pupil").many
+        /// The day on which an order takes effect, and the day that it has before a correction.
+        let day: Input<Day> = Input<Day>.day("day")
+        let former: Input<Day> = Input<Day>.day("former")
+        let classes: Input<[UUID]> = Input<UUID>.identifier("class").many
+        let shift: Input<Int> = Input<Int>.whole("shift", in: 1...9)
+        let first: Input<Day> = Input<Day>.day("first")
+        let last: Input<Day> = Input<Day>.day("last")
+        let category: Input<UUID> = Input<UUID>.identifier("category")
+        /// The document that is being corrected.
+        let document: Input<UUID> = Input<UUID>.identifier("document")
+        let rate: Input<Money> = Input<Money>.sum("rate", upTo: Money(roubles: 5000))
+    }
+
+    static let template: String = "month/touched-charges"
+    static let query: Query = Query()
+
+    let title: String = ""
+    let section: String = ""
+    let count: Int
+    let amount: Money
+    /// Nil if no charge is touched.
+    let words: String?
+
+    private init(_ charges: [StandingCharge], _ visit: Visit) {
+        count = charges.count
+        amount = charges.map(\.sale.left).total
+        words = charges.isEmpty ? nil : visit.tr("Charges for meals that this touches: %@, for %@.", count, visit.money(amount))
+    }
+
+    static func add(to book: inout RouteBook, _ database: Database) {
+        let school: RouteSubject = .school(parameter: "school")
+        book.page(
+            "/ledger/schools/{school}/touched-charges/order", .keepOrders, about: school, inputs: query.pupils.and(query.day, query.former)
+        ) { visit in try await TouchedCharges(database.read { try byOrder(visit, in: $0) }, visit) }
+        book.page(
+            "/ledger/schools/{school}/touched-charges/home", .manageTimetable, about: school,
+            inputs: query.pupils.and(query.classes, query.shift, query.first, query.last)
+        ) { visit in try await TouchedCharges(database.read { try byDaysAtHome(visit, in: $0) }, visit) }
+        book.page(
+            "/ledger/schools/{school}/touched-charges/document", .giveMealCategories, about: school,
+            inputs: query.pupils.and(query.category, query.document, query.first, query.last)
+        ) { visit in try await TouchedCharges(database.read { try byDocument(visit, in: $0) }, visit) }
+        book.report(
+            "/ledger/schools/{school}/touched-charges/rate", .keepMealCategories, about: school,
+            inputs: query.category.and(query.rate, query.first)
+        ) { visit in try await TouchedCharges(database.read { try byRate(visit, in: $0) }, visit) }
+    }
+
+    /// The meals since the order's day, or between its two days where the day is corrected.
+    private static func byOrder(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
+        guard let day = visit.query(query.day) else { return [] }
+        let former: Day? = visit.query(query.former)
+        // An order that takes effect today leaves today's meals as they are.
+        guard former != nil || day < visit.today else { return [] }
+        let last: Day = former.map { max(day, $0) - 1 } ?? visit.today
+        return try meals(of: visit.query(query.pupils) ?? [], since: min(day, former ?? day), visit, in: tx).filter { $0.day <= last }
+    }
+
+    private static func byDaysAtHome(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
+        let school: UUID = try visit.uuid("school")
+        guard let first = visit.query(query.first), let last = visit.query(query.last), first <= visit.today else { return [] }
+        let named: [UUID] = visit.query(query.pupils) ?? []
+        guard named.isEmpty else { return try meals(of: named, since: first, visit, in: tx).filter { $0.day <= last } }
+        let classes: [UUID] = visit.query(query.classes) ?? []
+        let pupils: [UUID] = try tx.rows(
+            "select distinct person_id from \(Directory.allStays) s where school_id = \(school) and class_id = any(\(classes))",
+            as: UUID.self)
+        let charges: [StandingCharge] = try meals(of: pupils, since: first, visit, in: tx).filter { $0.day <= last }
+        guard !charges.isEmpty else { return [] }
+        let rights: Entitlements = try Entitlements(of: pupils, at: school, in: tx)
+        let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
+        let shift: Int? = visit.query(query.shift)
+        return charges.filter { charge in
+            guard let own = rights.schoolClass(of: charge.personID, on: charge.day), classes.contains(own) else { return false }
+            return shift == nil || shift == calendar.shift(of: own, on: charge.day)
+        }
+    }
+
+    private static func byDocument(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
+        guard let child = visit.query(query.pupils)?.first, let category = visit.query(query.category), let first = visit.query(query.first)
+        else { return [] }
+        let document = Entitlements.Document(
+            id: visit.query(query.document), category: category, from: first, until: visit.query(query.last))
+        let charges: [StandingCharge] = try meals(of: [child], since: Recount.firstDay(today: visit.today), visit, in: tx)
+        return try repriced(charges, visit, in: tx) { $0.assume(document, of: child) }
+    }
+
+    private static func byRate(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
+        guard let category = visit.query(query.category), let amount = visit.query(query.rate), let first = visit.query(query.first),
+            first <= visit.today
+        else { return [] }
+        let charges: [StandingCharge] = try Recount.charges(
+            at: visit.uuid("school"), [.school(first...visit.today)], today: visit.today, in: tx)
+        return try repriced(charges, visit, in: tx) { $0.assume(MealRate(from: first, amount: amount), of: category) }
+    }
+
+    /// Returns the meals that the route's school has served to these children, so another school's pupil has none.
+    private static func meals(of children: [UUID], since first: Day, _ visit: Visit, in tx: borrowing Transaction) throws
+        -> [StandingCharge]
+    {
+        guard !children.isEmpty, first <= visit.today else { return [] }
+        let accounts: [UUID: Day] = Dictionary(children.map { (Account.id(of: $0), first) }, uniquingKeysWith: min)
+        return try Recount.charges(at: visit.uuid("school"), [.accounts(accounts)], today: visit.today, in: tx)
+            .filter { $0.sale.left > .zero && !($0.sale.portions.isEmpty && $0.parts.isEmpty) }
+    }
+
+    /// Returns the charges of which the budget would owe other parts after a change of the entitlements.
+    private static func repriced(
+        _ charges: [StandingCharge], _ visit: Visit, in tx: borrowing Transaction, by change: (inout Entitlements) -> Void
+    ) throws -> [StandingCharge] {
+        guard !charges.isEmpty else { return [] }
+        let before: Entitlements = try Entitlements(of: Array(Set(charges.map(\.personID))), at: visit.uuid("school"), in: tx)
+        var after: Entitlements = before
+        change(&after)
+        return Dictionary(grouping: charges) { Recount.ChildDay(child: $0.personID, day: $0.day) }.flatMap { key, own -> [StandingCharge] in
+            let old: BudgetDay = BudgetDay(sales: own.map(\.sale), categories: before.categories(of: key.child, on: key.day))
+            let new: BudgetDay = BudgetDay(sales: own.map(\.sale), categories: after.categories(of: key.child, on: key.day))
+            return own.filter { old.parts[$0.sale.id] ?? [] != new.parts[$0.sale.id] ?? [] }
+        }
+    }
+}

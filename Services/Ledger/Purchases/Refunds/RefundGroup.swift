@@ -1,0 +1,94 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The waiting requests for refunds that the accountant made with one form. A second person decides them at once (AC-12).
+struct RefundGroup: Sendable {
+    struct Request: Record, Sendable {
+        let id: UUID
+        let groupID: UUID
+        let schoolID: UUID
+        let child: UUID
+        let accountNumber: String
+        let day: Day
+        let amount: Money
+        let reason: String
+        let askedBy: UUID
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            groupID = try row["group_id"]
+            schoolID = try row["school_id"]
+            child = try row["person_id"]
+            accountNumber = try row["number"]
+            day = try row["day"]
+            amount = try row["amount"]
+            reason = try row["reason"]
+            askedBy = try row["asked_by"]
+        }
+    }
+
+    static let idInput: Input<UUID> = Input<UUID>.identifier("group")
+    /// The fingerprint of the requests that the page showed.
+    static let seenInput: Input<String> = Input<String>.line("seen", maximumLength: 36)
+    static let answerInput: Input<String> = Input<String>.line("why", .tr("Why not"), maximumLength: AskRefund.longestReason)
+        .ifEmpty(.tr("Say in a sentence why the money is not given back."))
+
+    let id: UUID
+    let schoolID: UUID
+    let askedBy: UUID
+    /// By account number and day.
+    let requests: [Request]
+
+    var fingerprint: String { CorrectionPreview.digest(of: requests.map(\.id.text)) }
+
+    static func waiting(at schools: [UUID], in tx: borrowing Transaction) throws -> [RefundGroup] {
+        guard !schools.isEmpty else { return [] }
+        let requests: [Request] = try tx.records(
+            """
+            select r.id, r.group_id, r.school_id, m.person_id, m.number, coalesce(k.meal_on, k.business_on) as day, r.amount, r.reason,
+                r.asked_by
+            from refund_request r
+            cross join lateral (select meal_on, business_on from charge where id = r.charge_id offset 0) k
+            cross join lateral (select person_id, number from meals_account where id = r.account_id offset 0) m
+            where r.school_id = any(\(schools)) and r.state = 'asked' and r.group_id is not null
+            order by m.number, day, r.id
+            """, as: Request.self)
+        return Dictionary(grouping: requests, by: \.groupID).sorted { $0.key < $1.key }
+            .map { RefundGroup(id: $0.key, schoolID: $0.value[0].schoolID, askedBy: $0.value[0].askedBy, requests: $0.value) }
+    }
+}
+
+/// A group of refunds on the page of mistaken charges.
+struct RefundGroupView: Encodable, Sendable {
+    let id: UUID
+    let heading: String
+    let reasons: [String]
+    /// One line for each account.
+    let lines: [String]
+    let seen: String
+    let mayDecide: Bool
+    let confirmPath: String
+    let refusePath: String
+    let answer: Field
+
+    /// - Parameter decides: whether the reader may confirm refunds of the whole school.
+    init(_ group: RefundGroup, decides: Bool, _ form: FormRenderer) {
+        let visit: Visit = form.visit
+        id = group.id
+        heading = visit.tr("Meals that were not eaten: %@, for %@", group.requests.count, visit.money(group.requests.map(\.amount).total))
+        reasons = Set(group.requests.map(\.reason)).sorted()
+        lines = Dictionary(grouping: group.requests, by: \.accountNumber).sorted { $0.key < $1.key }.map { number, own in
+            let days: String = Set(own.map(\.day)).sorted().map { visit.date($0) }.joined(separator: ", ")
+            return "\(number.spacedNumber): \(days) · \(visit.money(own.map(\.amount).total))"
+        }
+        seen = group.fingerprint
+        mayDecide = decides && group.askedBy != visit.viewer.personID
+        confirmPath = Routes.address("/ledger/schools/{school}/refund-group/confirmation", group.schoolID)
+        refusePath = Routes.address("/ledger/schools/{school}/refund-group/refusal", group.schoolID)
+        let isSent: Bool = form.reader?[RefundGroup.idInput] == group.id
+        answer = form.ifSent(isSent).field(RefundGroup.answerInput, id: "why-\(group.id.text)")
+    }
+}
