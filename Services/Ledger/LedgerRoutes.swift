@@ -155,7 +155,7 @@ struct LedgerRoutes {
         book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: query) {
             try await ReconciliationPage(for: $0, database)
         }
-        ListDoor.registers.add(to: &book, database, outbox, pages)
+        ListDoor.registers { try MarkPaidOrders.run($0, in: $1, $2) }.add(to: &book, database, outbox, pages)
         let registers = ReconciliationForm(database: database, outbox: outbox)
         book.form(
             "/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationForm.inputs,

@@ -67,6 +67,7 @@ enum WhatIsKept {
             .blanked("payer = null, purpose = null, words_until = null, payer_digest = '', purpose_digest = ''")),
         KeptTable("payment_part", about: [], where: ofAccount, .kept(books)),
         KeptTable("register_decision", about: [], merely: ["decided_by"], .kept(books)),
+        KeptTable("bank_explanation", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("funding", about: ["person_id"], .kept(books)),
         KeptTable("funding_month", about: [], where: ofContract, .kept(books)),
         KeptTable("funding_movement", about: [], where: ofContract, .kept(books)),

@@ -92,6 +92,7 @@ struct ListImporter: TableImporter {
                         var result: ListOutcome = ListOutcome(
                             outcome.counts, isNews: true, bad: outcome.bad, remarks: outcome.remarks ?? [], account: outcome.account)
                         result.heading = outcome.heading
+                        result.nextStep = outcome.nextStep
                         return result
                     }
                 }

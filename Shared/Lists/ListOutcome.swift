@@ -42,6 +42,17 @@ public struct ListOutcome: Sendable, Codable, Equatable {
         }
     }
 
+    /// A button that posts an empty form.
+    public struct Step: Sendable, Codable, Equatable {
+        let title: Sentence
+        let action: String
+
+        public init(_ title: Sentence, action: String) {
+            self.title = title
+            self.action = action
+        }
+    }
+
     /// The maximum number of records that the preview shows.
     public static let shownRows = 200
 
@@ -57,6 +68,8 @@ public struct ListOutcome: Sendable, Codable, Equatable {
     public let stored: [Stored]?
     /// The heading of the result, for a list whose rows are kept but have not all taken effect.
     public var heading: Sentence?
+    /// What the result offers as its main button, for a list whose loading leaves work to do.
+    public var nextStep: Step?
 
     /// - Parameter isNews: whether the list can be loaded; false for an all-or-nothing list while any row is bad.
     public init(

@@ -90,6 +90,11 @@ public struct ImportedListPage: Page {
         let value: Int
     }
 
+    struct Step: Encodable, Sendable {
+        let label: String
+        let target: String
+    }
+
     struct Line: Encodable, Sendable {
         let number: Int
         let place: String
@@ -149,6 +154,7 @@ public struct ImportedListPage: Page {
     let storedMore: String?
     let hasSamples: Bool
     private(set) var mayTake: Bool
+    let nextStep: Step?
 
     /// The preview or the result of a list that has routes of its own, because it is no table or belongs to something else than a school.
     ///
@@ -224,5 +230,6 @@ public struct ImportedListPage: Page {
             own.count + good.count > shown.count ? visit.tr("These are the first %@ of %@.", shown.count, own.count + good.count) : nil
         hasSamples = !samples.isEmpty
         mayTake = !isDone && outcome.isNews
+        nextStep = isDone ? outcome.nextStep.map { Step(label: visit.tr($0.title), target: $0.action) } : nil
     }
 }

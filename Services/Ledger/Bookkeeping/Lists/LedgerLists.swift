@@ -36,6 +36,7 @@ enum LedgerLists {
     static let statementPayerKey = "statement_payer"
     static let statementPurposeKey = "statement_purpose"
     static let statementPayeeKey: String = "statement_payee"
+    static let statementFactKey: String = "statement_fact"
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
     static let register = TableKind(
         "register",
@@ -49,6 +50,7 @@ enum LedgerLists {
             .init(statementPayerKey, "кто платил по выписке", value: .line),
             .init(statementPurposeKey, "за что по выписке", value: .line),
             .init(statementPayeeKey, "кому по выписке", value: .line),
+            .init(statementFactKey, "сведения выписки", value: .line),
         ])
 }
 

@@ -96,7 +96,7 @@ struct HolderOrderForm {
         guard let payer = order.debtor.details else { throw Problem(.conflict, "A payment order needs the details of payee and payer.") }
         return PaymentOrder(
             number: order.number, day: order.day, amount: order.amount, payer: payer, payee: order.payee,
-            subject: "Перечисление средств родителей с лицевых счетов обучающихся"
+            subject: OwnTransfers.subject
         ).download(madeOn: visit.today)
     }
 

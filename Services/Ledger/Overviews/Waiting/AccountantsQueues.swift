@@ -16,6 +16,7 @@ struct AccountantsQueues {
         let counts: Counts = try readCounts(in: tx)
         lines.append(WaitingLine(title: visit.tr("Requests for money back"), count: counts.cashOuts, address: "/ledger/cash-outs"))
         lines += try bankPayments(in: tx)
+        lines += try BankAgreement(of: school, on: visit.today, in: tx)?.waiting(visit) ?? []
         lines.append(
             WaitingLine(
                 title: visit.tr("Differences with ЮKassa"), count: counts.cardDifferences,

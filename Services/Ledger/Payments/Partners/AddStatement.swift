@@ -20,9 +20,10 @@ struct AddStatement {
             from unnest(\(keys.map(\.partnerID)), \(keys.map(\.number)), \(lines.map(\.day)),
                 \(lines.map { $0.dated ?? $0.day }), \(lines.map(\.account)), \(lines.map(\.amount)),
                 \(lines.map(\.words.payer)), \(lines.map(\.words.purpose)), \(lines.map(\.words.payerDigest)),
-                \(lines.map(\.words.purposeDigest)), \(lines.map(\.payee.account)), \(lines.map(\.payee.inn)))
+                \(lines.map(\.words.purposeDigest)), \(lines.map(\.payee.account)), \(lines.map(\.payee.inn)),
+                \(lines.map(\.words.payerNumber)))
                 as new(partner_id, number, day, dated, account, amount, payer, purpose, payer_digest, purpose_digest,
-                    payee_account, payee_inn)
+                    payee_account, payee_inn, payer_number)
             left join unnest(\(owners.map(\.key)), \(owners.map(\.value))) as own(number, school_id)
                 on own.number = new.account
             left join partner_payment p on p.partner_id = new.partner_id and p.number = new.number
@@ -30,6 +31,7 @@ struct AddStatement {
         let added: Set<StatementNumbers.Key> = try remember(brought, in: tx, at: now)
         try list(brought, in: tx, at: now)
         try keepWords(brought, in: tx, at: now)
+        try OwnTransfers(lines: lines, keys: keys, added: added, bringer: bringer).claim(in: tx, at: now)
         // Only when it first comes: an accountant may have let it wait again since.
         for (line, key) in zip(lines, keys) where added.contains(key) && AcquirerTransfer.matches(line.words) {
             try setAside(key, in: tx, at: now)
@@ -55,10 +57,10 @@ struct AddStatement {
         let added: [(UUID, String)] = try tx.rows(
             """
             insert into statement_payment (partner_id, number, document, day, dated, account_number, amount, school_id,
-                person_id, payer_digest, purpose_digest, brought_at, payee_account, payee_inn)
+                person_id, payer_digest, purpose_digest, brought_at, payee_account, payee_inn, payer_number)
             select b.partner_id, b.number, right('000000' || b.number, 6), b.day, b.dated, b.account, b.amount,
                 b.school_id, (select m.person_id from meals_account m where m.id = b.paid_id), b.payer_digest,
-                b.purpose_digest, \(now), b.payee_account, b.payee_inn
+                b.purpose_digest, \(now), b.payee_account, b.payee_inn, b.payer_number
             from (\(brought)) b
             on conflict do nothing
             returning partner_id, number
@@ -82,7 +84,7 @@ struct AddStatement {
             with b as (\(listed)), disowned as (
                 delete from register_decision d using b
                 where d.partner_id = b.partner_id and d.number = b.number and d.outcome = 'notOurs'
-                    and d.school_id <> b.school_id and not d.is_of_acquirer
+                    and d.school_id <> b.school_id and not d.is_of_acquirer and d.order_id is null
                 returning d.partner_id, d.number
             )
             insert into register_line (partner_id, day, number, account_number, amount, school_id)

@@ -4,11 +4,10 @@ import Tables
 
 /// A bank's statement in the format 1CClientBankExchange (EX-8), as the rows of a register (EX-9).
 ///
-/// Only incoming payments become rows. One whose purpose names no single account gets none,
-/// so it waits for the accountant.
-/// Of a payer only the name is read.
+/// An incoming payment whose purpose names no single account gets none, so it waits for the accountant. Of a payer only the name
+/// is read, and an organisation's INN. Balances and outgoing payments become rows that hold a ``StatementFact``.
 struct BankStatement {
-    private struct Document {
+    struct Document {
         let line: Int
         var fields: [String: String] = [:]
 
@@ -21,12 +20,21 @@ struct BankStatement {
     private static let read: Set = [
         "Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "Плательщик", "Плательщик1",
         "РасчСчет", "Получатель", "ПолучательИНН", "ПолучательСчет", "ПолучательРасчСчет", totalKey,
+        "ПлательщикИНН", "ДатаНачала", "ДатаКонца", "НачальныйОстаток", "КонечныйОстаток",
     ]
+    /// Enough for a section a day for ten years.
+    private static let mostSections: Int = 4_000
     private static let totalKey = "ВсегоПоступило"
 
-    private var documents: [Document] = []
+    private(set) var documents: [Document] = []
+    /// The sections that give an account's days and balances.
+    private(set) var sections: [Document] = []
+    /// The fields outside all sections.
+    private(set) var head: Document = Document(line: 1)
+    /// The lines of the head that name an account.
+    private(set) var accountLines: [Document] = []
     /// The bank accounts that the statement is for.
-    private var own: Set<String> = []
+    private(set) var own: Set<String> = []
     /// The bank's own totals of incoming money, one for each day or account.
     private var totals: [String] = []
     /// The fields of the incoming payments so far.
@@ -43,7 +51,8 @@ struct BankStatement {
         try budget.spend(cells: text.count(where: \.isNewline))
         var statement = try BankStatement(text)
         let rows = statement.documents.compactMap { statement.row(of: $0) }
-        guard !rows.isEmpty else {
+        let facts: [Sheet.Row] = statement.factRows(hasIncoming: !rows.isEmpty)
+        guard !rows.isEmpty || !facts.isEmpty else {
             throw FileRefused(Sentence("The statement has no incoming payment. Other documents in it: %@.", "\(statement.documents.count)"))
         }
         statement.compareTotals(with: rows)
@@ -53,23 +62,29 @@ struct BankStatement {
             why: Sentence("Of a payment only the number, day, sum, payer, payee and purpose are read."))
         let titles: [String] = [
             "Номер документа в выписке", "Дата", "Лицевой счёт", "Сумма", "Составлен по выписке",
-            "Кто платил по выписке", "За что по выписке", "Кому по выписке",
+            "Кто платил по выписке", "За что по выписке", "Кому по выписке", "Сведения выписки",
         ]
         let header = Sheet.Row(number: 1, cells: titles)
-        return TableFile(file, rows: [header] + rows, leftOut: statement.account)
+        return TableFile(file, rows: [header] + (rows + facts).sorted { $0.number < $1.number }, leftOut: statement.account)
     }
 
     private init(_ text: String) throws(FileRefused) {
         let cutOff = FileRefused(Sentence("The statement is not whole: get it from the bank again."))
         var open: Document?
         var isEnded = false
+        var isInSection: Bool = false
         for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
             let name = line.prefix { $0 != "=" }
             let key = String(name).trimmingCharacters(in: .whitespaces.union(["\u{feff}", "\u{1a}"]))
             let value = String(line.dropFirst(name.count + 1)).trimmingCharacters(in: .whitespaces)
             if !key.isEmpty { isEnded = key == "КонецФайла" }
             switch key {
-            case "", "1CClientBankExchange", "СекцияРасчСчет", "КонецРасчСчет", "КонецФайла": continue
+            case "", "1CClientBankExchange", "КонецФайла": continue
+            case "СекцияРасчСчет":
+                guard sections.count < Self.mostSections else { throw TableLimits.tooLarge }
+                sections.append(Document(line: index + 1))
+                isInSection = true
+            case "КонецРасчСчет": isInSection = false
             case "СекцияДокумент":
                 guard open == nil else { throw cutOff }
                 open = Document(line: index + 1)
@@ -81,7 +96,11 @@ struct BankStatement {
             case _ where name.endIndex == line.endIndex:
                 account.skip(row: index + 1, cells: [key], why: Sentence("It is no field of a statement."))
             case _ where !value.isEmpty:
-                if open == nil, key == "РасчСчет" { own.insert(value) }
+                if open == nil, key == "РасчСчет", own.insert(value).inserted, !isInSection {
+                    accountLines.append(Document(line: index + 1, fields: [key: value]))
+                }
+                if open == nil, isInSection { sections[sections.count - 1].fields[key] = value }
+                if open == nil, !isInSection { head.fields[key] = value }
                 if open == nil, key == Self.totalKey { totals.append(value) }
                 open?.fields[key] = value
                 if !Self.read.contains(key), !key.hasPrefix("НазначениеПлатежа") { otherKeys.insert(String(key.prefix(40))) }
@@ -105,6 +124,13 @@ struct BankStatement {
         account.guess(Sentence("The statement says that %@ ₽ came in, and its incoming payments make %@ ₽.", all: shown))
     }
 
+    /// Some banks write into an incoming payment when the payer's own bank has debited it.
+    func isOutgoing(_ document: Document) -> Bool {
+        guard own.isDisjoint(with: document.accounts(of: "Плательщик")) else { return true }
+        let isDebited: Bool = !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty
+        return isDebited && own.isDisjoint(with: document.accounts(of: "Получатель"))
+    }
+
     /// Converts a document to a row of a settlement file; nil for an outgoing payment or one to another account.
     private mutating func row(of document: Document) -> Sheet.Row? {
         let payer = document.accounts(of: "Плательщик")
@@ -114,8 +140,7 @@ struct BankStatement {
         let day = document["ДатаПоступило"].isEmpty ? document["Дата"] : document["ДатаПоступило"]
         let place = Sentence("Payment %@ of %@, %@ ₽", number, String(day.prefix(20)), String(CellValue.decimal.shown(sum).prefix(20)))
         let isToUs = !own.isDisjoint(with: payee)
-        // Some banks write into an incoming payment when the payer's own bank has debited it.
-        if !own.isDisjoint(with: payer) || !isToUs && !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty {
+        if isOutgoing(document) {
             account.skip(place, cells: ["…"], why: Sentence("It is an outgoing payment: nothing is credited."))
             return nil
         }
@@ -145,7 +170,10 @@ struct BankStatement {
         }
         let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
         let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
-        let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose), receiver(of: document).cell]
+        // A person's INN has twelve digits, and is not read.
+        let inn: String = StatementPayee(in: document["ПлательщикИНН"]).inn
+        let fact: String = inn.count == 10 ? StatementFact.payer(inn: inn).cell : ""
+        let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose), receiver(of: document).cell, fact]
         return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)
     }
 

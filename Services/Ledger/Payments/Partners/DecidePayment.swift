@@ -43,7 +43,7 @@ struct DecidePayment: Sendable {
         case .returned(let paper): try setAside(payment, .returned, paper: paper, in: tx, at: now)
         case .notOurs: try setAside(payment, .notOurs, paper: nil, in: tx, at: now)
         case .reopen:
-            guard payment.paidAccount == nil else { throw Refusal.settledAlready }
+            guard payment.paidAccount == nil, !payment.paysOrder else { throw Refusal.settledAlready }
             try tx.execute(
                 "delete from register_decision where partner_id = \(payment.partnerID) and number = \(number)")
             try keepWords(of: payment, until: now + PayerWords.longestLife, in: tx)

@@ -30,6 +30,8 @@ struct ListedPayment: Sendable, Equatable {
     let isCancelled: Bool
     /// Whether it was set aside as an ``AcquirerTransfer``.
     let isOfAcquirer: Bool
+    /// Whether it is the money of a standing order between holders; see ``OwnTransfers``.
+    let paysOrder: Bool
     let outcome: Outcome?
     /// The number of the order by which it was returned.
     let paper: String?
@@ -169,6 +171,7 @@ struct ListedPayment: Sendable, Equatable {
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
                 coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
                 coalesce(d.is_of_acquirer, false) as is_of_acquirer,
+                exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_order,
                 array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
                 exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,
                 p.number is null and \(twin(on: "l.account_number")) as has_twin
@@ -190,7 +193,8 @@ extension ListedPayment: Record {
             account: row["account_number"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
-            isOfAcquirer: row["is_of_acquirer"], outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
+            isOfAcquirer: row["is_of_acquirer"], paysOrder: row["pays_order"],
+            outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
             paper: row["paper"], hasTwin: row["has_twin"])
     }
 }

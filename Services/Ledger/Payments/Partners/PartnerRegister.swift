@@ -15,6 +15,8 @@ struct PartnerRegister: Equatable, Sendable {
         var dated: Day?
         var words = PayerWords()
         var payee: StatementPayee = StatementPayee()
+        /// Empty unless an organisation has paid.
+        var payerINN: String = ""
     }
 
     /// What cannot be read; 0 is the register as a whole.
@@ -28,6 +30,9 @@ struct PartnerRegister: Equatable, Sendable {
     let faults: [Fault]
     /// Whether its numbers are the payers' own, as in a bank's statement.
     private(set) var isStatement = false
+    /// What a statement says beside its incoming payments.
+    private(set) var periods: [BankPeriod] = []
+    private(set) var debits: [BankDebit] = []
     /// What of its file was not used, and what was guessed.
     private(set) var account = CellAccount()
 
@@ -49,6 +54,8 @@ struct PartnerRegister: Equatable, Sendable {
         let faults = wrong.map { Fault(line: $0.line, why: Sentence("The total says %@, and the rows make %@.", $0["sum"], "\(sum)")) }
         self.init(lines: register.lines, faults: register.faults + faults)
         (isStatement, account) = (register.isStatement, register.account)
+        periods = register.periods
+        debits = register.debits
     }
 
     /// Reads the file of a partner, whatever program has made it.
@@ -98,6 +105,15 @@ struct PartnerRegister: Equatable, Sendable {
         var seen: Set<String> = []
         for row in missing.isEmpty ? table.rows : [] {
             func refuse(_ why: Sentence) { faults.append(Fault(line: row.line, why: why)) }
+            let fact: StatementFact? = isStatement ? StatementFact(cell: row[LedgerLists.statementFactKey]) : nil
+            if case .period(let period) = fact {
+                periods.append(period)
+                continue
+            }
+            if case .debit(let debit) = fact {
+                debits.append(debit)
+                continue
+            }
             guard let number = try? PartnerWords.number(NumberSpelling.whole(row[numberKey])) else {
                 refuse(Sentence("«%@» is no number of a payment.", row[numberKey]))
                 continue
@@ -124,6 +140,7 @@ struct PartnerRegister: Equatable, Sendable {
             if isStatement {
                 line.dated = Self.day(row[LedgerLists.statementDayKey])
                 line.payee = StatementPayee(in: row[LedgerLists.statementPayeeKey])
+                if case .payer(let inn) = fact { line.payerINN = inn }
                 line.words = PayerWords(
                     payer: PayerWords.text(ofCell: row[LedgerLists.statementPayerKey]),
                     purpose: PayerWords.text(ofCell: row[LedgerLists.statementPurposeKey]))
@@ -135,7 +152,7 @@ struct PartnerRegister: Equatable, Sendable {
     }
 
     /// `2026-11-20`, `20.11.2026`, `20261120124700`, `20.11.2026_12:47:00`, or a day as in any other list; a time is left out.
-    private static func day(_ text: String) -> Day? {
+    static func day(_ text: String) -> Day? {
         let first = text.prefix { $0 != " " && $0 != "T" }
         if let day = Day(String(first)) { return day }
         let parts = first.prefix(10).split(separator: ".")
@@ -157,6 +174,9 @@ struct PartnerRegister: Equatable, Sendable {
         if isStatement {
             added = try AddStatement(lines: lines, partner: partner, file: file, bringer: bringer)
                 .run(in: transaction, at: now)
+            if let school = bringer.school {
+                try KeepStatementFacts(periods: periods, debits: debits, school: school).run(in: transaction, at: now)
+            }
         } else {
             try replace(of: partner, file: file, days: days, by: bringer, in: transaction, at: now)
         }

@@ -17,6 +17,9 @@ struct PayerWords: Equatable, Sendable {
         Self.digest(payer.foldedWords.filter { $0.allSatisfy(\.isLetter) && !["инн", "р", "с"].contains($0) })
     }
 
+    /// The number in an organisation's name, which the digest leaves out: 5 for «Школа № 5». Empty without one.
+    var payerNumber: String { payer.firstMatch(of: /№\s*([0-9]{1,4})(?![0-9])/).map { String($0.output.1) } ?? "" }
+
     /// Stands for the purpose, however a bank breaks its lines; empty without one.
     var purposeDigest: String { Self.digest(purpose.foldedWords) }
 

@@ -55,7 +55,7 @@ struct ReconciliationForm: Sendable {
         }
         let day: Day? = reader.read(inputs.day, noting: &wrong)
         let days = day.map { [$0] } ?? []
-        if register.lines.isEmpty, days.isEmpty, wrong.messages.isEmpty {
+        if register.lines.isEmpty, register.periods.isEmpty, register.debits.isEmpty, days.isEmpty, wrong.messages.isEmpty {
             wrong[place] =
                 file == nil && pasted.isEmpty
                 ? visit.tr("Choose the file or paste the register. If nothing was paid, name the day.")
@@ -76,7 +76,7 @@ struct ReconciliationForm: Sendable {
             let all = Array(Set(register.lines.map(\.day) + days))
             if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return nil }
             if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
-            let bringer = RegisterBringer(school: school, desks: schools)
+            let bringer = RegisterBringer(school: school, desks: schools, person: visit.viewer.personID)
             try register.bring(of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
             try Self.keep(register.account, of: fileName, school, visit, in: tx)
             return Routes.address("/ledger/desk/registers", query: ["lines": register.lines.count])

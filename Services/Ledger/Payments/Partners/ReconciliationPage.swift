@@ -85,6 +85,9 @@ struct ReconciliationPage: Page {
     let hasConflicts: Bool
     /// Of the last two months.
     let betweenSchools: [BetweenSchools]
+    let banks: [BankView]
+    /// Whether no payment waits, and neither a register nor the bank differs.
+    let isSettled: Bool
 }
 
 extension ReconciliationPage {
@@ -97,6 +100,7 @@ extension ReconciliationPage {
         let account: CellAccount?
         let queues: [PaymentQueueView]
         let betweenSchools: [BetweenSchools]
+        let banks: [BankView]
     }
 
     /// How many payments the register has that was just brought in.
@@ -144,7 +148,8 @@ extension ReconciliationPage {
             return try Reading(
                 partners: partners, lines: tx.registerDifferences(schools: schools), conflicts: conflicts,
                 days: tx.registerDays(schools: schools), school: school, account: account,
-                queues: PaymentQueueView.all(of: schools, visit, in: tx), betweenSchools: between)
+                queues: PaymentQueueView.all(of: schools, visit, in: tx), betweenSchools: between,
+                banks: BankView.all(of: schools, visit, in: tx))
         }
         let (partners, lines, conflicts, days) = (read.partners, read.lines, read.conflicts, read.days)
         let shown = lines.map { Line($0, ready: read.queues.flatMap(\.ready), visit) }
@@ -171,7 +176,8 @@ extension ReconciliationPage {
             bring: read.school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty,
             lines: shown, hasLines: !lines.isEmpty, mismatches: shown.filter { $0.kind != "onlyTheirs" },
             queues: read.queues,
-            conflicts: conflicts, hasConflicts: !conflicts.isEmpty, betweenSchools: read.betweenSchools)
+            conflicts: conflicts, hasConflicts: !conflicts.isEmpty, betweenSchools: read.betweenSchools, banks: read.banks,
+            isSettled: lines.isEmpty && read.banks.allSatisfy(\.agrees))
     }
 }
 

@@ -8,6 +8,8 @@ struct RegisterBringer: Sendable {
     var school: UUID?
     /// The schools whose desks the accountant keeps; nil for the operator, who loads for all.
     var desks: [UUID]?
+    /// The accountant; nil for the operator.
+    var person: UUID?
 
     /// Returns the school that settles the payments to each of these accounts, for the accounts within his reach.
     func owners(of numbers: [String], in tx: borrowing Transaction) throws -> [String: UUID] {

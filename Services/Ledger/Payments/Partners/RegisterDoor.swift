@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Lists
+import Messaging
 import Postgres
 import Tables
 import Web
@@ -9,19 +10,31 @@ import Web
 extension ListDoor {
     /// The import endpoint for settlement files of banks and terminals, whose columns of payers are not stored (D-05),
     /// and for banks' statements.
-    static let registers = ListDoor(
-        "/ledger/schools/{school}/register-lists", .topUpAtDesk,
-        from: [Home("desk", "Registers of terminals and banks", "/ledger/desk/registers")],
-        .init(
-            title: "Load a register", field: "The register's file",
-            hint:
-                "Number, day, account and sum of each payment, or a bank's statement for 1C. A register replaces what was known of its days; a statement adds to it."
-        ),
-        about: About("Whose register", nothing: "No terminal and no bank brings money here.") { _, tx in
-            try [Choice(SchoolBank.choice, SchoolBank.title)] + tx.partners().map { Choice($0.name, $0.title) }
-        }, kind: LedgerLists.register, reading: Reading(keepsOnlyKnown: true) { try BankStatement.table(of: $0) },
-        example: [("Номер платежа", "100234"), ("Дата", "14.05.2026"), ("Лицевой счёт", "0270000001"), ("Сумма", "1250,00")]
-    ) { table, context, tx, _ in
+    static func registers(marking mark: @escaping MarkOrders) -> ListDoor {
+        ListDoor(
+            "/ledger/schools/{school}/register-lists", .topUpAtDesk,
+            from: [Home("desk", "Registers of terminals and banks", "/ledger/desk/registers")],
+            .init(
+                title: "Load a register", field: "The register's file",
+                hint:
+                    "Number, day, account and sum of each payment, or a bank's statement for 1C. A register replaces what was known of its days; a statement adds to it."
+            ),
+            about: About("Whose register", nothing: "No terminal and no bank brings money here.") { _, tx in
+                try [Choice(SchoolBank.choice, SchoolBank.title)] + tx.partners().map { Choice($0.name, $0.title) }
+            }, kind: LedgerLists.register, reading: Reading(keepsOnlyKnown: true) { try BankStatement.table(of: $0) },
+            example: [("Номер платежа", "100234"), ("Дата", "14.05.2026"), ("Лицевой счёт", "0270000001"), ("Сумма", "1250,00")]
+        ) { try takeRegister($0, $1, in: $2, $3, marking: mark) }
+    }
+
+    /// The same endpoint for pages that link to it or store a file for its preview.
+    static let registers: ListDoor = registers { _, _, _ in 0 }
+
+    /// Marks the school's orders that the bank has paid, and returns their count.
+    typealias MarkOrders = @Sendable (Context, borrowing Transaction, Outbox) throws -> Int
+
+    private static func takeRegister(
+        _ table: Table, _ context: Context, in tx: borrowing Transaction, _ outbox: Outbox, marking mark: MarkOrders
+    ) throws -> ListOutcome {
         try tx.lockRegisters()
         let isOwnBank: Bool = context.about == SchoolBank.choice
         let chosen: Partner? =
@@ -30,7 +43,7 @@ extension ListDoor {
             : tx.partners().first { $0.name == context.about }
         guard let partner = chosen else { throw Problem.notFound }
         let schools: [UUID] = try tx.deskSchools(of: context.viewer)
-        let bringer = RegisterBringer(school: context.school, desks: schools)
+        let bringer = RegisterBringer(school: context.school, desks: schools, person: context.viewer.personID)
         let register = PartnerRegister(table)
         defer { context.done.add(table.rows.count) }
         let days = Set(register.lines.map(\.day))
@@ -47,38 +60,43 @@ extension ListDoor {
                 ("Sum, ₽", CellValue.decimal.shown("\(line.amount)")),
             ])
         }
-        func answer(_ more: [ListOutcome.Count] = [], isNews: Bool = false, _ remarks: Sentence...) -> ListOutcome {
+        func answer(_ more: [ListOutcome.Count] = [], isNews: Bool = false, _ remarks: [Sentence] = []) -> ListOutcome {
             let bad = register.faults.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
             return ListOutcome(
                 [.init("payments", register.lines.count), .init("days", days.count)] + more, isNews: isNews, bad: bad, remarks: remarks,
                 account: own, stored: stored)
         }
         guard register.faults.isEmpty else {
-            return answer([], Sentence("This list is loaded whole or not at all: mend the rows below and bring it again."))
+            return answer([], [Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")])
         }
         // A terminal's register under this partner would show as unpaid what the terminal has brought itself.
         if isOwnBank, !register.isStatement {
-            return answer([], Sentence("This is no bank's statement for 1C. Choose whose register it is."))
+            return answer([], [Sentence("This is no bank's statement for 1C. Choose whose register it is.")])
         }
         if try tx.speaksOfOthers(register, of: partner, days: Array(days), than: schools) {
-            return answer([], Sentence("It speaks of accounts of other schools too: the operator brings it in by a command."))
+            return answer([], [Sentence("It speaks of accounts of other schools too: the operator brings it in by a command.")])
         }
         let before: [String] = try tx.registered(of: partner, on: days, at: schools)
         let statement: LoadedStatement? =
             try register.isStatement ? LoadedStatement(before: register, of: partner, by: bringer, in: tx) : nil
+        let review: StatementReview? = try register.isStatement ? StatementReview(before: register, at: context.school, in: tx) : nil
         let added: Int = try register.bring(of: partner, file: table.name, by: bringer, in: tx, at: context.now)
         let isNews: Bool = try added > 0 || tx.registered(of: partner, on: days, at: schools) != before
-        if let statement {
+        if let statement, let review {
+            let marked: Int = try mark(context, tx, outbox)
             let left: LoadedStatement.Waiting = try statement.waiting(in: tx, at: context.now)
             for case let note? in left.notes { own.guess(note) }
-            let counts: [ListOutcome.Count] = [
+            var counts: [ListOutcome.Count] = [
                 .init("not known before", added + left.takenOver), .init("to be credited", left.ready),
                 .init("unclear", left.notes.count),
             ]
-            guard left.ready > 0 else { return answer(counts, isNews: isNews) }
-            return answer(
-                counts, isNews: isNews,
-                Sentence("Loading credits nothing. After it, press «Credit all» on the page of registers."))
+            if marked > 0 { counts.append(.init("orders marked as paid", marked)) }
+            var remarks: [Sentence] = try review.remarks(on: Directory.zone(of: context.school, in: tx).day(of: context.now), in: tx)
+            if left.ready > 0 { remarks.append(Sentence("Loading credits nothing. After it, press «Credit all».")) }
+            var outcome: ListOutcome = try answer(counts, isNews: isNews || marked > 0 || review.hasAddedFacts(in: tx), remarks)
+            let creditAll: String = Routes.address("/ledger/schools/{school}/register-credits", context.school)
+            if left.ready > 0 { outcome.nextStep = ListOutcome.Step(Sentence("Credit all"), action: creditAll) }
+            return outcome
         }
         let differing = try tx.registerDifferences(schools: schools).count { $0.name == partner.name && days.contains($0.day) }
         return answer([.init("differ from what came here", differing)], isNews: isNews)

@@ -5,9 +5,9 @@ import Postgres
 /// Finds the partner and number under which each payment of a bank's statement is stored.
 ///
 /// Payers number their own documents, so one day may have many payments № 1. A payment is known by its number, day,
-/// sum and account together, and where it names no account by its payer and purpose too. A known one keeps its key,
-/// under whichever partner a later statement is loaded. A new one gets its own number, or the first free one of its
-/// day that ends in it.
+/// sum and account together, and where it names no account by its payer and purpose too. Payments to different payees
+/// are never the same. A known one keeps its key, under whichever partner a later statement is loaded. A new one gets
+/// its own number, or the first free one of its day that ends in it.
 struct StatementNumbers {
     struct Key: Hashable, Sendable {
         let partnerID: UUID
@@ -24,6 +24,8 @@ struct StatementNumbers {
         let school: UUID?
         let payerDigest: String
         let purposeDigest: String
+        let payerNumber: String
+        let payee: StatementPayee
         /// Whether it has a row in `statement_payment`.
         let isOfStatement: Bool
         /// Whether the partner sent the payment online; the bank then books it some days later.
@@ -38,6 +40,8 @@ struct StatementNumbers {
             school = try row["school_id"]
             payerDigest = try row["payer_digest"]
             purposeDigest = try row["purpose_digest"]
+            payerNumber = try row["payer_number"]
+            payee = try StatementPayee(account: row["payee_account"], inn: row["payee_inn"])
             isOfStatement = try row["is_of_statement"]
             cameOnline = try row["came_online"]
         }
@@ -116,7 +120,8 @@ struct StatementNumbers {
     }
 
     private func isSameDocument(_ known: Known, _ line: PartnerRegister.Line) -> Bool {
-        guard known.amount == line.amount else { return false }
+        guard known.amount == line.amount, !known.payee.contradicts(line.payee) else { return false }
+        if line.account.isEmpty, !known.payerNumber.isEmpty, !["", known.payerNumber].contains(line.words.payerNumber) { return false }
         if known.day == line.day || known.dated == (line.dated ?? line.day) { return true }
         return known.cameOnline && known.key.number == line.number
             && (0...Self.daysToBook).contains(known.day.days(until: line.day))
@@ -157,12 +162,12 @@ struct StatementNumbers {
         return try tx.records(
             """
             select partner_id, number, day, dated, account_number, amount, school_id, payer_digest, purpose_digest,
-                true as is_of_statement, false as came_online
+                true as is_of_statement, false as came_online, payer_number, payee_account, payee_inn
             from statement_payment
             where document = any(\(documents)) and day between \(first - daysOnTheWay) and \(last + daysOnTheWay)
             union all
             select o.partner_id, o.number, o.day, o.day, o.account_number, o.amount, o.school_id, '', '', false,
-                o.came_online
+                o.came_online, '', '', ''
             from (
                 select partner_id, number, day, account_number, amount, school_id, false as came_online
                 from register_decision where \(near)

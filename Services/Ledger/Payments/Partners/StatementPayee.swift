@@ -5,6 +5,11 @@ struct StatementPayee: Hashable, Sendable {
 
     /// Both numbers as one cell of a table.
     var cell: String { PayerWords.cell("\(account) \(inn)") }
+
+    /// Whether both name an account or an INN, and these differ.
+    func contradicts(_ other: StatementPayee) -> Bool {
+        [(account, other.account), (inn, other.inn)].contains { !$0.isEmpty && !$1.isEmpty && $0 != $1 }
+    }
 }
 
 extension StatementPayee {

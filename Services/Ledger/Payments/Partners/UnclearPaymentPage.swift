@@ -47,6 +47,8 @@ struct UnclearPaymentPage: Page {
     let ways: Ways?
     /// Lets a payment that was set aside wait again.
     let reopenPath: String?
+    /// The debts between holders, for a payment that pays one or says so.
+    let debtsPath: String?
     /// The next unclear payment, once this one is settled.
     let next: String?
     let wrong: String?
@@ -103,8 +105,10 @@ extension UnclearPaymentPage {
         isSettled = !listed.waits
         ways = listed.waits ? Ways(listed, read.proposals, form) : nil
         reopenPath =
-            listed.waits || listed.paidAccount != nil
+            listed.waits || listed.paidAccount != nil || listed.paysOrder
             ? nil : Routes.address("/ledger/schools/{school}/registers/{number}/reopening", school, number)
+        let isOfHolder: Bool = listed.paysOrder || OwnTransfers.isNamed(in: listed.words.purpose)
+        debtsPath = isOfHolder ? Routes.address("/ledger/schools/{school}/holders", school) : nil
         let following: ListedPayment? = listed.waits ? nil : read.queue.unclear.first?.payment
         next = following.map { PaymentRow.address($0.number, of: $0.partnerName, at: school) }
         wrong = listed.waits ? form.errors[PaymentForms.partner] ?? form.errors[PaymentForms.account] : form.errors.messages.values.min()

@@ -1,0 +1,94 @@
+import Foundation
+import Kernel
+import Tables
+
+extension BankStatement {
+    /// Returns a row for each period and each outgoing payment. Their sum is zero, which no reader takes for a payment.
+    ///
+    /// A file of orders for the bank looks like a statement, but has neither balances nor days of debiting, and gives no rows.
+    func factRows(hasIncoming: Bool) -> [Sheet.Row] {
+        var facts: [(line: Int, day: Day, fact: StatementFact)] = []
+        for document in documents where isOutgoing(document) && !(sections.isEmpty && document["ДатаСписано"].isEmpty) {
+            if let debit = debit(of: document) { facts.append((document.line, debit.dated, .debit(debit))) }
+        }
+        let isStatement: Bool = hasIncoming || !facts.isEmpty
+        let described: Set<String> = Set(sections.map { $0["РасчСчет"] })
+        let bare: [Document] = isStatement ? accountLines.filter { !described.contains($0["РасчСчет"]) } : []
+        let movements: [String: [Movement]] = Dictionary(grouping: documents.flatMap(movements(of:)), by: \.account)
+        for section in sections + bare {
+            if let period = period(of: section, movements) { facts.append((section.line, period.last, .period(period))) }
+        }
+        return facts.map { Sheet.Row(number: $0.line, cells: ["0", $0.day.dotted, "", "0", "", "", "", "", $0.fact.cell]) }
+    }
+
+    /// What a document does to one of the statement's accounts.
+    private struct Movement {
+        let account: String
+        let inn: String
+        let day: Day
+        let amount: Money
+    }
+
+    private func movements(of document: Document) -> [Movement] {
+        guard let amount = Self.money(document["Сумма"]) else { return [] }
+        var payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
+        var payees: Set<String> = document.accounts(of: "Получатель").intersection(own)
+        if payers == payees {
+            // Organisations share an account at the Treasury, and some banks name no side: the days tell the direction then.
+            let named: Set<String> = payers.isEmpty && own.count == 1 ? own : payers
+            let isDebited: Bool = !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty
+            payers = isDebited ? named : []
+            payees = isDebited || payees.isEmpty && !document.accounts(of: "Получатель").isEmpty ? [] : named
+        }
+        func side(_ accounts: Set<String>, _ name: String, dayKey: String, _ amount: Money) -> [Movement] {
+            guard let day = Self.day(document[dayKey]) ?? Self.day(document["Дата"]) else { return [] }
+            let inn: String = StatementPayee(in: document[name + "ИНН"]).inn
+            return accounts.map { Movement(account: $0, inn: inn, day: day, amount: amount) }
+        }
+        return side(payers, "Плательщик", dayKey: "ДатаСписано", -amount) + side(payees, "Получатель", dayKey: "ДатаПоступило", amount)
+    }
+
+    private func period(of section: Document, _ movements: [String: [Movement]]) -> BankPeriod? {
+        let written: String = section["РасчСчет"].isEmpty && own.count == 1 ? own.first ?? "" : section["РасчСчет"]
+        let account: String = StatementPayee(in: written).account
+        let all: [Movement] = movements[written] ?? []
+        let start: Day? = Self.day(section["ДатаНачала"])
+        // The format lets a section of one day leave its last day out.
+        guard !account.isEmpty, let first = start ?? Self.day(head["ДатаНачала"]) ?? all.lazy.map(\.day).min(),
+            let last = Self.day(section["ДатаКонца"]) ?? start ?? Self.day(head["ДатаКонца"]) ?? all.lazy.map(\.day).max(), first <= last
+        else { return nil }
+        // Payers mistype the INN, so the owner's own documents count first, and then the most frequent one.
+        let named: [Movement] = all.filter { !$0.inn.isEmpty }
+        let sent: [Movement] = named.filter { $0.amount < .zero }
+        let counts: [String: Int] = Dictionary((sent.isEmpty ? named : sent).map { ($0.inn, 1) }, uniquingKeysWith: +)
+        let inn: String = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }?.key ?? ""
+        let opening: Money? = Self.money(section["НачальныйОстаток"])
+        let closing: Money? = Self.money(section["КонечныйОстаток"])
+        return BankPeriod(
+            owner: StatementPayee(account: account, inn: inn), first: first, last: last, opening: closing == nil ? nil : opening,
+            closing: opening == nil ? nil : closing, turnover: all.filter { first <= $0.day && $0.day <= last }.map(\.amount).total)
+    }
+
+    private func debit(of document: Document) -> BankDebit? {
+        guard let dated = Self.day(document["Дата"]) ?? Self.day(document["ДатаСписано"]), let amount = Self.money(document["Сумма"]),
+            amount > .zero
+        else { return nil }
+        func account(of side: String) -> String { StatementPayee(in: "\(document[side + "Счет"]) \(document[side + "РасчСчет"])").account }
+        let digits: String = String(document["Номер"].filter { $0.isASCII && $0.isNumber }.suffix(6))
+        return BankDebit(
+            account: account(of: "Плательщик"), document: Int(digits) ?? 0, dated: dated, amount: amount,
+            payeeEnding: String(account(of: "Получатель").suffix(4)))
+    }
+
+    private static func day(_ text: String) -> Day? { text.isEmpty ? nil : PartnerRegister.day(text) }
+
+    /// Reads a sum or a balance, which an overdraft makes negative.
+    private static func money(_ text: String) -> Money? {
+        let written: String = text.filter { !$0.isWhitespace }.replacing(",", with: ".")
+        let isNegative: Bool = written.hasPrefix("-")
+        guard let sum = Money(String(written.dropFirst(isNegative ? 1 : 0))), (0...StatementFact.mostKopecks).contains(sum.kopecks) else {
+            return nil
+        }
+        return isNegative ? -sum : sum
+    }
+}

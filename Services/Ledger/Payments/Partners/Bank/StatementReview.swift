@@ -1,0 +1,47 @@
+import Foundation
+import Kernel
+import Postgres
+import Tables
+
+/// Tells what a statement changes in the comparison with the bank, for its preview and its result.
+struct StatementReview {
+    private let school: UUID
+    private let known: Int
+    private let strangers: [StatementPayee]
+
+    /// Reads what is known before the statement is brought in.
+    init(before statement: PartnerRegister, at school: UUID, in tx: borrowing Transaction) throws {
+        self.school = school
+        known = try Self.countFacts(of: school, in: tx)
+        let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+        var parties: [BankParty] = (terms.payers + terms.suppliers).map(\.party.details) + terms.holders.compactMap(\.agent)
+        if let paidInto = terms.paidInto { parties.append(paidInto) }
+        let owners: [StatementPayee] =
+            try parties.map { StatementPayee(account: $0.account, inn: $0.inn) } + BankChain.all(of: school, in: tx).map(\.owner)
+        strangers = Set(statement.periods.map(\.owner)).filter { owner in owners.allSatisfy(owner.contradicts) }
+            .sorted { $0.cell < $1.cell }
+    }
+
+    func hasAddedFacts(in tx: borrowing Transaction) throws -> Bool { try Self.countFacts(of: school, in: tx) != known }
+
+    /// Returns the warnings of unknown owners, and the first differences that stay once the statement is in.
+    func remarks(on today: Day, in tx: borrowing Transaction) throws -> [Sentence] {
+        let warnings: [Sentence] = strangers.map {
+            Sentence(
+                "Account %@ (INN %@) is in none of the school's bank details. Check that this is the right statement.", $0.account,
+                $0.inn.isEmpty ? "—" : $0.inn)
+        }
+        let open: [BankDifference] = try BankAgreement(of: school, on: today, in: tx)?.open ?? []
+        return warnings + open.filter { $0.kind != .lateStatement }.prefix(10).map(\.sentence)
+    }
+
+    private static func countFacts(of school: UUID, in tx: borrowing Transaction) throws -> Int {
+        try tx.first(
+            """
+            select (select count(*) from bank_period where school_id = \(school))
+                + (select count(*) from bank_debit where school_id = \(school))
+                + (select count(*) from holder_order o join register_decision d on d.order_id = o.id
+                    where o.other_school_id = \(school) and o.cancelled_at is null)
+            """, as: Int.self) ?? 0
+    }
+}
