@@ -85,3 +85,21 @@ def test_an_accountant_settles_a_statement(visitor, demo, guardian, tmp_path):
     page.get_by_label("Причина").fill("Платёж за ученика другой школы")
     submit(page, "Исправить зачисление")
     assert balance() == before + 30_000
+
+
+def test_a_clean_statement_takes_three_presses(visitor, demo, guardian, tmp_path):
+    """EX-9: the accountant chooses the file on her first page, loads it and credits its payments."""
+    child = guardian().children[0]
+    file = tmp_path / "kl_to_1c.txt"
+    file.write_bytes(statement((secrets.randbelow(800_000) + 100_000, "170.00", "Громов Пётр Ильич", f"л/с {child.account}")))
+    balance = f"select balance from ledger.meals_account where person_id = '{child.id}'"
+    before = int(demo.ask(balance)[0][0])
+
+    page = visitor("accountant", size=PHONE).go("/ledger/desk")
+    fits(page)
+    page.get_by_label("Выписка банка школы").set_input_files(file)
+    page.wait_for_url("**/register-lists/*")
+    submit(page, "Загрузить")
+    submit(page, "Зачислить все")
+    expect(page.get_by_role("status").filter(has_text="Зачислено платежей")).to_be_visible()
+    assert int(demo.ask(balance)[0][0]) == before + 17_000

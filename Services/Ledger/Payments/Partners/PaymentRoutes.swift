@@ -13,7 +13,7 @@ struct PaymentRoutes {
         let school: RouteSubject = .school(parameter: "school")
         let forms = PaymentForms(database: database, outbox: outbox)
         let partner: Input<String> = PaymentForms.partner
-        BankPage.addRoutes(to: &book, database)
+        BankForm(database: database).add(to: &book)
         book.post("/ledger/schools/{school}/register-credits", .topUpAtDesk, about: school) {
             try await forms.creditAll($0)
         }

@@ -22,7 +22,9 @@ struct BankDifference: Sendable {
     var explanation: String?
 }
 
-/// Whether a school's bank agrees with its books: each statement opens with the previous closing balance, and no line or order is unmatched.
+/// Whether a school's bank agrees with its books.
+///
+/// It does when each statement opens with the previous closing balance, and no line or order is unmatched.
 struct BankAgreement: Sendable {
     static let address: String = "/ledger/desk/bank"
     /// How many working days another holder's payment may take to arrive.

@@ -67,13 +67,7 @@ struct BankView: Encodable, Sendable, Equatable {
 
 /// Says whether the bank agrees with the books, and lets the accountant explain what does not.
 struct BankPage: Page {
-    struct Explaining: Inputs {
-        let subject: Input<String> = Input.line("subject", maximumLength: 200)
-        let reason: Input<String> = Input.line("reason", .tr("Explanation of the difference"), maximumLength: 300)
-    }
-
     static let template: String = "desk/bank"
-    static let explaining: Explaining = Explaining()
     let title: String
     let section: String = "desk"
     let wrong: String?
@@ -83,31 +77,5 @@ struct BankPage: Page {
         title = visit.tr("Comparison with the bank")
         wrong = errors.messages.values.min()
         banks = try await database.read { try BankView.all(of: $0.deskSchools(of: visit.viewer), visit, in: $0) }
-    }
-
-    static func addRoutes(to book: inout RouteBook, _ database: Database) {
-        book.page("/ledger/desk/bank", .topUpAtDesk, about: .anySchool) { try await BankPage(for: $0, database) }
-        book.form(
-            "/ledger/schools/{school}/bank-explanations", .topUpAtDesk, about: .school(parameter: "school"), inputs: explaining,
-            again: { try await BankPage(for: $0, database, errors: $1) }
-        ) { try await explain($0, database) }
-    }
-
-    /// Stores the explanation of a difference that stands as the page showed it. The first explanation stays.
-    private static func explain(_ visit: Visit, _ database: Database) async throws -> Answer {
-        let school: UUID = try visit.uuid("school")
-        let (subject, reason) = try await visit.formReader().read(explaining.subject, explaining.reason)
-        try await database.transaction { tx in
-            let differences: [BankDifference] = try BankAgreement(of: school, on: visit.today, in: tx)?.differences ?? []
-            guard differences.contains(where: { $0.subject == subject }) else {
-                throw FieldErrors(explaining.subject, visit.tr("This difference has changed or ended meanwhile."))
-            }
-            try tx.execute(
-                """
-                insert into bank_explanation (school_id, subject, reason, made_by, made_at)
-                values (\(school), \(subject), \(reason), \(visit.viewer.personID), \(visit.now)) on conflict do nothing
-                """)
-        }
-        return .seeOther(BankAgreement.address)
     }
 }
