@@ -10,7 +10,7 @@ extension CanteenService {
         "sale cash_sale relayed_sale": .isDone,
         """
         class_ration order_rules menu_draft subsidy_ration offline_rules meal_break food_index sale_difference meal_entitlement struck_day
-        carried_ration child_ration outgrown_ration corrected_day repeated_meal drawer_count shift_count
+        carried_ration child_ration outgrown_ration corrected_day repeated_meal drawer_count shift_count shift_review
         """: .isSchools,
     ])
 }

@@ -66,6 +66,7 @@ enum WhatIsKept {
             "drawer_count", about: [], merely: ["counted_by"],
             .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("shift_count", about: [], merely: ["counted_by"], .kept("It is a document of the school's books; it names nobody.")),
+        KeptTable("shift_review", about: [], merely: ["reviewed_by"], .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("relayed_sale", about: [], merely: ["sent_by"], .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("child_bans", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable(

@@ -17,14 +17,18 @@ struct WaitingCorrectionsPage: Page {
     let title: String
     let section = "desk"
     let lines: [Line]
+    /// The days on which a drawer's count has a difference.
+    let drawers: [Line]
 
     init(for visit: Visit, _ database: Database) async throws {
         title = visit.tr("Corrections of meals")
-        lines = try await database.read { tx in
+        (lines, drawers) = try await database.read { tx -> ([Line], [Line]) in
             let schools: [SchoolRecord] = try Directory.schools(of: visit.viewer, .topUpAtDesk, in: tx)
             var lines: [Line] = []
+            var drawers: [Line] = []
             for school in schools {
                 let place: String = schools.count > 1 ? " · \(school.name)" : ""
+                drawers += try Self.drawers(at: school, place, visit, in: tx)
                 let repeated: [RepeatedMeal] = try RepeatedMeal.waiting(at: school.id, in: tx)
                 for (day, meals) in Dictionary(grouping: repeated, by: \.sale.day).sorted(by: { $0.key < $1.key }) {
                     let date: String = visit.format.date(day, thisYear: visit.today.year)
@@ -41,7 +45,16 @@ struct WaitingCorrectionsPage: Page {
                         title: visit.tr("Compensation at home to be recounted") + place, count: children,
                         address: Routes.address("/canteen/schools/{school}/compensation/corrections", school.id)))
             }
-            return lines
+            return (lines, drawers)
+        }
+    }
+
+    private static func drawers(at school: SchoolRecord, _ place: String, _ visit: Visit, in tx: borrowing Transaction) throws -> [Line] {
+        let days: [Day] = try DrawerReview.waitingDays(at: school.id, today: school.zone.day(of: visit.now), in: tx)
+        return Set(days).sorted().map { day in
+            Line(
+                title: visit.tr("Shifts of %@", visit.format.date(day, thisYear: visit.today.year)) + place,
+                count: days.count { $0 == day }, address: DayReportPage.address(of: day, at: school.id))
         }
     }
 }

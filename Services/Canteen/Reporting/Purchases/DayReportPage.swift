@@ -49,6 +49,8 @@ struct DayReportPage: Page {
         /// How the count of her drawer came out.
         let words: String
         let isRight: Bool
+        /// The accountant's mark; nil unless a difference waits for it.
+        let review: DrawerReview.Button?
     }
 
     /// Chooses among the schools of a user who works at several.
@@ -178,7 +180,8 @@ extension DayReportPage {
         let isOnly: Bool = read.drawers.count { $0.cashier == drawer.cashier } == 1
         return Cash(
             cashier: isOnly ? name : visit.tr("%@, shift no. %@", name, drawer.number), taken: drawer.takings(visit),
-            words: drawer.words(visit), isRight: drawer.isRight)
+            words: drawer.words(visit), isRight: drawer.isRight,
+            review: read.unreviewed.contains(drawer) ? DrawerReview.button(for: drawer, at: read.school.id) : nil)
     }
 
     private static func words(forBookedCash cash: Money, differingBy difference: Money, _ visit: Visit) -> String? {
@@ -268,6 +271,8 @@ private struct Reading: Sendable {
     /// The account numbers of the staff among the buyers.
     let staffAccounts: [StaffAccount]
     let drawers: [Drawer]
+    /// The drawers whose differences wait for the reader, if she is the accountant.
+    let unreviewed: [Drawer]
     let cashSales: [CashSale]
     let cashiers: [UUID: PersonRecord]
     let booked: BookedDay?
@@ -291,6 +296,7 @@ private struct Reading: Sendable {
         self.children = children
         staffAccounts = try StaffAccount.of(people.filter { children[$0]?.isStaff != false }, in: tx)
         drawers = try Drawer.all(at: school.id, on: day, in: tx)
+        unreviewed = try decided[0] == .allowed ? DrawerReview.waiting(among: drawers, at: school.id, in: tx) : []
         cashSales = try CashSale.all(at: school.id, on: day, in: tx)
         cashiers = try Directory.people(drawers.map(\.cashier), in: tx)
         booked = try BookedDay.of(school.id, on: day, in: school.zone, tx)

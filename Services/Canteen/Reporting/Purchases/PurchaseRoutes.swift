@@ -18,6 +18,9 @@ struct PurchaseRoutes {
         book.page("/canteen/sales", .seePurchases, about: .anySchool, inputs: DayReportPage.query) {
             try await DayReportPage(for: $0, .seePurchases, database)
         }
+        book.post(
+            "/canteen/schools/{school}/drawer-reviews", .topUpAtDesk, about: .school(parameter: "school"), inputs: DrawerReview.inputs
+        ) { try await DrawerReview.mark($0, database) }
         book.page("/canteen/staff-accounts", .topUpAtDesk, about: .anySchool) {
             try await StaffAccountsPage(for: $0, database)
         }

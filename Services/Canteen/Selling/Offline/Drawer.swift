@@ -11,6 +11,7 @@ struct Drawer: Sendable, Equatable {
     struct Movement: Sendable, Equatable {
         let sale: UUID
         let cashier: UUID
+        let day: Day
         let amount: Money
         let madeAt: Date
         /// Whether a colleague's session sent it.
@@ -30,30 +31,52 @@ struct Drawer: Sendable, Equatable {
 
     /// What was counted, less what the drawer should have held; nil without a count.
     var difference: Money? { count.map { $0.counted - $0.float - taken } }
-    var isRight: Bool { difference == .zero }
+    /// The typed float, less what the till's previous shift left; zero if there is none.
+    var floatDifference: Money {
+        guard let count, let proposed = counts.first?.proposed else { return .zero }
+        return count.float - proposed
+    }
+    var isRight: Bool { difference == .zero && floatDifference == .zero }
 
     /// Returns the shifts in which cash moved or was counted, each cashier's in their order.
     static func all(at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Drawer] {
-        let movements: [Movement] = try transaction.records(
+        try shifts(movements(at: school, on: [day], in: transaction), ShiftCount.all(at: school, on: day...day, in: transaction))
+    }
+
+    /// Returns the shifts of those days of a period on which a drawer was counted.
+    static func counted(at school: UUID, since: Day, through: Day, in transaction: borrowing Transaction) throws -> [Drawer] {
+        let counts: [ShiftCount] = try ShiftCount.all(at: school, on: since...through, in: transaction)
+        let days: [Day] = Set(counts.map(\.day)).sorted()
+        guard !days.isEmpty else { return [] }
+        let moved: [Day: [Movement]] = Dictionary(grouping: try movements(at: school, on: days, in: transaction), by: \.day)
+        return days.flatMap { day in shifts(moved[day] ?? [], counts.filter { $0.day == day }) }
+    }
+
+    private static func movements(at school: UUID, on days: [Day], in transaction: borrowing Transaction) throws -> [Movement] {
+        try transaction.records(
             """
-            select s.id, s.sold_by, moved.amount, moved.made_at,
+            select s.id, s.sold_by, s.day, moved.amount, moved.made_at,
                 exists (select from relayed_sale r where r.sale_id = s.id and r.is_undoing = (moved.amount < 0)) as is_relayed
             from (
-                select id, sold_by, amount_kopecks, sold_at, undone_at from cash_sale where school_id = \(school) and day = \(day)
+                select id, sold_by, day, amount_kopecks, sold_at, undone_at from cash_sale
+                where school_id = \(school) and day = any(\(days))
                 union all
-                select id, sold_by, cash_kopecks, sold_at, cash_returned_at from sale
+                select id, sold_by, day, cash_kopecks, sold_at, cash_returned_at from sale
                 -- Written so that the index of all schools' cash is not chosen.
-                where school_id = \(school) and day = \(day) and cash_kopecks <> 0
+                where school_id = \(school) and day = any(\(days)) and cash_kopecks <> 0
             ) s
             cross join lateral (values (s.amount_kopecks, s.sold_at), (-s.amount_kopecks, s.undone_at)) moved (amount, made_at)
             where moved.made_at is not null
             """
         ) { row in
             try Movement(
-                sale: row["id"], cashier: row["sold_by"], amount: row["amount"], madeAt: row["made_at"], isRelayed: row["is_relayed"])
+                sale: row["id"], cashier: row["sold_by"], day: row["day"], amount: row["amount"], madeAt: row["made_at"],
+                isRelayed: row["is_relayed"])
         }
-        let counts: [ShiftCount] = try ShiftCount.all(at: school, on: day, in: transaction)
-        return Set(movements.map(\.cashier) + counts.map(\.cashier)).sorted().flatMap { cashier in
+    }
+
+    private static func shifts(_ movements: [Movement], _ counts: [ShiftCount]) -> [Drawer] {
+        Set(movements.map(\.cashier) + counts.map(\.cashier)).sorted().flatMap { cashier in
             shifts(of: cashier, movements.filter { $0.cashier == cashier }, counts.filter { $0.cashier == cashier })
         }
     }
@@ -114,6 +137,9 @@ struct Drawer: Sendable, Equatable {
         } else {
             sentences.append(
                 difference < .zero ? visit.tr("Shortage: %@.", money(-difference)) : visit.tr("Surplus: %@.", money(difference)))
+        }
+        if floatDifference != .zero {
+            sentences.append(visit.tr("The change differs from the %@ that the previous shift left.", money(count.float - floatDifference)))
         }
         if count.handedIn > .zero {
             sentences.append(visit.tr("Handed in: %@, left in the drawer: %@.", money(count.handedIn), money(count.left)))

@@ -28,7 +28,7 @@ struct DrawerForm {
         guard handedIn <= counted else { throw FieldErrors(inputs.handedIn, visit.tr("That is more than was counted in the drawer.")) }
         let cashier: UUID = visit.viewer.personID
         try await database.transaction { tx in
-            let school: SchoolRecord = try TillForm.place(of: visit, in: tx).school
+            let (school, till) = try TillForm.place(of: visit, in: tx)
             let day: Day = school.zone.day(of: visit.now)
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\("drawer of " + cashier.text), 0))")
             let shifts: [Drawer] = try Drawer.own(of: cashier, at: school.id, on: day, in: tx)
@@ -39,8 +39,12 @@ struct DrawerForm {
             let shift: UUID = meant ?? shifts.last?.count?.shift ?? .v7(at: visit.now)
             let known: ShiftCount? = shifts.compactMap(\.count).first { $0.shift == shift }
             if let known, (known.float, known.counted, known.handedIn) == (float, counted, handedIn) { return }
-            try ShiftCount(shift: shift, cashier: cashier, float: float, counted: counted, handedIn: handedIn, countedAt: visit.now)
-                .save(at: school.id, on: day, in: tx)
+            // A correction stays at the till of its shift, from whichever computer it is sent.
+            let previous: UUID? = try known == nil ? ShiftCount.last(at: till?.id, of: school.id, on: day, in: tx)?.shift : nil
+            try ShiftCount(
+                shift: shift, cashier: cashier, day: day, float: float, counted: counted, handedIn: handedIn, countedAt: visit.now,
+                till: known == nil ? till?.id : known?.till
+            ).save(at: school.id, after: previous, in: tx)
         }
         return .seeOther("/canteen/till/shift")
     }

@@ -6,39 +6,61 @@ import Postgres
 struct ShiftCount: Sendable, Equatable {
     let shift: UUID
     let cashier: UUID
+    let day: Day
     /// The change with which the shift began.
     let float: Money
     let counted: Money
     /// What she handed in of the counted cash.
     let handedIn: Money
     let countedAt: Date
+    /// Nil at a school without tills, and for a count that an older version has stored.
+    var till: UUID?
+    /// What the till's previous shift left in the drawer, by its latest correction; nil for a till's first shift.
+    var proposed: Money?
 
     private static let columns: SQL = "shift_id, school_id, day, counted_by, float_kopecks, counted_kopecks, handed_in_kopecks, counted_at"
 
     var left: Money { counted - handedIn }
 
-    /// Returns a school's counts of a day, the oldest first.
-    static func all(at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [ShiftCount] {
+    /// Returns a school's counts of some days, the oldest first.
+    static func all(at school: UUID, on days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [ShiftCount] {
         try tx.records(
             """
-            select place, \(columns) from shift_count where school_id = \(school) and day = \(day)
+            select place, \(columns), till_id, \(rest(of: "c.follows_id")) as proposed_kopecks from shift_count c
+            where school_id = \(school) and day between \(days.lowerBound) and \(days.upperBound)
             union all
-            select 0, old.* from (\(withoutShift(at: school, on: day))) old
+            select 0, old.*, null, null from (\(withoutShift(at: school, on: days))) old
             order by counted_at, place
             """
         ) { row in
             try ShiftCount(
-                shift: row["shift_id"], cashier: row["counted_by"], float: row["float_kopecks"], counted: row["counted_kopecks"],
-                handedIn: row["handed_in_kopecks"], countedAt: row["counted_at"])
+                shift: row["shift_id"], cashier: row["counted_by"], day: row["day"], float: row["float_kopecks"],
+                counted: row["counted_kopecks"], handedIn: row["handed_in_kopecks"], countedAt: row["counted_at"], till: row["till_id"],
+                proposed: row["proposed_kopecks"])
         }
     }
 
-    func save(at school: UUID, on day: Day, in tx: borrowing Transaction) throws {
-        try tx.execute("insert into shift_count (\(Self.columns)) \(Self.withoutShift(at: school, on: day)) and counted_by = \(cashier)")
+    /// Returns the shift that was closed last at a till within a year, by whomever, and what it left in the drawer.
+    static func last(at till: UUID?, of school: UUID, on day: Day, in tx: borrowing Transaction) throws -> (shift: UUID, left: Money)? {
+        try tx.first(
+            """
+            select c.shift_id, \(rest(of: "c.shift_id")) from (
+                select shift_id from shift_count closing
+                where school_id = \(school) and day between \(day - 366) and \(day) and till_id is not distinct from \(till)::uuid
+                    and not exists (select from shift_count e where e.shift_id = closing.shift_id and e.place < closing.place offset 0)
+                order by day desc, counted_at desc, place desc limit 1
+            ) c
+            """, as: UUID.self, Money.self)
+    }
+
+    /// - Parameter previous: the shift whose rest was proposed as the float; nil for a correction.
+    func save(at school: UUID, after previous: UUID?, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            "insert into shift_count (\(Self.columns)) \(Self.withoutShift(at: school, on: day...day)) and counted_by = \(cashier)")
         try tx.execute(
             """
-            insert into shift_count (\(Self.columns))
-            values (\(shift), \(school), \(day), \(cashier), \(float), \(counted), \(handedIn), \(countedAt))
+            insert into shift_count (\(Self.columns), till_id, follows_id)
+            values (\(shift), \(school), \(day), \(cashier), \(float), \(counted), \(handedIn), \(countedAt), \(till), \(previous))
             """)
         try tx.execute(
             """
@@ -49,13 +71,17 @@ struct ShiftCount: Sendable, Equatable {
             """)
     }
 
+    private static func rest(of shift: SQL) -> SQL {
+        "(select r.counted_kopecks - r.handed_in_kopecks from shift_count r where r.shift_id = \(shift) order by r.place desc limit 1)"
+    }
+
     /// A query of the counts that a version without shifts has stored, each as a shift.
-    private static func withoutShift(at school: UUID, on day: Day) -> SQL {
+    private static func withoutShift(at school: UUID, on days: ClosedRange<Day>) -> SQL {
         """
         select md5(counted_by::text || extract(epoch from counted_at))::uuid, school_id, day, counted_by, float_kopecks, counted_kopecks,
             0, counted_at
         from drawer_count d
-        where school_id = \(school) and day = \(day) and not exists (
+        where school_id = \(school) and day between \(days.lowerBound) and \(days.upperBound) and not exists (
             select from shift_count c
             where (c.school_id, c.day, c.counted_by, c.counted_at) = (d.school_id, d.day, d.counted_by, d.counted_at))
         """

@@ -53,8 +53,8 @@ struct ShiftPage: Page {
 
 extension ShiftPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (day, sums, own) = try await database.read { tx in
-            let school: SchoolRecord = try TillForm.school(of: visit, in: tx)
+        let (day, sums, own, rest) = try await database.read { tx in
+            let (school, till) = try TillForm.place(of: visit, in: tx)
             let day = school.zone.day(of: visit.now)
             let sums = try tx.records(
                 """
@@ -78,7 +78,8 @@ extension ShiftPage {
                 ) sold
                 group by till_name order by till_name
                 """, as: TillTotals.self)
-            return (day, sums, try Drawer.own(of: visit.viewer.personID, at: school.id, on: day, in: tx))
+            let rest: Money? = try ShiftCount.last(at: till?.id, of: school.id, on: day, in: tx)?.left
+            return (day, sums, try Drawer.own(of: visit.viewer.personID, at: school.id, on: day, in: tx), rest)
         }
         title = visit.tr("End of the shift")
         self.day = visit.format.longDate(day)
@@ -104,7 +105,7 @@ extension ShiftPage {
         open = own.last?.count == nil || form.typed != nil ? visit.tr("Shift no. %@", closed.count + 1) : nil
         openTakings = own.last.flatMap { $0.count == nil ? $0.takings(visit) : nil }
         shift = .v7(at: visit.now)
-        let left: Money? = own.compactMap(\.count).last?.left
+        let left: Money? = rest ?? own.compactMap(\.count).last { $0.till == nil }?.left
         let hint: String? = left.map { visit.tr("By the last count, %@ stayed in the drawer.", visit.format.money($0)) }
         float = form.field(DrawerForm.inputs.float, left, hint: hint)
         handedIn = form.field(DrawerForm.inputs.handedIn)
