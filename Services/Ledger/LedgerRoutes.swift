@@ -124,6 +124,7 @@ struct LedgerRoutes {
         let days = DeskDayForm(database: database)
         book.page("/ledger/desk/day", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.day) { try await DeskDayPage(for: $0, database) }
         book.post("/ledger/desk/day/{school}/{day}", .topUpAtDesk, about: .school(parameter: "school")) { try await days.close($0) }
+        DepositForm.addRoutes(to: &book, database)
         let settle = settle
         book.page("/ledger/desk/cards", .topUpAtDesk, about: .anySchool, inputs: CardRefundInputs.account) {
             try await CardDeskPage(for: $0, database)

@@ -26,13 +26,13 @@ extension LedgerService {
             .details: """
             trip_place trip_refund
             charge refund_request desk_day partner_payment partner_conflict partner_cancel register_day register_line
-            payment_part cash_share
+            payment_part cash_share cash_deposit
             register_decision statement_payment card_payment card_refund card_difference card_advance card_offset
             auto_debit chargeback_reversal
             """,
             .unfinished: "year_change carried_service",
             .settings: """
-            school_books partner card_terms bank_details desk_keeper provider paid_service service_price meal_signers
+            school_books partner card_terms bank_details desk_keeper desk_owner provider paid_service service_price meal_signers
             supply_party supply_contract money_holder register_party school_shop first_shop
             """,
             .working: """

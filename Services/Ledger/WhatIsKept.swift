@@ -51,6 +51,8 @@ enum WhatIsKept {
         KeptTable("provider_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
         KeptTable("holder_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
         KeptTable("money_holder", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
+        KeptTable("desk_owner", about: [], merely: ["made_by"], .kept(books)),
+        KeptTable("cash_deposit", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
         KeptTable("school_crossing", about: [], where: ofAccount, .kept(books)),
         KeptTable("supply_party", about: [], merely: ["changed_by"], .kept("It names organisations; whoever entered it is a number.")),
         // Its details are those of a parent's account at a bank, and no part of the child's file.

@@ -53,6 +53,7 @@ PAGES = {
     "accountant": ["/", "/ledger/desk", "/ledger/desk/receipts", "/ledger/settlement", "/ledger/cash-outs", "/canteen/categories", "/ledger/subsidies", "/ledger/certificates", "/canteen/sales",
                    "/ledger/desk/paying-in", "/ledger/schools/{school}/paying-in/shop",
                    "/ledger/schools/{school}/paying-in/terms", "/ledger/schools/{school}/paying-in/details",
+                   "/ledger/schools/{school}/cash", "/ledger/schools/{school}/holders/desk",
                    "/ledger/schools/{school}/card-differences", "/ledger/desk/debts", "/ledger/desk/auto-top-ups"],
     "cashier": ["/", "/canteen/till", "/canteen/till?cash=1", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
     "kitchen": ["/", "/canteen/kitchen", "/canteen/kitchen/portions", "/canteen/kitchen/day", "/canteen/complaints"],

@@ -107,6 +107,9 @@ struct DeskDayPage: Page {
         let totalText: String
         let cash: Money
         let cashText: String
+        /// The cash in the desk at the day's end; nil unless the school records what it takes to the bank.
+        let balanceText: String?
+        let balancePath: String
         /// When it was closed; nil while it is open.
         let closed: String?
         let mayClose: Bool
@@ -125,14 +128,16 @@ struct DeskDayPage: Page {
 extension DeskDayPage {
     init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(DeskInputs.day) ?? visit.today
-        let days = try await database.read { tx in try tx.deskSchools(of: visit.viewer).map { try tx.deskDay(day, of: $0) } }
+        let days = try await database.read { tx in
+            try tx.deskSchools(of: visit.viewer).map { try (tx.deskDay(day, of: $0), DeskBalance.ifKept(after: day, at: $0, in: tx)) }
+        }
         self.init(
             title: visit.tr("Day of the desk"), day: day, dayTitle: visit.dayTitle(day),
             pager: Pager(
                 visit.tr("Day"), visit.dayTitle(day), before: Routes.address("/ledger/desk/day", query: ["day": day - 1]),
                 visit.tr("Earlier day"),
                 after: day < visit.today ? Routes.address("/ledger/desk/day", query: ["day": day + 1]) : nil, visit.tr("Later day")),
-            sheets: days.map { read in
+            sheets: days.map { read, balance in
                 let total = read.sums.map(\.amount).total
                 let cash = read.sums.filter { $0.method == .cashDesk }.map(\.amount).total
                 return Sheet(
@@ -144,11 +149,14 @@ extension DeskDayPage {
                             count: sum.count, countText: visit.trn(sum.count, "one payment", "%d payments"), amount: sum.amount, amountText: visit.plain(sum.amount))
                     },
                     isEmpty: read.sums.isEmpty, total: total, totalText: visit.plain(total), cash: cash, cashText: visit.money(cash),
+                    balanceText: balance.map(visit.money), balancePath: Routes.address("/ledger/schools/{school}/cash", read.schoolID),
                     closed: read.closedAt.map { visit.tr("Closed %@.", visit.format.moment($0, now: visit.now)) },
                     mayClose: read.closedAt == nil && day <= visit.today,
                     close: Confirmation(
                         id: "close-\(read.schoolID.text)", button: visit.tr("Close the day"), heading: visit.tr("Close the day?"),
-                        sentence: visit.tr("In the drawer there should be %@. After that the desk takes nothing more on this day.", visit.money(cash)),
+                        sentence: visit.tr(
+                            "In the drawer there should be %@. After that the desk takes nothing more on this day.",
+                            visit.money(balance ?? cash)),
                         action: Routes.address("/ledger/desk/day/{school}/{day}", read.schoolID, day), decision: visit.tr("Close the day")))
             })
     }

@@ -14,6 +14,8 @@ struct HolderClaim: Sendable, Equatable {
         case strayTransfers
         /// Families paid a month's services from money that the school does not hold, and the school pays their providers.
         case services
+        /// The school's own desk took a month's cash for accounts whose money the creditor holds.
+        case deskCash
         /// An agent has paid the supplier by the order of this number, and has turned out not to be the holder then.
         case paidInstead(order: Int)
     }
@@ -66,6 +68,7 @@ struct HolderClaims {
         if terms.hasOutsideHolder {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
             claims += try handovers(crossings, zone, in: tx) + services(zone, in: tx) + StrayTransfers(terms: terms).claims(in: tx)
+            claims += try DeskOwner.claims(under: terms, zone, in: tx)
         }
         return claims.filter { $0.amount != .zero && $0.debtor.organisation != $0.creditor.organisation }
     }

@@ -20,6 +20,11 @@ struct HolderRoutes {
             holders, .closeMealMonth, about: school, inputs: HolderForm.inputs.and(HolderForm.inputs.agent.conditional),
             again: { try await HoldersPage(for: $0, database, errors: $1) }
         ) { [outbox] in try await HolderForm.save($0, database, outbox) }
+        book.page("\(holders)/desk", .closeMealMonth, about: school, inputs: Input.saved) { try await DeskOwnerPage(for: $0, database) }
+        book.form(
+            "\(holders)/desk", .closeMealMonth, about: school, inputs: DeskOwnerPage.inputs,
+            again: { try await DeskOwnerPage(for: $0, database, errors: $1) }
+        ) { try await DeskOwnerPage.save($0, database) }
         book.page("\(holders)/name", .keepContracts, about: school) { try await HolderNamePage(for: $0, database) }
         book.post("\(holders)/cancellation", .closeMealMonth, about: school, inputs: HolderForm.entry) {
             try await HolderForm.cancel($0, database)

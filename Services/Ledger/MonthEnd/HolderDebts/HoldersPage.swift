@@ -26,6 +26,7 @@ struct HoldersPage: Page {
     let entries: [Entry]
     let action: String
     let cancelling: String
+    let deskOwnerPath: String
     let fields: [Field]
     let agentFields: [Field]
     let isFormOpen: Bool
@@ -67,6 +68,7 @@ extension HoldersPage {
         }
         action = Routes.address("/ledger/schools/{school}/holders", school)
         cancelling = Routes.address("/ledger/schools/{school}/holders/cancellation", school)
+        deskOwnerPath = Routes.address("/ledger/schools/{school}/holders/desk", school)
         let isFirst: Bool = terms.holders.isEmpty
         let isPaidToSupplier: Bool = terms.paidInto.map { $0.inn == terms.contract(on: visit.today).supplier?.details.inn } ?? false
         let proposed: MoneyHolder.Kind = isFirst && isPaidToSupplier ? .supplier : present.kind

@@ -82,6 +82,8 @@ struct SettlementPage: Page {
     /// What the month's meals took of the money that was paid in to the supplier himself; the text is nil for nothing.
     let setOff: Money
     let setOffText: String?
+    /// Empty if every payment was credited in the month of the bank's date.
+    let byBankDate: [PaymentsByBankDate.Line]
 }
 
 extension SettlementPage {
@@ -98,6 +100,7 @@ extension SettlementPage {
         let others: StaffAndCash
         let cashShares: Money
         let today: Day
+        let byBankDate: PaymentsByBankDate
         let betweenSchools: [BetweenSchools]
     }
 
@@ -116,7 +119,7 @@ extension SettlementPage {
                 schools: schools, names: names, school: school,
                 settlement: tx.settlement(of: school, in: month, zone), suppliers: SupplierAccounts(of: school, in: tx),
                 others: StaffAndCash.of(school, in: month, tx), cashShares: CashShares.total(at: school, in: month, tx),
-                today: zone.day(of: visit.now),
+                today: zone.day(of: visit.now), byBankDate: PaymentsByBankDate(of: school, in: month, zone, tx),
                 betweenSchools: BetweenSchools.all(
                     of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first), visit,
                     in: tx))
@@ -162,7 +165,7 @@ extension SettlementPage {
             cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash),
             holder: visit.sentence(about: read.suppliers.terms.holder(on: min(month.next.first - 1, read.today))),
             holdersPath: Routes.address("/ledger/schools/{school}/holders", read.school),
-            setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff))
+            setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff), byBankDate: read.byBankDate.lines(visit))
     }
 
     /// The same as a file for an office program.
@@ -185,6 +188,7 @@ extension SettlementPage {
             (visit.tr("Cash that the supplier took at the till"), page.cash),
             (visit.tr("Set off against money paid in to the supplier"), page.setOff),
         ].filter { $0.1 != .zero }
+        let notes: [(String, Money)] = page.betweenSchools.map { ($0.text, $0.amount) } + page.byBankDate.map { ($0.title, $0.amount) }
         let table = Spreadsheet(
             name: visit.tr("Settlement"), heading: "\(visit.tr("Settlement")) \(page.month). \(page.schoolName)",
             facts: [
@@ -199,7 +203,7 @@ extension SettlementPage {
             factsBelow: [
                 (visit.tr("Paid to the supplier"), .money(page.paidToSupplier)),
                 (visit.tr("Owed to the supplier at the month's end"), .money(page.owedToSupplier)),
-            ] + page.betweenSchools.map { ($0.text, .money($0.amount)) })
+            ] + notes.map { ($0.0, TableCell.money($0.1)) })
         return .bytes(try table.xlsx(), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"settlement-\(page.month).xlsx\"")
     }

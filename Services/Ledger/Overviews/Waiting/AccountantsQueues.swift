@@ -5,7 +5,7 @@ import Web
 
 /// Counts what waits for an accountant at one school. The cash desk, her first page, lists the lines that are not zero.
 struct AccountantsQueues {
-    private typealias Counts = (cashOuts: Int, cardDifferences: Int, formerStaff: Int, hasCrossingsOrOrders: Bool)
+    private typealias Counts = (cashOuts: Int, cardDifferences: Int, formerStaff: Int, hasCrossingsOrOrders: Bool, missingDeposits: Int)
 
     let school: UUID
     let visit: Visit
@@ -16,6 +16,10 @@ struct AccountantsQueues {
         let counts: Counts = try readCounts(in: tx)
         lines.append(WaitingLine(title: visit.tr("Requests for money back"), count: counts.cashOuts, address: "/ledger/cash-outs"))
         lines += try bankPayments(in: tx)
+        lines.append(
+            WaitingLine(
+                title: visit.tr("Cash that no statement shows"), count: counts.missingDeposits,
+                address: Routes.address("/ledger/schools/{school}/cash", school)))
         lines.append(
             WaitingLine(
                 title: visit.tr("Differences with ЮKassa"), count: counts.cardDifferences,
@@ -98,14 +102,16 @@ struct AccountantsQueues {
     }
 
     private func readCounts(in tx: borrowing Transaction) throws -> Counts {
-        let rows: [(Int, Int, Int, Bool)] = try tx.rows(
+        let rows: [Counts] = try tx.records(
             """
-            select (select count(*) from cash_out where school_id = \(school) and state = 'asked'),
-                (select count(*) from card_difference where school_id = \(school) and ended_at is null),
-                (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0),
+            select (select count(*) from cash_out where school_id = \(school) and state = 'asked') as cash_outs,
+                (select count(*) from card_difference where school_id = \(school) and ended_at is null) as card_differences,
+                (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0) as former_staff,
                 exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
-                    or exists (select from holder_order where school_id = \(school) or other_school_id = \(school))
-            """, as: Int.self, Int.self, Int.self, Bool.self)
-        return rows.first ?? (0, 0, 0, false)
+                    or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
+                \(CashDeposit.countOfMissing(at: school)) as missing_deposits
+            """
+        ) { try ($0["cash_outs"], $0["card_differences"], $0["former_staff"], $0["may_owe"], $0["missing_deposits"]) }
+        return rows.first ?? (0, 0, 0, false, 0)
     }
 }

@@ -34,7 +34,23 @@ struct AddStatement {
         for (line, key) in zip(lines, keys) where added.contains(key) && AcquirerTransfer.matches(line.words) {
             try setAside(key, in: tx, at: now)
         }
+        try claimDeposits(among: added, in: tx, at: now)
         return added.count
+    }
+
+    /// Sets aside the new lines that bring a desk's cash. The operator's statement concerns the schools that get its lines.
+    private func claimDeposits(among added: Set<StatementNumbers.Key>, in tx: borrowing Transaction, at now: Date) throws {
+        guard !added.isEmpty else { return }
+        if bringer.school == nil { try TendRegisters.placeLines(in: tx) }
+        let keys: [StatementNumbers.Key] = Array(added)
+        let schools: [UUID] = try tx.rows(
+            """
+            select distinct l.school_id
+            from unnest(\(keys.map(\.partnerID)), \(keys.map(\.number))) as new(partner_id, number)
+            join register_line l using (partner_id, number)
+            where exists (select from cash_deposit c where c.school_id = l.school_id and c.amount = l.amount and c.cancelled_at is null)
+            """, as: UUID.self)
+        for school in schools { try CashDeposit.claimLines(at: school, in: tx, at: now) { _, line in added.contains(line) } }
     }
 
     /// Sets the acquirer's transfer aside, unless it names somebody's account.
@@ -82,7 +98,7 @@ struct AddStatement {
             with b as (\(listed)), disowned as (
                 delete from register_decision d using b
                 where d.partner_id = b.partner_id and d.number = b.number and d.outcome = 'notOurs'
-                    and d.school_id <> b.school_id and not d.is_of_acquirer
+                    and d.school_id <> b.school_id and not d.is_of_acquirer and d.deposit_id is null
                 returning d.partner_id, d.number
             )
             insert into register_line (partner_id, day, number, account_number, amount, school_id)

@@ -30,6 +30,8 @@ struct ListedPayment: Sendable, Equatable {
     let isCancelled: Bool
     /// Whether it was set aside as an ``AcquirerTransfer``.
     let isOfAcquirer: Bool
+    /// Whether it was set aside as a ``CashDeposit``.
+    let isDeposit: Bool
     let outcome: Outcome?
     /// The number of the order by which it was returned.
     let paper: String?
@@ -49,6 +51,16 @@ struct ListedPayment: Sendable, Equatable {
     /// Returns a school's payments that wait, oldest first.
     static func waiting(at school: UUID, in tx: borrowing Transaction) throws -> [ListedPayment] {
         try all(at: school, "p.number is null and d.number is null order by l.day, l.number", in: tx)
+    }
+
+    /// Returns the lines of statements with one of these sums that wait, or were marked as not ours for no stated reason.
+    static func unexplained(of amounts: [Money], since: Day, at school: UUID, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        let condition: SQL = """
+            l.day >= \(since) and l.amount = any(\(amounts)) and s.number is not null and p.number is null
+                and (d.number is null or d.outcome = 'notOurs' and not d.is_of_acquirer and d.deposit_id is null)
+            order by l.day, l.number
+            """
+        return try all(at: school, condition, in: tx)
     }
 
     /// Returns the payments that a school has decided about since a moment, the latest first.
@@ -168,7 +180,7 @@ struct ListedPayment: Sendable, Equatable {
                     else l.number end as shown_number,
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
                 coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
-                coalesce(d.is_of_acquirer, false) as is_of_acquirer,
+                coalesce(d.is_of_acquirer, false) as is_of_acquirer, d.deposit_id is not null as is_deposit,
                 array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
                 exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,
                 p.number is null and \(twin(on: "l.account_number")) as has_twin
@@ -190,7 +202,8 @@ extension ListedPayment: Record {
             account: row["account_number"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
-            isOfAcquirer: row["is_of_acquirer"], outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
+            isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"],
+            outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
             paper: row["paper"], hasTwin: row["has_twin"])
     }
 }

@@ -53,6 +53,7 @@ struct PaymentRow: Encodable, Sendable, Equatable {
     private static func state(of payment: ListedPayment, _ doubt: PaymentQueue.Doubt?, _ visit: Visit) -> String {
         if payment.paidAccount != nil { return holders(of: payment, visit) }
         if payment.isOfAcquirer { return visit.tr("ЮKassa's transfer of card payments, which are credited one by one") }
+        if payment.isDeposit { return visit.tr("cash from the desk, which is on the accounts already") }
         if payment.outcome == .notOurs { return visit.tr("not for pupils' accounts") }
         if payment.outcome == .returned {
             return payment.paper.map { visit.tr("returned to the payer by order no. %@", $0) }

@@ -31,6 +31,7 @@ struct UnclearPaymentPage: Page {
         let returnPath: String
         let disownPath: String
         let supplierPath: String
+        let cashPath: String
         let account: Field
         /// The same field for the form that first shows whose the account is.
         let checkedAccount: Field
@@ -132,6 +133,7 @@ extension UnclearPaymentPage.Ways {
             returnPath: Routes.address("/ledger/schools/{school}/registers/{number}/return", school, payment.number),
             disownPath: Routes.address("/ledger/schools/{school}/registers/{number}/not-ours", school, payment.number),
             supplierPath: Routes.address("/ledger/schools/{school}/supplier", school),
+            cashPath: Routes.address("/ledger/schools/{school}/cash", school),
             account: form.field(PaymentForms.account), checkedAccount: form.field(AllocationForm.inputs.account.row(1)),
             paper: form.field(PaymentForms.paper),
             isReturnOpen: form.errors[PaymentForms.paper] != nil)

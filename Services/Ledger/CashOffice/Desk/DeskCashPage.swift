@@ -1,0 +1,125 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The desk's running balance over a month, and the cash that was taken to the bank.
+struct DeskCashPage: Page {
+    struct Row: Encodable, Sendable, Equatable {
+        let day: String
+        let address: String
+        let came: String
+        let went: String
+        let banked: String
+        let balance: Money
+        let balanceText: String
+    }
+
+    struct Line: Encodable, Sendable, Equatable {
+        let partner: UUID
+        let number: String
+        let document: String
+        let purpose: String
+    }
+
+    struct Deposit: Encodable, Sendable, Equatable {
+        let id: UUID
+        let title: String
+        let state: String
+        /// The lines of statements that may be this deposit; empty unless it waits for one.
+        let lines: [Line]
+    }
+
+    private struct Reading: Sendable {
+        let name: String
+        let balance: Money
+        let opening: Money
+        let changes: [DeskBalance.Change]
+        let deposits: [CashDeposit]
+        let lines: [ListedPayment]
+    }
+
+    private static let month: Input<Month> = .month("month")
+    static let query: any Inputs = month.and(Input.saved)
+
+    static let template: String = "desk/cash"
+    let title: String
+    let section: String = "desk"
+    let schoolName: String
+    let saved: String?
+    let refusal: String?
+    let balance: Money
+    let balanceText: String
+    let months: Pager
+    let openingText: String
+    /// The latest first, like `deposits`.
+    let days: [Row]
+    let deposits: [Deposit]
+    let token: UUID
+    let fields: [Field]
+    let action: String
+    let matching: String
+    let cancelling: String
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school: UUID = try visit.uuid("school")
+        let present: Month = Month(of: visit.today)
+        let month: Month = min(visit.query(Self.month) ?? present, present)
+        let read: Reading = try await database.read { tx in
+            let deposits: [CashDeposit] = try CashDeposit.all(at: school, from: month.first, before: month.next.first, in: tx)
+            return try Reading(
+                name: Directory.school(school, in: tx)?.name ?? "", balance: DeskBalance.after(visit.today, at: school, in: tx),
+                opening: DeskBalance.after(month.first - 1, at: school, in: tx),
+                changes: DeskBalance.changes(from: month.first, before: month.next.first, at: school, in: tx), deposits: deposits,
+                lines: CashDeposit.lines(for: deposits.filter { $0.needsLine && $0.bookedOn == nil }, in: tx))
+        }
+        let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        refusal = sent.errors[DepositForm.number]
+        let form: FormRenderer = refusal == nil ? sent : FormRenderer(for: visit, typed: nil)
+        let inputs: DepositForm = DepositForm.inputs
+        title = visit.tr("Cash in the desk")
+        schoolName = read.name
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        balance = read.balance
+        balanceText = visit.money(read.balance)
+        months = Pager(
+            visit.tr("Month"), visit.monthTitle(month), before: Self.address(school, month.previous), visit.tr("Earlier"),
+            after: month < present ? Self.address(school, month.next) : nil, visit.tr("Later"))
+        openingText = visit.money(read.opening)
+        var running: Money = read.opening
+        let rows: [Row] = read.changes.map { change in
+            running += change.total
+            return Row(
+                day: visit.date(change.day), address: Routes.address("/ledger/desk/day", query: ["day": change.day]),
+                came: visit.plain(change.came), went: visit.plain(change.went), banked: visit.plain(change.banked), balance: running,
+                balanceText: visit.plain(running))
+        }
+        days = rows.reversed()
+        deposits = read.deposits.reversed().map { Self.shown($0, among: read.lines, visit) }
+        token = .v7(at: visit.now)
+        let answers: [(value: DepositForm.Line, title: String)] = [
+            (.expected, visit.tr("Yes, find its line")), (.absent, visit.tr("No, as with cash of earlier years")),
+        ]
+        fields = [form.field(inputs.amount), form.field(inputs.day, visit.today), form.field(inputs.line, .expected, among: answers)]
+        action = Routes.address("/ledger/schools/{school}/cash/deposits", school)
+        matching = Routes.address("/ledger/schools/{school}/cash/deposits/line", school)
+        cancelling = Routes.address("/ledger/schools/{school}/cash/deposits/cancellation", school)
+    }
+
+    private static func address(_ school: UUID, _ month: Month) -> String {
+        Routes.address("/ledger/schools/{school}/cash", school, query: ["month": month.iso])
+    }
+
+    private static func shown(_ deposit: CashDeposit, among lines: [ListedPayment], _ visit: Visit) -> Deposit {
+        let title: String = "\(visit.date(deposit.day)) · \(visit.money(deposit.amount))"
+        if let day = deposit.bookedOn {
+            return Deposit(id: deposit.id, title: title, state: visit.tr("the bank booked it on %@", visit.date(day)), lines: [])
+        }
+        guard deposit.needsLine else { return Deposit(id: deposit.id, title: title, state: visit.tr("needs no statement"), lines: []) }
+        let fitting: [Line] = lines.filter(deposit.mayBe).map {
+            Line(partner: $0.partnerID, number: $0.number, document: PaymentRow($0, visit).document, purpose: $0.words.purpose)
+        }
+        return Deposit(id: deposit.id, title: title, state: visit.tr("not found in a statement yet"), lines: fitting)
+    }
+}

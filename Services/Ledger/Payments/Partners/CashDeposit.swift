@@ -1,0 +1,129 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// Cash that was taken from a school's desk to the bank. It is on the accounts already, so its line of a statement credits nobody.
+struct CashDeposit: Sendable, Equatable, Record {
+    /// How many days a bank may take to book it, as over the New Year.
+    static let daysToBook: Int = 14
+    /// After how many days a statement should have shown it.
+    private static let usualDays: Int = 3
+    private static let cashStems: [String] = ["наличн", "выручк", "инкасс", "самоинкасс", "объявлени"].map(\.folded)
+    private static let isUnmatched: SQL = "c.needs_line and not exists (select from register_decision d where d.deposit_id = c.id)"
+
+    let id: UUID
+    let school: UUID
+    let day: Day
+    let amount: Money
+    let needsLine: Bool
+    /// The day of its line in a statement; nil until one is found.
+    let bookedOn: Day?
+
+    init(row: DatabaseRow) throws {
+        id = try row["id"]
+        school = try row["school_id"]
+        day = try row["day"]
+        amount = try row["amount"]
+        needsLine = try row["needs_line"]
+        bookedOn = try row["booked_on"]
+    }
+
+    /// Returns a school's deposits of a period, and those of any day that wait for their line, the oldest first.
+    static func all(at school: UUID, from: Day, before: Day, in tx: borrowing Transaction) throws -> [CashDeposit] {
+        try read("c.school_id = \(school) and (c.day >= \(from) and c.day < \(before) or \(isUnmatched))", in: tx)
+    }
+
+    static func unmatched(at school: UUID, in tx: borrowing Transaction) throws -> [CashDeposit] {
+        try read("c.school_id = \(school) and \(isUnmatched)", in: tx)
+    }
+
+    /// Returns SQL that counts the deposits without a line, although the school has loaded statements of later days.
+    static func countOfMissing(at school: UUID) -> SQL {
+        """
+        (select count(*) from cash_deposit c
+        where c.school_id = \(school) and c.cancelled_at is null and \(isUnmatched) and exists (
+            select from register_line l
+            cross join lateral (select from statement_payment where partner_id = l.partner_id and number = l.number offset 0) s
+            where l.school_id = \(school) and l.day > c.day + \(usualDays)::integer offset 0))
+        """
+    }
+
+    /// Returns the lines of statements that have the sum of one of these deposits, and are neither credited nor otherwise explained.
+    static func lines(for deposits: [CashDeposit], in tx: borrowing Transaction) throws -> [ListedPayment] {
+        guard let first = deposits.min(by: { $0.day < $1.day }) else { return [] }
+        return try ListedPayment.unexplained(of: deposits.map(\.amount), since: first.day - daysToBook, at: first.school, in: tx)
+    }
+
+    /// Sets aside each of these lines that speaks of cash, names no account and fits a deposit. The caller holds `lockRegisters`.
+    ///
+    /// Where more lines fit than deposits wait, one of them is a parent's payment, so the accountant chooses.
+    /// - Parameter isNew: whether a line and a deposit meet for the first time; the accountant may have parted those that have met.
+    static func claimLines(
+        at school: UUID, in tx: borrowing Transaction, at now: Date, isNew: (CashDeposit, StatementNumbers.Key) -> Bool
+    ) throws {
+        var waiting: [CashDeposit] = try unmatched(at: school, in: tx)
+        var free: [ListedPayment] = try lines(for: waiting, in: tx).filter { $0.account.isEmpty && speaksOfCash($0.words) }
+        while let deposit = waiting.first {
+            let fitting: [ListedPayment] = free.filter(deposit.fits)
+            let rivals: Int = waiting.count { fitting.contains(where: $0.fits) }
+            waiting.removeFirst()
+            let line: ListedPayment? = fitting.first { isNew(deposit, StatementNumbers.Key(partnerID: $0.partnerID, number: $0.number)) }
+            guard let line, fitting.count <= rivals else { continue }
+            try deposit.claim(line, by: nil, in: tx, at: now)
+            free.removeAll { $0 == line }
+        }
+    }
+
+    /// Whether the accountant may choose this line. An earlier one is offered too, since she may have recorded a later day.
+    func mayBe(_ line: ListedPayment) -> Bool { line.amount == amount && abs(day.days(until: line.day)) <= Self.daysToBook }
+
+    private func fits(_ line: ListedPayment) -> Bool { mayBe(line) && line.day >= day }
+
+    /// Sets a line aside as this deposit. The caller holds `lockRegisters`, and has the line from `lines(for:in:)`.
+    func claim(_ line: ListedPayment, by person: UUID?, in tx: borrowing Transaction, at now: Date) throws {
+        let key: SQL = "partner_id = \(line.partnerID) and number = \(line.number)"
+        try tx.execute("delete from register_decision where \(key)")
+        try tx.execute(
+            """
+            insert into register_decision
+                (partner_id, number, day, account_number, amount, school_id, outcome, deposit_id, decided_by, decided_at)
+            values (\(line.partnerID), \(line.number), \(line.day), \(line.account), \(line.amount), \(school), 'notOurs', \(id),
+                \(person), \(now))
+            """)
+        try tx.execute(
+            "update statement_payment set words_until = \(now + PayerWords.lifeAfterDecision) where \(key) and words_until is not null")
+    }
+
+    /// Puts a deposit's sum back into the desk, and lets its line wait again.
+    ///
+    /// - Returns: false if the school has no such deposit.
+    static func cancel(_ id: UUID, at school: UUID, by person: UUID, in tx: borrowing Transaction, at now: Date) throws -> Bool {
+        try tx.lockRegisters()
+        let found: Int = try tx.execute(
+            """
+            update cash_deposit set cancelled_by = coalesce(cancelled_by, \(person)), cancelled_at = coalesce(cancelled_at, \(now))
+            where id = \(id) and school_id = \(school)
+            """)
+        guard found == 1 else { return false }
+        try tx.execute(
+            """
+            with freed as (delete from register_decision where deposit_id = \(id) returning partner_id, number)
+            update statement_payment s set words_until = \(now + PayerWords.longestLife) from freed
+            where s.partner_id = freed.partner_id and s.number = freed.number and s.words_until is not null
+            """)
+        return true
+    }
+
+    private static func speaksOfCash(_ words: PayerWords) -> Bool {
+        words.purpose.foldedWords.contains { word in cashStems.contains { word.hasPrefix($0) } }
+    }
+
+    private static func read(_ condition: SQL, in tx: borrowing Transaction) throws -> [CashDeposit] {
+        try tx.records(
+            """
+            select c.id, c.school_id, c.day, c.amount, c.needs_line,
+                (select d.day from register_decision d where d.deposit_id = c.id) as booked_on
+            from cash_deposit c where c.cancelled_at is null and \(condition) order by c.day, c.made_at, c.id
+            """, as: CashDeposit.self)
+    }
+}
