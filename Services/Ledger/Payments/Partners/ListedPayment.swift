@@ -32,6 +32,8 @@ struct ListedPayment: Sendable, Equatable {
     let isOfAcquirer: Bool
     /// Whether it was set aside as a ``CashDeposit``.
     let isDeposit: Bool
+    /// Whether it is the money of a standing order between holders; see ``OwnTransfers``.
+    let paysOrder: Bool
     let outcome: Outcome?
     /// The number of the order by which it was returned.
     let paper: String?
@@ -57,7 +59,7 @@ struct ListedPayment: Sendable, Equatable {
     static func unexplained(of amounts: [Money], since: Day, at school: UUID, in tx: borrowing Transaction) throws -> [ListedPayment] {
         let condition: SQL = """
             l.day >= \(since) and l.amount = any(\(amounts)) and s.number is not null and p.number is null
-                and (d.number is null or d.outcome = 'notOurs' and not d.is_of_acquirer and d.deposit_id is null)
+                and (d.number is null or d.outcome = 'notOurs' and not d.is_of_acquirer and d.deposit_id is null and d.order_id is null)
             order by l.day, l.number
             """
         return try all(at: school, condition, in: tx)
@@ -181,6 +183,7 @@ struct ListedPayment: Sendable, Equatable {
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
                 coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
                 coalesce(d.is_of_acquirer, false) as is_of_acquirer, d.deposit_id is not null as is_deposit,
+                exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_order,
                 array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
                 exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,
                 p.number is null and \(twin(on: "l.account_number")) as has_twin
@@ -202,7 +205,7 @@ extension ListedPayment: Record {
             account: row["account_number"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
-            isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"],
+            isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysOrder: row["pays_order"],
             outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
             paper: row["paper"], hasTwin: row["has_twin"])
     }
