@@ -14,8 +14,10 @@ struct DeskOwner: Sendable, Equatable {
     /// Returns the entries that hold, in the order of their days.
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [DeskOwner] {
         try tx.rows(
-            "select distinct on (starts_on) starts_on, is_school from desk_owner where school_id = \(school) order by starts_on, number desc",
-            as: Day.self, Bool.self
+            """
+            select distinct on (starts_on) starts_on, is_school from desk_owner where school_id = \(school)
+            order by starts_on, number desc
+            """, as: Day.self, Bool.self
         ).map { DeskOwner(startsOn: $0.0, kind: $0.1 ? .school : .holder) }
     }
 

@@ -107,7 +107,8 @@ struct AccountantsQueues {
             """
             select (select count(*) from cash_out where school_id = \(school) and state = 'asked') as cash_outs,
                 (select count(*) from card_difference where school_id = \(school) and ended_at is null) as card_differences,
-                (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0) as former_staff,
+                (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0)
+                    as former_staff,
                 exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
                     or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
                 \(CashDeposit.countOfMissing(at: school)) as missing_deposits

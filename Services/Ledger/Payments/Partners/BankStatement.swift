@@ -155,6 +155,9 @@ struct BankStatement {
         let name: String = document["Плательщик1"].isEmpty ? document["Плательщик"] : document["Плательщик1"]
         if named == nil, AcquirerTransfer.matches(PayerWords(payer: name, purpose: purpose)) {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, is ЮKassa's transfer of card payments: it is not credited.", all: place.values))
+        } else if named == nil, CashDeposit.speaksOfCash(PayerWords(purpose: purpose)) {
+            account.guess(
+                Sentence("Payment %@ of %@, %@ ₽, speaks of cash: it waits unless it is the desk's recorded cash.", all: place.values))
         } else if named == nil {
             account.guess(
                 Sentence("Payment %@ of %@, %@ ₽: its purpose names no single account, so it waits for a decision.", all: place.values))

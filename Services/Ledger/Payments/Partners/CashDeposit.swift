@@ -114,7 +114,7 @@ struct CashDeposit: Sendable, Equatable, Record {
         return true
     }
 
-    private static func speaksOfCash(_ words: PayerWords) -> Bool {
+    static func speaksOfCash(_ words: PayerWords) -> Bool {
         words.purpose.foldedWords.contains { word in cashStems.contains { word.hasPrefix($0) } }
     }
 
