@@ -52,7 +52,7 @@ struct LedgerRoutes {
             again: { try await LimitPage(for: $0, database, wrong: $1) }
         ) { try await limits.setLow($0) }
         SpendingForPupil.add(to: &book, database, pages)
-        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.account.and(DeskInputs.done)) {
+        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.account.and(DeskInputs.done, DeskInputs.part)) {
             try await DeskPage.withWaiting(for: $0, database)
         }
         book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child"), inputs: DeskInputs.ofTopUp) {
@@ -116,6 +116,8 @@ struct LedgerRoutes {
             "/ledger/schools/{school}/receipts/{receipt}/reversal", .topUpAtDesk, about: .school(parameter: "school"),
             again: { try await ReceiptPage(for: $0, database, errors: $1) }
         ) { try await ReverseCash.answer($0, database, outbox) }
+        AllocationForm(database: database, outbox: outbox, kind: .cash)
+            .add(at: "/ledger/schools/{school}/receipts/{receipt}/allocation", to: &book)
     }
 
     /// What the accountant closes and compares at the end of a day (AC-03, AC-04).
@@ -124,6 +126,7 @@ struct LedgerRoutes {
         let days = DeskDayForm(database: database)
         book.page("/ledger/desk/day", .topUpAtDesk, about: .anySchool, inputs: DeskInputs.day) { try await DeskDayPage(for: $0, database) }
         book.post("/ledger/desk/day/{school}/{day}", .topUpAtDesk, about: .school(parameter: "school")) { try await days.close($0) }
+        DepositForm.addRoutes(to: &book, database)
         let settle = settle
         book.page("/ledger/desk/cards", .topUpAtDesk, about: .anySchool, inputs: CardRefundInputs.account) {
             try await CardDeskPage(for: $0, database)
@@ -137,6 +140,8 @@ struct LedgerRoutes {
             inputs: CardRefundInputs.ofRefund,
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await refunds.giveBack($0) }
+        AllocationForm(database: database, outbox: outbox, kind: .card)
+            .add(at: "/ledger/schools/{school}/card-payments/{payment}/allocation", to: &book)
         let chargebacks = ChargebackForm(database: database, outbox: outbox, settle: settle)
         book.form(
             "/ledger/schools/{school}/card-payments/{payment}/chargebacks", .topUpAtDesk, about: .school(parameter: "school"),
@@ -155,7 +160,7 @@ struct LedgerRoutes {
         book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: query) {
             try await ReconciliationPage(for: $0, database)
         }
-        ListDoor.registers.add(to: &book, database, outbox, pages)
+        ListDoor.registers { try MarkPaidOrders.run($0, in: $1, $2) }.add(to: &book, database, outbox, pages)
         let registers = ReconciliationForm(database: database, outbox: outbox)
         book.form(
             "/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationForm.inputs,

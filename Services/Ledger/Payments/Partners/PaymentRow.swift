@@ -42,8 +42,13 @@ struct PaymentRow: Encodable, Sendable, Equatable {
 
     private static func holders(of payment: ListedPayment, _ visit: Visit) -> String {
         guard !payment.isCancelled else { return visit.tr("cancelled with us") }
-        let numbers: String = payment.holders.map(\.spacedNumber).joined(separator: ", ")
-        return switch payment.holders.count {
+        return state(ofHolders: payment.holders, visit)
+    }
+
+    /// Says which accounts have the money of a credited payment.
+    static func state(ofHolders holders: [String], _ visit: Visit) -> String {
+        let numbers: String = holders.map(\.spacedNumber).joined(separator: ", ")
+        return switch holders.count {
         case 0: visit.tr("taken off the accounts")
         case 1: visit.tr("credited to the account %@", numbers)
         default: visit.tr("divided between the accounts %@", numbers)
@@ -53,6 +58,8 @@ struct PaymentRow: Encodable, Sendable, Equatable {
     private static func state(of payment: ListedPayment, _ doubt: PaymentQueue.Doubt?, _ visit: Visit) -> String {
         if payment.paidAccount != nil { return holders(of: payment, visit) }
         if payment.isOfAcquirer { return visit.tr("ЮKassa's transfer of card payments, which are credited one by one") }
+        if payment.isDeposit { return visit.tr("cash from the desk, which is on the accounts already") }
+        if payment.paysOrder { return visit.tr("another holder's payment of money that is on the pupils' accounts already") }
         if payment.outcome == .notOurs { return visit.tr("not for pupils' accounts") }
         if payment.outcome == .returned {
             return payment.paper.map { visit.tr("returned to the payer by order no. %@", $0) }

@@ -31,6 +31,7 @@ struct UnclearPaymentPage: Page {
         let returnPath: String
         let disownPath: String
         let supplierPath: String
+        let cashPath: String
         let account: Field
         /// The same field for the form that first shows whose the account is.
         let checkedAccount: Field
@@ -40,13 +41,15 @@ struct UnclearPaymentPage: Page {
 
     static let template = "desk/payment"
     let title: String
-    let section = "desk"
+    let section = "statements"
     let partner: String
     let payment: PaymentRow
     let isSettled: Bool
     let ways: Ways?
     /// Lets a payment that was set aside wait again.
     let reopenPath: String?
+    /// The debts between holders, for a payment that pays one or says so.
+    let debtsPath: String?
     /// The next unclear payment, once this one is settled.
     let next: String?
     let wrong: String?
@@ -103,8 +106,10 @@ extension UnclearPaymentPage {
         isSettled = !listed.waits
         ways = listed.waits ? Ways(listed, read.proposals, form) : nil
         reopenPath =
-            listed.waits || listed.paidAccount != nil
+            listed.waits || listed.paidAccount != nil || listed.paysOrder
             ? nil : Routes.address("/ledger/schools/{school}/registers/{number}/reopening", school, number)
+        let isOfHolder: Bool = listed.paysOrder || OwnTransfers.isNamed(in: listed.words.purpose)
+        debtsPath = isOfHolder ? Routes.address("/ledger/schools/{school}/holders", school) : nil
         let following: ListedPayment? = listed.waits ? nil : read.queue.unclear.first?.payment
         next = following.map { PaymentRow.address($0.number, of: $0.partnerName, at: school) }
         wrong = listed.waits ? form.errors[PaymentForms.partner] ?? form.errors[PaymentForms.account] : form.errors.messages.values.min()
@@ -132,6 +137,7 @@ extension UnclearPaymentPage.Ways {
             returnPath: Routes.address("/ledger/schools/{school}/registers/{number}/return", school, payment.number),
             disownPath: Routes.address("/ledger/schools/{school}/registers/{number}/not-ours", school, payment.number),
             supplierPath: Routes.address("/ledger/schools/{school}/supplier", school),
+            cashPath: Routes.address("/ledger/schools/{school}/cash", school),
             account: form.field(PaymentForms.account), checkedAccount: form.field(AllocationForm.inputs.account.row(1)),
             paper: form.field(PaymentForms.paper),
             isReturnOpen: form.errors[PaymentForms.paper] != nil)
