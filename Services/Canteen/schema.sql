@@ -1101,9 +1101,14 @@ create table shift_count (
     counted_kopecks bigint not null,
     handed_in_kopecks bigint not null,
     counted_at timestamptz not null,
+    -- The till whose drawer was counted; null at a school without tills, and from an older Canteen.
+    till_id uuid,
+    -- The shift that was closed at this till before. What it left is the proposed float.
+    follows_id uuid,
     constraint shift_count_sums_possible check (float_kopecks >= 0 and handed_in_kopecks >= 0 and handed_in_kopecks <= counted_kopecks)
 );
 create index shift_count_of_school on shift_count (school_id, day);
+create index shift_count_of_shift on shift_count (shift_id, place);
 
 -- A sale that one cashier made or undid without the network, and another one's session sent.
 create table relayed_sale (
@@ -1121,6 +1126,19 @@ create table gate_confirmation (
     school_id uuid primary key,
     checked_at timestamptz not null,
     confirmation jsonb not null
+);
+
+-- ---- Migrations/1930-counts-of-tills.sql ------------------------------------------------------------------------------------------------
+
+-- One row is an accountant's mark that she has looked into these differences of a shift's drawer.
+create table shift_review (
+    school_id uuid not null,
+    shift_id uuid not null,
+    difference_kopecks bigint not null,
+    float_difference_kopecks bigint not null,
+    reviewed_by uuid not null,
+    reviewed_at timestamptz not null,
+    primary key (school_id, shift_id, difference_kopecks, float_difference_kopecks)
 );
 
 -- ---- Diners/Categories/entitled.sql -----------------------------------------------------------------------------------------------------

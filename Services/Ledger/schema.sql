@@ -503,6 +503,8 @@ create table refund_request (
     answer text,
     -- The lines of its charge that a refund gives back (`RefundedLine`); null where it names none.
     lines jsonb,
+    -- The meal_decision that asked for this refund. Its requests are confirmed or refused together.
+    group_id uuid,
     constraint refund_amount_positive check (amount > 0),
     constraint refund_decided_by_somebody_else check (decided_by <> asked_by),
     constraint refund_decision_complete check ((state = 'asked') = (decided_by is null) and (decided_by is null) = (decided_at is null)),
@@ -929,6 +931,7 @@ create index card_refund_of_payment on card_refund (payment_id);
 create unique index card_refund_waits_once on card_refund (payment_id) where state = 'asked';
 create trigger card_refund_forward before update on card_refund for each row execute function keep_card_refund_forward();
 create trigger card_refund_never_deleted before delete or truncate on card_refund for each statement execute function refuse_change();
+create trigger card_refund_within_part after insert on card_refund for each row execute function check_card_refund();
 
 -- A partner took a payment back. Written once, with the transfer it became.
 create table partner_cancel (
@@ -1545,7 +1548,10 @@ create table supply_party (
     -- The payer's codes by what they pay for: 'federal', 'regional', 'municipal', 'compensation'.
     expense_codes jsonb not null default '{}',
     contract_id uuid,
+    -- The payer's code for field 20 of its payment orders for meal compensation; null where it has chosen none.
+    income_code integer,
     primary key (school_id, side, number),
+    constraint supply_party_income_code_known check (income_code >= 1 and income_code <= 5),
     constraint supply_party_side_known check (side in ('supplier', 'payer'))
 );
 
@@ -1579,6 +1585,8 @@ create table supplier_payment (
     payer jsonb,
     payee jsonb,
     is_return boolean not null default false,
+    -- Whether the month that the payment names was open when it was recorded. Its order is then worded as an advance, for good.
+    is_advance boolean not null default false,
     constraint supplier_payment_amount_positive check (amount > 0),
     constraint supplier_payment_fund_known check (fund in ('federal', 'regional', 'municipal', 'accounts', 'agent')),
     constraint supplier_payment_way_known
@@ -1808,6 +1816,8 @@ create table statement_payment (
     -- The bank account that a statement's payment has reached, and its owner's INN; empty where the statement does not say.
     payee_account text not null default '',
     payee_inn text not null default '',
+    -- The number in the name of a paying organisation: 5 for «Школа № 5».
+    payer_number text not null default '',
     constraint statement_payment_once primary key (partner_id, number)
 );
 create index statement_payment_of_day on statement_payment (partner_id, day);
@@ -1835,10 +1845,16 @@ create table register_decision (
     decided_at timestamptz not null,
     -- The acquirer's transfer of card payments is set aside by nobody's decision.
     is_of_acquirer boolean not null default false,
+    -- The order between holders whose money the line is.
+    order_id uuid,
+    -- The cash from the desk that this line has brought to the bank. Its outcome is notOurs.
+    deposit_id uuid references cash_deposit (id),
     constraint register_decision_once primary key (partner_id, number),
     constraint register_decision_outcome_known check (outcome in ('assigned', 'returned', 'notOurs'))
 );
 create index register_decision_of_day on register_decision (day);
+create unique index register_decision_of_deposit on register_decision (deposit_id) where deposit_id is not null;
+create index register_decision_of_order on register_decision (order_id) where order_id is not null;
 create index register_decision_of_school on register_decision (school_id, decided_at);
 
 -- ---- Migrations/782-payouts.sql ---------------------------------------------------------------------------------------------------------
@@ -1991,7 +2007,10 @@ create table card_comparison (
     -- an accountant wants one now
     asked_at timestamptz,
     -- why the last one broke off
-    failure text
+    failure text,
+    -- `shop_flow` has all of a shop's payments and refunds from this day until this moment.
+    flows_from date,
+    flows_until timestamptz
 );
 
 -- What the acquirer has otherwise than we, for the accountant of one school.
@@ -2393,6 +2412,144 @@ create table card_advance_review (
     account_id uuid not null references meals_account (id)
 );
 
+-- ---- Migrations/1920-bank-statements.sql ------------------------------------------------------------------------------------------------
+
+-- One row is the days that a loaded statement covers for one bank account, with its balances.
+create table bank_period (
+    id uuid primary key,
+    school_id uuid not null,
+    account text not null,
+    -- empty where no document of the statement names the owner
+    inn text not null,
+    first_on date not null,
+    last_on date not null,
+    -- both null for a statement without balances
+    opening bigint,
+    closing bigint,
+    -- what its documents bring, less what they take
+    turnover bigint not null,
+    brought_at timestamptz not null,
+    constraint bank_period_has_both_balances check ((opening is null) = (closing is null)),
+    constraint bank_period_in_order check (first_on <= last_on)
+);
+create index bank_period_of_school on bank_period (school_id, first_on);
+
+-- One row is an outgoing line of a statement, without its payee's name and its purpose.
+create table bank_debit (
+    id uuid primary key,
+    school_id uuid not null,
+    -- the number and day of the payer's document
+    document integer not null,
+    dated date not null,
+    amount bigint not null,
+    -- the last four digits of the payee's account; empty where the statement lacks it
+    payee_ending text not null,
+    -- the order that this line has marked as paid
+    marked_order_id uuid,
+    constraint bank_debit_amount_positive check (amount > 0)
+);
+create index bank_debit_of_school on bank_debit (school_id, document);
+
+-- One row is an accountant's explanation of a difference between the bank and the books.
+create table bank_explanation (
+    school_id uuid not null,
+    -- names the difference with its sums, so that a changed difference is open again
+    subject text not null,
+    reason text not null,
+    made_by uuid not null,
+    made_at timestamptz not null,
+    primary key (school_id, subject)
+);
+
+-- ---- Migrations/1930-desk-cash.sql ------------------------------------------------------------------------------------------------------
+
+-- One row is an entry of whose the cash at a school's desk is from a day on. Of two for one day, the later holds.
+create table desk_owner (
+    number bigint generated always as identity primary key,
+    school_id uuid not null,
+    starts_on date not null,
+    -- False where the cash belongs to the holder of the parents' money, as it does without a row.
+    is_school boolean not null,
+    made_by uuid not null,
+    made_at timestamptz not null
+);
+create index desk_owner_of_school on desk_owner (school_id, starts_on);
+
+-- One row is a sum of cash that was taken from a school's desk to the bank.
+create table cash_deposit (
+    id uuid primary key,
+    school_id uuid not null,
+    day date not null,
+    amount bigint not null,
+    -- False where no statement will show it, as with cash of earlier years.
+    needs_line boolean not null,
+    made_by uuid not null,
+    made_at timestamptz not null,
+    cancelled_by uuid,
+    cancelled_at timestamptz,
+    constraint cash_deposit_amount_positive check (amount > 0)
+);
+create index cash_deposit_of_school on cash_deposit (school_id, day) include (amount) where cancelled_at is null;
+
+-- ---- Migrations/1940-top-up-parts.sql ---------------------------------------------------------------------------------------------------
+
+-- One row is what a correction of a cash or card payment has brought to one account or taken off it.
+create table top_up_part (
+    transfer_id uuid primary key references transfer (id),
+    top_up_id uuid not null references transfer (id),
+    -- counts from 1; the rows of one step sum to zero
+    step integer not null,
+    account_id uuid not null references account (id),
+    amount bigint not null,
+    -- the card refund or cash reversal that it serves; null for an accountant's move
+    refund_id uuid,
+    constraint top_up_part_once unique (top_up_id, step, account_id)
+);
+create index top_up_part_of_account on top_up_part (account_id);
+create trigger top_up_part_never_changes before delete or update or truncate on top_up_part
+    for each statement execute function refuse_change();
+
+-- ---- Migrations/1950-meal-decisions.sql -------------------------------------------------------------------------------------------------
+
+-- One row is the accountant's decision about one child's meals of one day, whose charges contradicted a later fact.
+create table meal_decision (
+    -- shared by all days that one form has decided
+    id uuid not null,
+    account_id uuid not null,
+    day date not null,
+    -- that served the meals
+    school_id uuid not null,
+    -- the key of the fact that the charges contradicted
+    cause text not null,
+    choice text not null,
+    -- in which the child was served
+    grade integer,
+    reason text not null,
+    made_by uuid not null,
+    made_at timestamptz not null,
+    primary key (id, account_id, day),
+    constraint meal_decision_choice_known check (choice in ('uneaten', 'budget', 'family')),
+    constraint meal_decision_reason_given check (reason <> '')
+);
+create index meal_decision_of_account on meal_decision (account_id, day);
+create index meal_decision_of_school on meal_decision (school_id, made_at);
+create trigger meal_decision_never_changes before delete or update or truncate on meal_decision
+    for each statement execute function refuse_change();
+
+-- ---- Migrations/1971-shop-flows.sql -----------------------------------------------------------------------------------------------------
+
+-- One row is one payment or refund of a shop, with what it adds to the acquirer's transfers to the bank.
+create table shop_flow (
+    shop text not null,
+    -- the acquirer's ID of the payment or refund
+    thing text not null,
+    -- in Moscow
+    day date not null,
+    -- a payment less the commission; below zero for a refund
+    amount bigint not null,
+    primary key (shop, thing)
+);
+
 -- ---- Bookkeeping/Books/account_line.sql -------------------------------------------------------------------------------------------------
 
 -- The lines of accounts that people have, each with its movement: what a statement is made of, and what a settlement adds up. One account's
@@ -2451,6 +2608,12 @@ create function charge_spent_on(spent_on date, purchase text, business_on date) 
 -- where a constraint is read anew from its text for each statement.
 create function check_account() returns trigger;
 
+-- ---- Payments/CardPayments/check_card_refund.sql ----------------------------------------------------------------------------------------
+
+-- The refunds of a payment take no more from its own account than lies there. This stops a copy of Ledger that knows no moved card
+-- payments before it asks the acquirer.
+create function check_card_refund() returns trigger;
+
 -- ---- Bookkeeping/Books/check_entries.sql ------------------------------------------------------------------------------------------------
 
 -- All legs of a transfer come in one statement and sum to zero; each names a known transfer and account, and a child's leg its place. What
@@ -2463,7 +2626,8 @@ create function check_entries() returns trigger;
 -- ---- Bookkeeping/Books/check_return.sql -------------------------------------------------------------------------------------------------
 
 -- All returns of a top-up together are never more than it was, and go the way it came. The row of the account is locked by
--- whoever posts, so two returns see each other. A chargeback that was undone does not count.
+-- whoever posts, so two returns see each other. A chargeback that was undone does not count, and what lies on other accounts cannot
+-- be returned from this one.
 create function check_return() returns trigger;
 
 -- ---- Bookkeeping/Books/check_transfers.sql ----------------------------------------------------------------------------------------------
