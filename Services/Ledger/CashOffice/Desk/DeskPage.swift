@@ -35,6 +35,12 @@ struct DeskPage: Page {
         var formError: String?
     }
 
+    /// What waits for the reader at her schools.
+    struct Queues: Sendable {
+        var lines: [WaitingLine] = []
+        var bankVerdicts: [String] = []
+    }
+
     static let template = "desk/show"
     let title: String
     let section: String
@@ -67,6 +73,8 @@ struct DeskPage: Page {
     let loadPath: String?
     /// What waits for the reader; empty while an account is shown.
     var waiting: [WaitingLine] = []
+    /// Whether the bank agrees, for each school that loads statements.
+    var bankVerdicts: [String] = []
 }
 
 extension DeskPage {
@@ -76,7 +84,7 @@ extension DeskPage {
     ///   - queues: reads what waits for the reader, unless an account is shown.
     init(
         for visit: Visit, _ database: Database, child: UUID? = nil, typed: Typed? = nil,
-        queues: @escaping @Sendable (borrowing Transaction) throws -> [WaitingLine] = { _ in [] }
+        queues: @escaping @Sendable (borrowing Transaction) throws -> Queues = { _ in Queues() }
     ) async throws {
         let code = visit.query(DeskInputs.account) ?? ""
         let doneID = visit.query(DeskInputs.done)
@@ -94,7 +102,7 @@ extension DeskPage {
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
                 school: try account?.schoolID ?? visit.school(among: schools, in: tx),
-                waiting: try account == nil && !isLookup ? queues(tx) : [],
+                waiting: try account == nil && !isLookup ? queues(tx) : Queues(),
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
@@ -117,7 +125,8 @@ extension DeskPage {
             shownText: read.receipts.count == read.taken.count
                 ? nil : visit.tr("Shown are the latest %@ of %@ receipts.", read.receipts.count, read.taken.count),
             allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit),
-            loadPath: read.school.map { ListDoor.registers.address(of: $0) }, waiting: read.waiting)
+            loadPath: read.school.map { ListDoor.registers.address(of: $0) }, waiting: read.waiting.lines,
+            bankVerdicts: read.waiting.bankVerdicts)
     }
 
     private static func formAddress(of account: Account) -> String? {
@@ -129,7 +138,7 @@ extension DeskPage {
 
     private struct Reading: Sendable {
         let school: UUID?
-        let waiting: [WaitingLine]
+        let waiting: Queues
         let account: Account?
         let receipts: [Receipt]
         let taken: (sum: Money, count: Int)

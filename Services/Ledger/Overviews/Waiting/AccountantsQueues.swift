@@ -8,6 +8,8 @@ struct AccountantsQueues {
     private typealias Counts = (cashOuts: Int, cardDifferences: Int, formerStaff: Int, hasCrossingsOrOrders: Bool, missingDeposits: Int)
 
     let school: UUID
+    /// Nil for a school that loads no statements.
+    let bank: BankAgreement?
     let visit: Visit
 
     /// Returns one line for each queue, the most urgent first. Every count reads the school's own rows alone.
@@ -16,7 +18,7 @@ struct AccountantsQueues {
         let counts: Counts = try readCounts(in: tx)
         lines.append(WaitingLine(title: visit.tr("Requests for money back"), count: counts.cashOuts, address: "/ledger/cash-outs"))
         lines += try bankPayments(in: tx)
-        lines += try BankAgreement(of: school, on: visit.today, in: tx)?.waiting(visit) ?? []
+        lines += bank?.waiting(visit) ?? []
         lines.append(
             WaitingLine(
                 title: visit.tr("Cash that no statement shows"), count: counts.missingDeposits,

@@ -17,7 +17,7 @@ struct ShopTransfers: Sendable {
         let amount: Money
     }
 
-    /// The first and the last day on which a school's statements show money coming to the shop's owner.
+    /// The days from the first payment that a school's statements show to the shop's owner, to the end of those statements.
     private struct Coverage {
         let school: UUID
         let first: Day
@@ -108,7 +108,10 @@ struct ShopTransfers: Sendable {
             """, as: UUID.self)
         return try tx.records(
             """
-            select p.school_id, min(p.day) as first_on, max(p.day) as last_on
+            select p.school_id, min(p.day) as first_on,
+                greatest(max(p.day), (
+                    select max(b.last_on) from bank_period b where b.school_id = p.school_id and (\(inn.isEmpty) or b.inn in ('', \(inn)))
+                )) as last_on
             from statement_payment p left join register_decision d using (partner_id, number)
             where p.school_id = any(\(schools)) and \(Self.mayBelong(to: inn))
             group by p.school_id having bool_or(d.is_of_acquirer or p.payee_inn <> '' and p.payee_inn = \(inn))

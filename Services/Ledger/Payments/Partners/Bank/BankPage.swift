@@ -69,7 +69,7 @@ struct BankView: Encodable, Sendable, Equatable {
 struct BankPage: Page {
     static let template: String = "desk/bank"
     let title: String
-    let section: String = "desk"
+    let section: String = "statements"
     let wrong: String?
     let banks: [BankView]
 
