@@ -11,7 +11,7 @@ import Testing
 
 @Suite("Two months of facts, on time and late") struct LateFactsTests {
     @Test(
-        "SM-3, SM-5, SM-10, SM-12, AC-12, SC-08: whenever facts come, all end with the model's sums, and closed papers stay",
+        "SM-3, SM-5, SM-10, SM-12, AC-12, SC-08, EX-9: whenever facts come, books and bank have the model's sums, and closed papers stay",
         arguments: Seeds.of(0..<8), [false, true])
     func history(seed: Int, isLate: Bool) async throws {
         let history = MealHistory(seed: seed)
@@ -71,6 +71,7 @@ private struct PlayedHistory: Sendable {
                     for entry in waiting { try await played.live(entry) }
                     try await played.finish()
                     try await played.treasurers.payEverything()
+                    try await played.treasurers.expectBankAgrees()
                     try await check(played)
                 }
                 try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)

@@ -14,21 +14,38 @@ import Testing
 struct TwoTreasurers: Sendable {
     private typealias Organisation = MoneyHistory.Organisation
 
+    let history: MoneyHistory
     let canteens: TwoCanteens
     let accountants: [AccountantAtWork]
     /// What has moved on each bank account, and what each budget has paid, under the model's names.
     private(set) var sums: [String: Int64]
-    private var number: Int = 0
+    private(set) var bank: SimulatedBank = SimulatedBank()
+    /// The order for which the bank has paid ten times its sum. `sums` counts what was ordered.
+    private(set) var mistake: (number: Int, ordered: Int64)?
+    private var number: Int = 100
 
-    private var ledger: Database { canteens.site.ledger.database }
+    var ledger: Database { canteens.site.ledger.database }
     private var outbox: Outbox { canteens.site.ledger.outbox }
-    private var today: Day { SchoolZone.moscow.day(of: canteens.site.now) }
+    var today: Day { SchoolZone.moscow.day(of: canteens.site.now) }
+    private var dayNumber: Int { TwoCanteens.day(0).days(until: today) }
 
     init(_ history: MoneyHistory, canteens: TwoCanteens, accountants: [AccountantAtWork]) {
+        self.history = history
         self.canteens = canteens
         self.accountants = accountants
         sums = Dictionary(history.paidIn.map { ("bank \($0.key)", $0.value) }) { $1 }
+        let teacher: SimulatedBank.Party = SimulatedBank.Party(name: "Окладова Нина", account: "40817810000000000002")
+        for school in MealHistory.schools {
+            for week in SimulatedBank.weeks {
+                bank.payments.append(
+                    SimulatedBank.Payment(
+                        kind: .other, number: 900 + week.lowerBound, day: week.lowerBound, kopecks: 1_234_567,
+                        payer: Self.party(ofSchool: school), payee: teacher, purpose: "Заработная плата"))
+            }
+        }
     }
+
+    static func party(ofSchool school: Int) -> SimulatedBank.Party { party(school == 0 ? .firstSchool : .secondSchool) }
 
     mutating func enter(_ fact: MoneyHistory.Fact) async throws {
         switch fact {
@@ -47,7 +64,19 @@ struct TwoTreasurers: Sendable {
         case .contract(let from):
             try await post(
                 "supplier/contracts", at: 0, Self.details(.newSupplier), ["side": "supplier", "starts": TwoCanteens.day(from).iso])
-        case .transfer(let day): try await loadStatement(of: TwoCanteens.day(day))
+        case .transfer(let day):
+            try await loadStatement(of: TwoCanteens.day(day))
+            bank.payments.append(
+                SimulatedBank.Payment(
+                    kind: .other, number: 1, day: day, kopecks: MoneyHistory.transfer, payer: SimulatedBank.Party(name: "Агеева Мария"),
+                    payee: Self.party(history.transferPayee), purpose: "Питание, лицевой счёт 0270000000"))
+        case .cashTakenToBank:
+            let form: [String: String] = ["id": UUID.v7().text, "amount": "\(history.deposit / 100)", "day": TwoCanteens.day(1).iso]
+            for _ in 1...2 { try await post("cash/deposits", at: 0, form) }
+            bank.payments.append(
+                SimulatedBank.Payment(
+                    kind: .other, number: 2, day: 1, kopecks: history.deposit, payer: SimulatedBank.Party(name: "Кассир Нина"),
+                    payee: Self.party(.firstSchool), purpose: "Взнос наличных из кассы"))
         case .transferDivided: try await divideTransfer()
         case .chargeback(let child):
             let form: [String: String] = ["id": card(child).text, "taken": "\(MoneyHistory.card / 100)", "notice": "№ 5"]
@@ -105,9 +134,9 @@ struct TwoTreasurers: Sendable {
             let orders: String = "holders/debts/\(debt.id.text)/orders"
             let form: [String: String] = order(of: debt.left)
             for _ in 1...2 { try await post(orders, at: school, Self.details(payee), form) }
-            for made in try await ledger.read({ try HolderOrder.all(of: id, in: $0) }) where made.isWaiting {
+            for made in try await ledger.read({ try HolderOrder.all(of: id, in: $0) }) where made.number == number {
                 try await carryOut("/ledger/schools/\(id.text)/\(orders)/\(made.id.text)", at: school)
-                try await post("\(orders)/\(made.id.text)/payment", at: school)
+                if !history.isLate { try await post("\(orders)/\(made.id.text)/payment", at: school) }
             }
         }
     }
@@ -121,6 +150,7 @@ struct TwoTreasurers: Sendable {
                 let named: [String: String] = ["contract-id": contract.id.text, "month": due.month.iso, "source": due.fund.rawValue]
                 let page: String = try await post("supplier/payments", at: school, form, named)
                 try await carryOut(page, at: school, budget: Self.budget(due.fund, at: school))
+                makeMistake(at: school)
             }
             for case (let fund?, let sum) in account.dues.ahead {
                 let form: [String: String] = order(of: sum)
@@ -128,8 +158,22 @@ struct TwoTreasurers: Sendable {
                     "supplier/payments", at: school, form, ["contract-id": contract.id.text, "source": fund.rawValue, "returned": "1"])
                 let payer: Organisation = fund == .agent ? .agent : school == 0 ? .firstSchool : .secondSchool
                 move(-sum.kopecks, from: "\(payer)", to: contract.supplier?.details.name ?? "", budget: Self.budget(fund, at: school))
+                bank.payments.append(
+                    SimulatedBank.Payment(
+                        kind: .unclear, number: number, day: dayNumber, kopecks: sum.kopecks,
+                        payer: SimulatedBank.Party(name: contract.supplier?.details.name ?? ""), payee: Self.party(payer),
+                        purpose: "Возврат переплаты"))
             }
         }
+    }
+
+    /// In every second history, the bank pays ten times the sum of a school's first order to its supplier.
+    private mutating func makeMistake(at school: Int) {
+        guard history.seed % 2 == 0, mistake == nil, let last = bank.payments.last, last.payer == Self.party(ofSchool: school) else {
+            return
+        }
+        mistake = (last.number, last.kopecks)
+        bank.payments[bank.payments.count - 1].kopecks *= 10
     }
 
     private static func budget(_ fund: Fund, at school: Int) -> String? {
@@ -143,6 +187,13 @@ struct TwoTreasurers: Sendable {
         func field(_ name: String) -> String { String(lines.first { $0.hasPrefix("\(name)=") }?.dropFirst(name.count + 1) ?? "") }
         let kopecks: Int64 = try #require(Int64(field("Сумма").replacing(".", with: "")))
         move(kopecks, from: field("Плательщик1"), to: field("Получатель1"), budget: budget)
+        func party(_ side: String) -> SimulatedBank.Party {
+            SimulatedBank.Party(name: field("\(side)1"), inn: field("\(side)ИНН"), account: field("\(side)Счет"))
+        }
+        try bank.payments.append(
+            SimulatedBank.Payment(
+                kind: .order, number: #require(Int(field("Номер"))), day: dayNumber, kopecks: kopecks, payer: party("Плательщик"),
+                payee: party("Получатель"), purpose: field("НазначениеПлатежа")))
     }
 
     private mutating func move(_ kopecks: Int64, from payer: String, to payee: String, budget: String?) {
@@ -226,10 +277,17 @@ struct TwoTreasurers: Sendable {
         return String((answer.location ?? "").prefix { $0 != "?" })
     }
 
-    private static func details(_ organisation: Organisation) -> [String: String] {
+    private static func party(_ organisation: Organisation) -> SimulatedBank.Party {
         let inn: String? = (0...9).map { "99010000\(organisation.rawValue)\($0)" }.first(where: CheckDigits.isINN)
+        let accounts: [String] = (0...9).map { "40702810\($0)3800001234\(organisation.rawValue)" }
+        let account: String? = accounts.first { CheckDigits.isAccount($0, at: "044525225") }
+        return SimulatedBank.Party(name: "\(organisation)", inn: inn ?? "", account: account ?? "")
+    }
+
+    private static func details(_ organisation: Organisation) -> [String: String] {
+        let party: SimulatedBank.Party = party(organisation)
         return [
-            "name": "\(organisation)", "inn": inn ?? "", "kpp": "770701001", "account": "40702810938000012345", "bank": "ПАО Сбербанк",
+            "name": party.name, "inn": party.inn, "kpp": "770701001", "account": party.account, "bank": "ПАО Сбербанк",
             "city": "Москва", "bic": "044525225", "correspondent": "30101810400000000225",
         ]
     }

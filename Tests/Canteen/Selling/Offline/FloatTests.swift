@@ -26,6 +26,33 @@ import Testing
         return id.text
     }
 
+    @Test("A drawer agrees with a model over any shifts, or the day's report names each difference", arguments: Seeds.of(0..<3))
+    func shifts(seed: Int) async throws {
+        try await Counter.story(canteen) { counter in
+            var dice: SeededGenerator = SeededGenerator(seed: seed)
+            let page: String = "/canteen/till/shift"
+            let tills: [String] = try await [addTill("Зал \(seed)"), addTill("Буфет \(seed)")]
+            var left: [String: Int] = [:]
+            var differences: [String] = []
+            for step in 0..<8 {
+                let till: String = tills[dice.below(2)]
+                let cashier: Browser = try await staff(.cashier, counter)
+                await cashier.keep(TillPage.cookie, till)
+                if let rest = left[till] { try await expect(cashier.get(page).body.contains("осталось \(rest)"), "step \(step)") }
+                let slip: Int = left[till] == nil ? 0 : [0, 0, -5, 20][dice.below(4)]
+                let float: Int = left[till, default: 700] + slip
+                let surplus: Int = [0, 0, -3, 7][dice.below(4)]
+                let handedIn: Int = dice.below(40)
+                let count: [String: String] = ["float": "\(float)", "counted": "\(float + surplus)", "handed-in": "\(handedIn)"]
+                try await expectEqual(cashier.post(page, count).status, .seeOther, "step \(step)")
+                left[till] = float + surplus - handedIn
+                if slip != 0 || surplus != 0 { differences.append("\(surplus * 100)_\(slip * 100)") }
+            }
+            let report: String = try await staff(.accountant, counter).get("/canteen/sales").body
+            expectEqual(report.matches(of: /name="seen" value="([^"]+)"/).map { String($0.output.1) }.sorted(), differences.sorted())
+        }
+    }
+
     @Test("A till proposes what its last shift left; another float holds, and waits for the accountant until she marks it")
     func float() async throws {
         try await Counter.story(canteen) { counter in
