@@ -137,6 +137,11 @@ extension Portions {
         let awaited = records.filter { attended.contains($0.id) && places.awaitsRequest(of: $0.id) }
         let quiet = awaited.filter { byClass[$0.id] == nil }.map(\.name.text)
         silent = quiet.isEmpty || places.all.isEmpty ? nil : quiet.joined(separator: ", ")
+        nothing = Self.emptyState(of: places, on: day, visit)
+    }
+
+    /// Says why a day has no portions.
+    private static func emptyState(of places: Places, on day: Day, _ visit: Visit) -> StateBlock {
         let noMenu: StateBlock = .empty(
             visit.tr("No menu for this day"), visit.tr("Without a menu nobody can order."),
             link: Routes.address("/canteen/kitchen/day", query: ["day": day]), linkTitle: visit.tr("Write the menu"))
@@ -145,8 +150,7 @@ extension Portions {
             mayAllStay
             ? .empty(visit.tr("Nobody is said to come yet"), visit.tr("The usual orders do not count on this day."))
             : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
-        nothing =
-            places.all.isEmpty
+        return places.all.isEmpty
             ? places.isDayOff ? .dayOff(visit) : noMenu
             : places.all.allSatisfy(\.isKeptHome)
                 ? .empty(visit.tr("No meals on this day"), visit.tr("All pupils stay at home."))

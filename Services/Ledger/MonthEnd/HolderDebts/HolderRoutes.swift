@@ -24,7 +24,7 @@ struct HolderRoutes {
         book.form(
             "\(holders)/desk", .closeMealMonth, about: school, inputs: DeskOwnerPage.inputs,
             again: { try await DeskOwnerPage(for: $0, database, errors: $1) }
-        ) { try await DeskOwnerPage.save($0, database) }
+        ) { try await DeskOwnerForm.save($0, database) }
         book.page("\(holders)/name", .keepContracts, about: school) { try await HolderNamePage(for: $0, database) }
         book.post("\(holders)/cancellation", .closeMealMonth, about: school, inputs: HolderForm.entry) {
             try await HolderForm.cancel($0, database)

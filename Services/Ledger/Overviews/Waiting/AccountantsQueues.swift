@@ -5,7 +5,23 @@ import Web
 
 /// Counts what waits for an accountant at one school. «Сегодня», her first page, lists the lines that are not zero.
 struct AccountantsQueues {
-    private typealias Counts = (cashOuts: Int, cardDifferences: Int, formerStaff: Int, hasCrossingsOrOrders: Bool, missingDeposits: Int)
+    private struct Counts: Record {
+        var cashOuts: Int = 0
+        var cardDifferences: Int = 0
+        var formerStaff: Int = 0
+        var hasCrossingsOrOrders: Bool = false
+        var missingDeposits: Int = 0
+
+        init() {}
+
+        init(row: DatabaseRow) throws {
+            cashOuts = try row["cash_outs"]
+            cardDifferences = try row["card_differences"]
+            formerStaff = try row["former_staff"]
+            hasCrossingsOrOrders = try row["may_owe"]
+            missingDeposits = try row["missing_deposits"]
+        }
+    }
 
     let school: UUID
     /// Nil for a school that loads no statements.
@@ -108,7 +124,7 @@ struct AccountantsQueues {
     }
 
     private func readCounts(in tx: borrowing Transaction) throws -> Counts {
-        let rows: [Counts] = try tx.records(
+        let counts: Counts? = try tx.record(
             """
             select (select count(*) from cash_out where school_id = \(school) and state = 'asked') as cash_outs,
                 (select count(*) from card_difference where school_id = \(school) and ended_at is null) as card_differences,
@@ -117,8 +133,7 @@ struct AccountantsQueues {
                 exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
                     or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
                 \(CashDeposit.countOfMissing(at: school)) as missing_deposits
-            """
-        ) { try ($0["cash_outs"], $0["card_differences"], $0["former_staff"], $0["may_owe"], $0["missing_deposits"]) }
-        return rows.first ?? (0, 0, 0, false, 0)
+            """, as: Counts.self)
+        return counts ?? Counts()
     }
 }
