@@ -45,7 +45,7 @@ struct TeacherPage: Page {
     /// Nil unless the reader makes the timetable.
     let substitutions: Panel?
     let weeks: Pager
-    /// The days of the week that is shown; empty if she has no lesson in it.
+    /// The days of the week that is shown: Monday to Friday, and the weekend as far as she teaches in it.
     let days: [TimetablePage.DayPart]
 }
 
@@ -83,10 +83,9 @@ extension TeacherPage {
                 Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, absence.id))
         }
         let pages: StaffLinks = StaffLinks(visit, powers: facts.powers)
-        let all: [TimetablePage.DayPart] = TimetablePage.days(facts.week, from: monday, links: pages, visit)
-        days = all.allSatisfy { $0.lessons.isEmpty && $0.afterLessons.isEmpty } ? [] : all
+        days = TimetablePage.explainedDays(facts.week, from: monday, links: pages, visit)
         weeks = Pager(
-            visit.tr("Week"), visit.format.days(monday, monday + (all.count - 1)), before: address(week: monday - 7),
+            visit.tr("Week"), visit.format.days(monday, monday + (days.count - 1)), before: address(week: monday - 7),
             visit.tr("The week before"), after: address(week: monday + 7), visit.tr("The week after"))
         actions = Self.actions(facts, teaches: load != nil, visit)
         gradebooks = facts.due.map { Self.gradebooks($0, facts, visit) }

@@ -35,10 +35,10 @@ struct TimetablePage: Page {
         let isToday: Bool
         let lessons: [Row]
         let hasLessons: Bool
-        /// The name of the day off, if the day is one.
-        let off: String?
+        /// The name of the day off, if the day is one. A teacher's page also says here why another day has no lessons.
+        var off: String?
         /// What a period at home makes of the day for the class that is shown.
-        let atHome: String?
+        var atHome: String?
         /// The name of the shortened bell schedule, if the day has one.
         let short: String?
         let afterLessons: [Club]
@@ -219,6 +219,24 @@ extension TimetablePage {
                 off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, atHome: read.atHome(on: day, visit),
                 short: rows.isEmpty ? nil : timetable?.shortDay(day),
                 afterLessons: clubs(on: day), hasIndividual: read.clubMeetings(on: day).contains { $0.group.purpose == .individual })
+        }
+    }
+
+    /// Returns a teacher's days. Each one without lessons names the day off or the holidays, or says that it has none.
+    static func explainedDays(_ read: TimetableReading, from monday: Day, links: StaffLinks, _ visit: Visit) -> [DayPart] {
+        days(read, from: monday, links: links, visit).enumerated().map { (offset: Int, plain: DayPart) -> DayPart in
+            let day: Day = monday + offset
+            guard plain.lessons.isEmpty, let timetable = read.timetable(on: day) else { return plain }
+            let holidays: SchoolCalendar.Holidays? = timetable.holidays(of: nil, inYearWith: day).first { $0.first <= day && day <= $0.last }
+            let name: String? = holidays.map { $0.name ?? visit.tr(season(of: $0)) } ?? timetable.calendar.holidayWords(on: day, visit)
+            var part: DayPart = plain
+            part.atHome = nil
+            if let off = plain.off {
+                part.off = off.isEmpty ? visit.tr("A day off") : off
+            } else {
+                part.off = name ?? (plain.afterLessons.isEmpty ? visit.tr("no lessons") : nil)
+            }
+            return part
         }
     }
 

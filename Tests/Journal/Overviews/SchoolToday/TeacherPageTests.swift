@@ -41,6 +41,29 @@ import Web
         }
     }
 
+    @Test("Her week has every weekday, and one without lessons says so or names the holidays") func emptyDays() async throws {
+        struct Week: Decodable {
+            struct Weekday: Decodable {
+                let hasLessons: Bool
+                let off: String?
+            }
+
+            let days: [Weekday]
+        }
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            func days(_ query: String) async throws -> [Week.Weekday] {
+                let json: String = try await head.get(address(school.biologist) + ".json" + query).body
+                return try JSONDecoder().decode(Week.self, from: Data(json.utf8)).days
+            }
+            let usual: [Week.Weekday] = try await days("")
+            expectEqual(usual.count, 5)
+            expectEqual(Set(usual.filter { !$0.hasLessons }.map(\.off)), ["уроков нет"])
+            let winter: [Week.Weekday] = try await days("?week=2027-01-04")
+            expectEqual(winter.map { $0.off?.lowercased().contains("каникулы") }, Array(repeating: true, count: 5))
+        }
+    }
+
     @Test("Her own page keeps the school's time") func zone() async throws {
         try await school.open()
         let moved = SchoolChanged(
