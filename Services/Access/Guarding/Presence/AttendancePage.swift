@@ -107,10 +107,11 @@ extension ChildToday {
         className = child.className?.description ?? ""
         accent = child.accent.rawValue
         isInside = last?.direction == .entered
+        let inferred: String = visit.tr("the turnstile gave no exact time or did not tell entry from exit, so the system worked it out")
         self.passages = passages.reversed().map {
             Pass(
                 time: visit.format.time($0.occurredAt), what: said($0),
-                repaired: $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
+                repaired: $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? inferred : nil)
         }
         hasPassages = !passages.isEmpty
         liveAddress = Routes.address("/access/children/{child}/attendance/live", child.id)
