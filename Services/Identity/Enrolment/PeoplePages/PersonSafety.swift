@@ -66,7 +66,7 @@ struct PersonSafetyPart: Encodable, Sendable {
         var names: [String] = []
         for role in safety.roles where !names.contains(role.schoolName) { names.append(role.schoolName) }
         places = names.map { name in
-            Place(school: name, roles: safety.roles.filter { $0.schoolName == name }.map { visit.role($0) }.joined(separator: "; "))
+            Place(school: name, roles: visit.roles(safety.roles.filter { $0.schoolName == name }))
         }
         let state: String? = safety.factor.isOn
             ? visit.tr("The second step is switched on.") : safety.factor.isRequired ? visit.tr("The second step is required and not set up yet.") : nil

@@ -67,7 +67,7 @@ struct SearchResults {
             let papers: String = Routes.address("/journal/schools/{school}/leavers/{pupil}", school, person.id)
             hit.links = [SearchPage.Link(title: visit.tr("A leaver's papers"), address: papers)]
         case .staff:
-            hit.what = person.roles.map { visit.role($0) }.joined(separator: "; ")
+            hit.what = visit.roles(person.roles)
             hit.links = accountLinks(of: person.id).filter { $0.address != person.address }
         case .parent:
             let children: [String] = person.children.map { child in

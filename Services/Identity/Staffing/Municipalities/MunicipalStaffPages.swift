@@ -69,7 +69,7 @@ struct MunicipalStaffPage: Page {
                 decision: isLast ? visit.tr("Dismiss from the staff") : visit.tr("Take the role away"))
         }
         return Person(
-            id: staff.id, name: staff.name.full, roles: staff.roles.map { visit.role($0) }.joined(separator: "; "),
+            id: staff.id, name: staff.name.full, roles: visit.roles(staff.roles),
             state: state.compactMap(\.self).joined(separator: ", "),
             acts: isOneself ? [] : (staff.isRegistered ? [] : [invitation]) + appointments, questions: isOneself ? [] : questions)
     }

@@ -83,7 +83,7 @@ struct StaffPage: Page {
                     let missing = !member.hasSecondFactor && member.roles.contains { rules.secondStep.roles.contains($0.role) }
                     return Person(
                         id: member.id, name: member.name.full,
-                        roles: member.roles.map { visit.role($0) }.joined(separator: "; "),
+                        roles: visit.roles(member.roles),
                         state: member.isRegistered ? missing ? visit.tr("no second step yet") : nil : visit.tr("not registered"),
                         teacherPage: member.roles.contains { Permission.enterLessons.roles[$0.role] != nil }
                             ? links.teacher(member.id, at: rules.id) : nil)
@@ -249,5 +249,14 @@ extension Visit {
     /// «class teacher, 7 «Б»», «subject teacher, Физика».
     func role(_ held: HeldRole) -> String {
         [tr(held.role.english), held.className?.description, held.subject].compactMap(\.self).joined(separator: ", ")
+    }
+
+    /// Lists a person's roles. A subject that he holds as a subject teacher is not repeated beside another role.
+    func roles(_ all: [HeldRole]) -> String {
+        let taught: Set<String?> = Set(all.filter { $0.role == .subjectTeacher }.map(\.subject))
+        return all.map { (held: HeldRole) -> String in
+            guard held.role != .subjectTeacher, taught.contains(held.subject) else { return role(held) }
+            return [tr(held.role.english), held.className?.description].compactMap(\.self).joined(separator: ", ")
+        }.joined(separator: "; ")
     }
 }

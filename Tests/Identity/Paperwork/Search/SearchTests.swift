@@ -20,6 +20,7 @@ import Web
 
         struct Hit: Decodable {
             let name: String
+            let what: String?
             let address: String?
             let details: [String]
             let links: [Link]
@@ -110,6 +111,21 @@ import Web
             }
             try await expectEqual(Self.find("Павлов Ильич", head).names("staff"), [])
             try await expectEqual(Self.find("Петра", head).names("pupils"), [Self.peter])
+        }
+    }
+
+    @Test("it names a class teacher's subject once") func subjectOnce() async throws {
+        try await story { school, client in
+            let staff: String = """
+                school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email
+                demo,S20,Зуев,Павел,Ильич,m,classTeacher,3А,Музыка,,
+                demo,S20,Зуев,Павел,Ильич,m,subjectTeacher,,Музыка,,
+
+                """
+            try await school.open([("staff.csv", staff)])
+            let head: Browser = try await school.signedIn("S5", at: client)
+            let what: String = try #require(try await Self.find("Зуев", head)["staff"].first?.what)
+            expect(what.hasPrefix("классный руководитель") && what.hasSuffix("«А»; учитель, Музыка"), "\(what)")
         }
     }
 
