@@ -149,6 +149,14 @@ import Testing
         }
     }
 
+    @Test("A head goes back to the pupil's class") func back() async throws {
+        try await School.with { school in
+            let page: String = try await school.read(as: "deputyHead", school.page)
+            let above: [String] = Self.links(in: page.components(separatedBy: "<h1").first ?? "")
+            expect(above.last?.hasPrefix("/journal/classes/") == true && !above.contains("/identity/orders"), "\(above)")
+        }
+    }
+
     @Test("A message opens with its parent chosen, and a category of free meals with its pupil") func chosen() async throws {
         try await School.with { school in
             try await school.fill()
