@@ -67,6 +67,8 @@ struct ClassTodayPage: Page {
     let all: String
     /// A sentence with the number of absent pupils, the same as in the list of classes; nil for none.
     let absent: String?
+    /// The numbers of pupils who are neither ``here`` nor ``absent``, so that the figures add up to ``all``.
+    let elsewhere: [String]
     /// Why and until when the class is at home; nil on an ordinary day.
     let atHome: String?
     /// Since when the turnstiles' data are missing; nil if they are not.
@@ -148,12 +150,27 @@ extension ClassTodayPage {
         here = places.allSatisfy { [.unknown, .excused, .atHome].contains($0) } ? nil : "\(present)"
         all = visit.trn(places.count, "of %d pupil", "of %d pupils")
         absent = AbsenceWords.count(today, visit)
+        elsewhere = here == nil || isFree ? [] : Self.elsewhere(places, visit)
         atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
         reason =
             read.mayReason
             ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
         links = .ofClass(schoolClass, current: "today", sight: sight, visit)
         achievements = Self.waitingAchievements(read.achievements, visit)
+    }
+
+    private static func elsewhere(_ places: [PupilDay.Place], _ visit: Visit) -> [String] {
+        let left: Int = places.count { if case .left = $0 { true } else { false } }
+        let finished: Int = places.count { $0 == .finished }
+        let home: Int = places.count { $0 == .atHome }
+        let unknown: Int = places.count { $0 == .unknown }
+        let counts: [String?] = [
+            left == 0 ? nil : visit.trn(left, "%d has gone out", "%d have gone out"),
+            finished == 0 ? nil : visit.trn(finished, "%d has finished lessons", "%d have finished lessons"),
+            home == 0 ? nil : visit.trn(home, "%d is at home", "%d are at home"),
+            unknown == 0 ? nil : visit.trn(unknown, "%d is not noted yet", "%d are not noted yet"),
+        ]
+        return counts.compactMap(\.self)
     }
 
     /// Groups pupils by where they are, the absent first.

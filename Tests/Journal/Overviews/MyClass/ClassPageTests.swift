@@ -79,6 +79,16 @@ import Web
         }
     }
 
+    @Test("The heading's figures add up to the class") func figures() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await school.tellPassage(of: school.egor)
+            try await school.tellPassage(of: school.masha, .left)
+            let page: String = try await head.plainPage(base + "/today")
+            expect(page.contains("class-here\">1 <small>") && page.contains("<span> · ушёл 1</span></p>"))
+        }
+    }
+
     @Test("A day without lessons still lists the class") func freeDay() async throws {
         try await school.open()
         try await school.serve(at: School.noon.addingTimeInterval(2 * 86_400)) { [self] client in
