@@ -362,16 +362,31 @@ extension Directory {
     ) throws -> [PersonRecord] {
         let recalled = tx.memory(Recalled.self)
         if let known = recalled.staff[school]?[roles] { return known }
-        let found: [PersonRecord] = try personRows(
-            """
-            \(personColumns) where not ended and id = any(array(
-                select held.person_id from \(rolesHeld) held
-                where held.school_id = \(school) and held.role = any(\(roles.map(\.rawValue).sorted()))))
-            order by \(SQL.nameOrder(of: "directory_person")), id
-            """, in: tx
-        ).labelled()
+        let found: [PersonRecord] = try personRows(staffQuery(ofSchool: school, roles: roles), in: tx).labelled()
         recalled.staff[school, default: [:]][roles] = found
         return found
+    }
+
+    /// The query of ``staff(ofSchool:roles:in:)``, for a page that prefetches it.
+    public static func staffQuery(ofSchool school: UUID, roles: Set<Role>) -> SQL {
+        holders("held.school_id = \(school) and held.role = any(\(roles.map(\.rawValue).sorted()))")
+    }
+
+    /// Returns the class teachers of a class, by surname.
+    public static func classTeachers(of schoolClass: UUID, at school: UUID, in tx: borrowing Transaction) throws -> [PersonRecord] {
+        try personRows(classTeachersQuery(of: schoolClass, at: school), in: tx)
+    }
+
+    /// The query of ``classTeachers(of:at:in:)``, for a page that prefetches it.
+    public static func classTeachersQuery(of schoolClass: UUID, at school: UUID) -> SQL {
+        holders("held.school_id = \(school) and held.role = \(Role.classTeacher.rawValue) and held.class_id = \(schoolClass)")
+    }
+
+    private static func holders(_ condition: SQL) -> SQL {
+        """
+        \(personColumns) where not ended and id = any(array(select held.person_id from \(rolesHeld) held where \(condition)))
+        order by \(SQL.nameOrder(of: "directory_person")), id
+        """
     }
 }
 

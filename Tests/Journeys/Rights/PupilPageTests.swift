@@ -110,6 +110,8 @@ import Testing
                 ("Кому нельзя отдавать", school.page, ["curator", "secretary", "deputyHead", "guard", "own"]),
                 ("марта", school.page, ["curator", "secretary", "deputyHead", "own"]),
                 ("2-77/27", school.page, []),
+                ("Громова", school.page, School.roles.filter { !["accountant", "librarian"].contains($0) } + ["own"]),
+                ("/teachers/\(school.id("own"))", school.page, ["curator", "secretary", "deputyHead", "own"]),
                 ("Исправить контакты", school.page, ["curator", "secretary"]),
                 ("Выдать справку", school.page, ["curator", "secretary", "deputyHead"]),
                 ("Написать замечание", school.page, ["deputyHead", "own"]),

@@ -35,7 +35,14 @@ struct PupilOverview: Encodable, Sendable {
         let pages: [ProfileSafety.Link]
     }
 
+    struct ClassTeacher: Encodable, Sendable {
+        let name: String
+        /// Nil where the reader may not open her page.
+        let profile: String?
+    }
+
     let classPage: String?
+    let classTeachers: [ClassTeacher]
     /// The date of birth, for a reader who has no office's data below.
     let born: String?
     /// The warning about the parents who may not take him from school today. It never names the document.
@@ -58,10 +65,13 @@ extension PupilOverview {
         guard let school = try Directory.school(child.schoolID, in: tx) else { throw Problem.notFound }
         let reader: Reader = Reader(child: child, school: school, powers: links.powers, visit: visit)
         classPage = child.classID.flatMap { links.schoolClass($0, at: school.id) }
+        classTeachers = try reader.classTeachers(in: tx).map {
+            ClassTeacher(name: $0.name.full, profile: links.teacher($0.id, at: school.id))
+        }
         showsOffice = reader.may(.keepOrders)
         isOfficeOpen = visit.method == .post
         born = reader.may(.seeClassToday) && !showsOffice ? birthDate.map { visit.tr("born %@", visit.format.date($0, thisYear: 0)) } : nil
-        restriction = reader.may(.permitEarlyLeave, .seeWhoIsInside, .managePeople) ? try reader.restriction(in: tx) : nil
+        restriction = reader.seesRestriction ? try reader.restriction(in: tx) : nil
         showsParents = reader.seesPhones || reader.may(.writeToFamily)
         parents = showsParents ? try reader.parents(in: tx) : []
         lessons = reader.lessons
@@ -81,17 +91,26 @@ extension PupilOverview {
         func may(_ permissions: Permission...) -> Bool { permissions.contains { powers.may($0, child.id) } }
 
         var seesPhones: Bool { may(.seeClassToday, .correctContacts) }
+        var seesRestriction: Bool { may(.permitEarlyLeave, .seeWhoIsInside, .managePeople) }
         private var keepsCards: Bool { may(.manageCards) && (school.has(module: "entrance") || school.has(module: "canteen")) }
 
+        func classTeachers(in tx: borrowing Transaction) throws -> [PersonRecord] {
+            guard let schoolClass = child.classID else { return [] }
+            if seesRestriction { try tx.prefetch([Directory.classTeachersQuery(of: schoolClass, at: school.id), restrictionQuery]) }
+            return try Directory.classTeachers(of: schoolClass, at: school.id, in: tx)
+        }
+
+        private var restrictionQuery: SQL {
+            """
+            select p.surname, p.given_name, p.patronymic from pickup_restriction r join person p on p.id = r.guardian_id
+            where r.child_id = \(child.id) and r.cancelled_at is null
+                and \(visit.today) between r.from_on and coalesce(r.until_on, 'infinity')
+            order by \(SQL.nameOrder(of: "p")), p.id
+            """
+        }
+
         func restriction(in tx: borrowing Transaction) throws -> String? {
-            let names: [PersonName] = try tx.records(
-                """
-                select p.surname, p.given_name, p.patronymic from pickup_restriction r join person p on p.id = r.guardian_id
-                where r.child_id = \(child.id) and r.cancelled_at is null
-                    and \(visit.today) between r.from_on and coalesce(r.until_on, 'infinity')
-                order by \(SQL.nameOrder(of: "p")), p.id
-                """
-            ) { try $0.name() }
+            let names: [PersonName] = try tx.records(restrictionQuery) { try $0.name() }
             return names.isEmpty ? nil : visit.tr("May not take the child: %@", names.map(\.full).joined(separator: "; "))
         }
 

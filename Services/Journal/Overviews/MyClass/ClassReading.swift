@@ -14,6 +14,7 @@ struct ClassReading: Sendable {
     let today: ClassToday
     let links: StaffLinks
     let sight: ClassSight
+    let classTeachers: [PersonRecord]
     let lessons: [LessonOfToday]
     /// The unconfirmed absence notes, and their files by note ID.
     let notes: [AbsenceNote]
@@ -37,6 +38,10 @@ struct ClassReading: Sendable {
         self.links = links
         self.sight = sight
         self.notes = notes
+        try tx.prefetch([
+            Directory.classTeachersQuery(of: record.id, at: record.schoolID), LessonOfToday.staffQuery(of: record.schoolID),
+        ])
+        classTeachers = try Directory.classTeachers(of: record.id, at: record.schoolID, in: tx)
         lessons = try today.isFree(on: visit.today) ? [] : LessonOfToday.all(of: record, today.timetable, links, visit, in: tx)
         files = try AttachedFile.on(notes.map(\.id), in: tx)
         mayReason = links.powers.may(.giveReasons, at: record.schoolID, inClass: record.id)

@@ -61,6 +61,7 @@ struct ClassTodayPage: Page {
     let title: String
     let section = "class"
     let day: String
+    let classTeachers: [LinkedName]
     let done: String?
     /// The number of pupils present; nil while nothing is known about that.
     let here: String?
@@ -115,6 +116,8 @@ extension ClassTodayPage {
         let time = visit.zone.timeOfDay(of: visit.now)
         title = read.record.name.description
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
+        classTeachers = LinkedName.list(
+            read.classTeachers.map { LinkedName($0.name.initials, profile: read.links.teacher($0.id, at: read.record.schoolID)) })
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         notes = read.notes.map { Self.note($0, of: names[$0.personID] ?? "", read, visit) }

@@ -18,6 +18,9 @@ package struct LessonOfToday: Encodable, Sendable, Equatable {
     let teachers: [LinkedName]
     let isNow: Bool
 
+    /// The one query that ``all(of:_:_:_:in:)`` sends.
+    package static func staffQuery(of school: UUID) -> SQL { Directory.staffQuery(ofSchool: school, roles: Set(Role.ofSchools)) }
+
     /// Returns the lessons that are held, in at most one statement.
     package static func all(
         of record: ClassRecord, _ timetable: SchoolTimetable, _ links: StaffLinks, _ visit: Visit, in tx: borrowing Transaction

@@ -227,7 +227,9 @@ extension TimetablePage {
         days(read, from: monday, links: links, visit).enumerated().map { (offset: Int, plain: DayPart) -> DayPart in
             let day: Day = monday + offset
             guard plain.lessons.isEmpty, let timetable = read.timetable(on: day) else { return plain }
-            let holidays: SchoolCalendar.Holidays? = timetable.holidays(of: nil, inYearWith: day).first { $0.first <= day && day <= $0.last }
+            let holidays: SchoolCalendar.Holidays? = timetable.holidays(of: nil, inYearWith: day).first {
+                $0.first <= day && day <= $0.last
+            }
             let name: String? = holidays.map { $0.name ?? visit.tr(season(of: $0)) } ?? timetable.calendar.holidayWords(on: day, visit)
             var part: DayPart = plain
             part.atHome = nil

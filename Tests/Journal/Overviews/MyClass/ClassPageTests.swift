@@ -79,6 +79,16 @@ import Web
         }
     }
 
+    @Test("The heading names the class teacher, with a link for those who may open her page") func classTeacher() async throws {
+        try await school.story { [self] client in
+            let address: String = "/journal/schools/\(school.school.text)/teachers/\(school.classTeacher.text)"
+            let linked: String = "Классный руководитель: <a href=\"\(address)\">"
+            try await expect(school.reader(school.director, client).plainPage(base + "/today").contains(linked))
+            let page: String = try await school.reader(hire(.psychologist), client).plainPage(base + "/today")
+            expect(page.contains(/Классный руководитель: [^<]*Громова/) && !page.contains(address))
+        }
+    }
+
     @Test("The heading's figures add up to the class") func figures() async throws {
         try await school.story { [self] client in
             let head: Browser = try await school.reader(school.director, client)
