@@ -153,7 +153,7 @@ extension ClassTodayPage {
         here = places.allSatisfy { [.unknown, .excused, .atHome].contains($0) } ? nil : "\(present)"
         all = visit.trn(places.count, "of %d pupil", "of %d pupils")
         absent = AbsenceWords.count(today, visit)
-        elsewhere = here == nil || isFree ? [] : Self.elsewhere(places, visit)
+        elsewhere = here == nil ? [] : isFree ? [] : Self.elsewhere(places, visit)
         atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
         reason =
             read.mayReason
