@@ -110,6 +110,8 @@ import Testing
                 ("Кому нельзя отдавать", school.page, ["curator", "secretary", "deputyHead", "guard", "own"]),
                 ("марта", school.page, ["curator", "secretary", "deputyHead", "own"]),
                 ("2-77/27", school.page, []),
+                ("Громова", school.page, School.roles.filter { !["accountant", "librarian"].contains($0) } + ["own"]),
+                ("/teachers/\(school.id("own"))", school.page, ["curator", "secretary", "deputyHead", "own"]),
                 ("Исправить контакты", school.page, ["curator", "secretary"]),
                 ("Выдать справку", school.page, ["curator", "secretary", "deputyHead"]),
                 ("Написать замечание", school.page, ["deputyHead", "own"]),
@@ -146,6 +148,14 @@ import Testing
                     expect(status == .ok || status == .seeOther, "\(name) at \(link): \(status)")
                 }
             }
+        }
+    }
+
+    @Test("A head goes back to the pupil's class") func back() async throws {
+        try await School.with { school in
+            let page: String = try await school.read(as: "deputyHead", school.page)
+            let above: [String] = Self.links(in: page.components(separatedBy: "<h1").first ?? "")
+            expect(above.last?.hasPrefix("/journal/classes/") == true && !above.contains("/identity/orders"), "\(above)")
         }
     }
 

@@ -61,12 +61,15 @@ struct ClassTodayPage: Page {
     let title: String
     let section = "class"
     let day: String
+    let classTeachers: [LinkedName]
     let done: String?
     /// The number of pupils present; nil while nothing is known about that.
     let here: String?
     let all: String
     /// A sentence with the number of absent pupils, the same as in the list of classes; nil for none.
     let absent: String?
+    /// The numbers of pupils who are neither ``here`` nor ``absent``, so that the figures add up to ``all``.
+    let elsewhere: [String]
     /// Why and until when the class is at home; nil on an ordinary day.
     let atHome: String?
     /// Since when the turnstiles' data are missing; nil if they are not.
@@ -113,6 +116,8 @@ extension ClassTodayPage {
         let time = visit.zone.timeOfDay(of: visit.now)
         title = read.record.name.description
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
+        classTeachers = LinkedName.list(
+            read.classTeachers.map { LinkedName($0.name.initials, profile: read.links.teacher($0.id, at: read.record.schoolID)) })
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         notes = read.notes.map { Self.note($0, of: names[$0.personID] ?? "", read, visit) }
@@ -148,12 +153,27 @@ extension ClassTodayPage {
         here = places.allSatisfy { [.unknown, .excused, .atHome].contains($0) } ? nil : "\(present)"
         all = visit.trn(places.count, "of %d pupil", "of %d pupils")
         absent = AbsenceWords.count(today, visit)
+        elsewhere = here == nil ? [] : isFree ? [] : Self.elsewhere(places, visit)
         atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
         reason =
             read.mayReason
             ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
         links = .ofClass(schoolClass, current: "today", sight: sight, visit)
         achievements = Self.waitingAchievements(read.achievements, visit)
+    }
+
+    private static func elsewhere(_ places: [PupilDay.Place], _ visit: Visit) -> [String] {
+        let left: Int = places.count { if case .left = $0 { true } else { false } }
+        let finished: Int = places.count { $0 == .finished }
+        let home: Int = places.count { $0 == .atHome }
+        let unknown: Int = places.count { $0 == .unknown }
+        let counts: [String?] = [
+            left == 0 ? nil : visit.trn(left, "%d has gone out", "%d have gone out"),
+            finished == 0 ? nil : visit.trn(finished, "%d has finished lessons", "%d have finished lessons"),
+            home == 0 ? nil : visit.trn(home, "%d is at home", "%d are at home"),
+            unknown == 0 ? nil : visit.trn(unknown, "%d is not noted yet", "%d are not noted yet"),
+        ]
+        return counts.compactMap(\.self)
     }
 
     /// Groups pupils by where they are, the absent first.

@@ -79,6 +79,26 @@ import Web
         }
     }
 
+    @Test("The heading names the class teacher, with a link for those who may open her page") func classTeacher() async throws {
+        try await school.story { [self] client in
+            let address: String = "/journal/schools/\(school.school.text)/teachers/\(school.classTeacher.text)"
+            let linked: String = "Классный руководитель: <a href=\"\(address)\">"
+            try await expect(school.reader(school.director, client).plainPage(base + "/today").contains(linked))
+            let page: String = try await school.reader(hire(.psychologist), client).plainPage(base + "/today")
+            expect(page.contains(/Классный руководитель: [^<]*Громова/) && !page.contains(address))
+        }
+    }
+
+    @Test("The heading's figures add up to the class") func figures() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await school.tellPassage(of: school.egor)
+            try await school.tellPassage(of: school.masha, .left)
+            let page: String = try await head.plainPage(base + "/today")
+            expect(page.contains("class-here\">1 <small>") && page.contains("<span> · ушёл 1</span></p>"))
+        }
+    }
+
     @Test("A day without lessons still lists the class") func freeDay() async throws {
         try await school.open()
         try await school.serve(at: School.noon.addingTimeInterval(2 * 86_400)) { [self] client in
