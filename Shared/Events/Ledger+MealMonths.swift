@@ -36,6 +36,20 @@ public struct MealMonthAccount: Codable, Sendable, Equatable {
     }
 }
 
+/// A child's day that an order or a period at home contradicts, for which the accountant has decided who pays.
+public struct DecidedMealDay: Codable, Sendable, Equatable {
+    public let personID: UUID
+    public let day: Day
+    /// The grade by whose categories the budget pays for the day; nil if the budget pays nothing.
+    public let grade: Int?
+
+    public init(personID: UUID, day: Day, grade: Int?) {
+        self.personID = personID
+        self.day = day
+        self.grade = grade
+    }
+}
+
 /// What the books hold for the meals of a school in an accounting month, and whether the month is closed (SM-12).
 public struct MealMonthChanged: VersionedEvent {
     public static let name = "ledger.meal-month.changed.v1"
@@ -56,10 +70,12 @@ public struct MealMonthChanged: VersionedEvent {
     public let closedAt: Date?
     public let closedBy: UUID?
     public let ended: Bool
+    /// The month's days whose decisions still hold; nil if there are none, in a closed month, and from an older Ledger.
+    public let decidedDays: [DecidedMealDay]?
 
     public init(
         monthID: UUID, version: Int64, schoolID: UUID, month: Day, sums: [MealMonthSum], accounts: [MealMonthAccount] = [], until: Date,
-        closedAt: Date? = nil, closedBy: UUID? = nil, ended: Bool = false
+        closedAt: Date? = nil, closedBy: UUID? = nil, ended: Bool = false, decidedDays: [DecidedMealDay]? = nil
     ) {
         self.monthID = monthID
         self.version = version
@@ -71,6 +87,7 @@ public struct MealMonthChanged: VersionedEvent {
         self.closedAt = closedAt
         self.closedBy = closedBy
         self.ended = ended
+        self.decidedDays = decidedDays
     }
 
     public var aggregate: UUID { monthID }
@@ -84,6 +101,7 @@ public struct MealMonthChanged: VersionedEvent {
                     personID: Example.child, paidIn: Money(kopecks: 150_000), balance: Money(kopecks: 45_000),
                     opening: Money(kopecks: 20_000), transferred: Money(kopecks: -10_000))
             ],
-            until: Example.moment, closedAt: Example.moment, closedBy: Example.accountant, ended: false)
+            until: Example.moment, closedAt: Example.moment, closedBy: Example.accountant, ended: false,
+            decidedDays: [DecidedMealDay(personID: Example.child, day: Example.day, grade: 4)])
     }
 }

@@ -22,6 +22,20 @@ import Testing
         let preview: Preview
     }
 
+    private struct Listed: Decodable {
+        struct Row: Decodable {
+            let id: String
+        }
+
+        struct Group: Decodable {
+            let id: String
+            let rows: [Row]
+        }
+
+        let groups: [Group]
+        let decisions: String
+    }
+
     private static func recount(_ school: School, _ accountant: Browser) async throws {
         let shown: RecountShown = try await accountant.monthPage(school.ledger("recount"), as: RecountShown.self)
         let form: [String: String] = ["seen": shown.preview.seen, "reason": "Справка"]
@@ -68,6 +82,59 @@ import Testing
             try await expect(readers.accountant.get(school.ledger("act?month=2026-11")).body.contains(">перерасчёт: 2</td>"))
             let lines: String = school.canteen("meal-sheet/lines?month=2026-11&class=\(school.senior.text)")
             try await expect(readers.director.get(lines).body.contains("перерасчёт"))
+        }
+    }
+
+    /// Decides all rows of the list's first group, and lets Ledger publish the month.
+    private static func decide(_ choice: String, _ school: School, _ accountant: Browser) async throws {
+        let listed: Listed = try await accountant.monthPage(school.ledger("recount?month=2026-10"), as: Listed.self)
+        let group: Listed.Group = try #require(listed.groups.first)
+        let fields: [(String, String)] =
+            [("once", UUID.v7().text), ("group", group.id), ("choice", choice), ("reason", "По приказу")] + group.rows.map { ("row", $0.id) }
+        try await expectEqual(accountant.post(listed.decisions, fields: fields).status, .seeOther)
+        try await school.sumUp()
+    }
+
+    /// The lines of October's check about pupils' meals.
+    private static func findings(_ school: School, _ reader: Browser) async throws -> [String] {
+        try await reader.monthPage(school.canteen("month/checks?month=2026-10"), as: MonthPages.Checks.self).lines
+            .filter { line in ["absent", "overclaimed", "unclaimed"].contains { line.hasPrefix($0) } }
+    }
+
+    @Test("SM-3, SM-12: the check accepts that the budget pays after a backdated order, and still follows later rates")
+    func decidedOrder() async throws {
+        try await School.run { school, readers in
+            for day in [5, 6].map(School.october) {
+                school.setClock(day)
+                try await school.confirm(.lunch, of: [.disabled], in: school.senior, on: day)
+            }
+            school.setClock(School.october(8))
+            try await school.move(.disabled, from: school.senior, to: nil, on: School.october(2))
+            try await school.sumUp()
+            try await expectEqual(Self.findings(school, readers.director), ["overclaimed Орлова Анна: 5, 6 октября"])
+            try await Self.decide("budget", school, readers.accountant)
+            try await expectEqual(Self.findings(school, readers.director), [])
+            try await expectEqual(school.sumUp(), 0)
+            try await school.save(.disabled, rates: [(1, 16_804), (6, 10_000)])
+            try await expectEqual(Self.findings(school, readers.director), ["overclaimed Орлова Анна: 6 октября"])
+        }
+    }
+
+    @Test("HM-3, SM-12: the check accepts that the family pays for a day at home, until the period is withdrawn")
+    func decidedDayAtHome() async throws {
+        try await School.run { school, readers in
+            let day: Day = School.october(5)
+            school.setClock(day)
+            try await school.confirm(.lunch, of: [.disabled], in: school.senior, on: day)
+            school.setClock(day + 1)
+            let period = HomePeriod(id: .v7(), kind: .suspended, first: day, last: day, classIDs: [school.senior], changedAt: school.site.now)
+            let terms: [TermDays] = [TermDays(first: day - 30, last: day + 18)]
+            try await school.site.hear(SchoolDaysChanged(schoolID: school.id, version: 2, terms: terms, homePeriods: [period]))
+            try await Self.decide("family", school, readers.accountant)
+            try await expectEqual(Self.findings(school, readers.director), [])
+            try await school.publishCalendar(daysOff: [], version: 3)
+            try await school.sumUp()
+            try await expectEqual(Self.findings(school, readers.director), ["unclaimed Орлова Анна: 5 октября"])
         }
     }
 

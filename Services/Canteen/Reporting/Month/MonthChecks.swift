@@ -9,7 +9,7 @@ struct MonthChecks: Sendable {
     enum Kind: String, Sendable, CaseIterable {
         /// A child was charged for a day on which he was absent, by the attendance register, a parents' note or his class's day at home.
         case absent
-        /// A category has paid more than it owes by today's documents and rates (`BudgetDay`).
+        /// A category has paid more than it owes by today's documents and rates (`BudgetDay`) and the accountant's decisions.
         case overclaimed
         /// The budget has paid less than it owes.
         case unclaimed
@@ -43,7 +43,8 @@ struct MonthChecks: Sendable {
     /// The period in which a pupil has a category while in one class, with the category's rates.
     private struct Holding: Sendable {
         let person: UUID
-        let classID: UUID
+        /// Nil for one day on which the accountant has decided that the budget pays for a certain grade.
+        let classID: UUID?
         let category: UUID
         let from: Day
         let until: Day
@@ -83,7 +84,8 @@ struct MonthChecks: Sendable {
         func isClassAtHome(_ day: FedDay) -> Bool {
             calendar.home(on: day.day, of: roster.seat(of: day.person, on: day.day)?.classID)?.cooking == .forNobody
         }
-        var found = fed.filter { away.contains($0.key) || isClassAtHome($0) }.map {
+        let decided: Set<FedDay.Key> = Set((periods["decided"] ?? []).map { FedDay.Key(person: $0.pupil, day: $0.first) })
+        var found = fed.filter { away.contains($0.key) || isClassAtHome($0) && !decided.contains($0.key) }.map {
             Finding(kind: .absent, subject: .pupil($0.person), day: $0.day, amount: $0.cost)
         }
 
@@ -95,8 +97,12 @@ struct MonthChecks: Sendable {
         for day in covered {
             let isBegun: Bool = begun.contains { $0 == (day.person, day.day) }
             let isHere: Bool = roster.isInClass(day.person, on: day.day)
-            let held = (ofPupils[day.person] ?? []).filter { $0.isOfBegunDay == isBegun }.compactMap { one in
-                (isHere || isBegun ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
+            let isDecided: Bool = decided.contains(day.key)
+            let own: [Holding] = (ofPupils[day.person] ?? []).filter {
+                isDecided ? $0.classID == nil : $0.classID != nil && $0.isOfBegunDay == isBegun
+            }
+            let held = own.compactMap { one in
+                (isHere || isBegun || isDecided ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
                     .map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }
             }
             let differences = sales.differences(of: day, held)
@@ -109,7 +115,7 @@ struct MonthChecks: Sendable {
         }
 
         let charged = Dictionary(grouping: fed) { roster.seat(of: $0.person, on: $0.day)?.classID }.mapValues { Set($0.map(\.day)) }
-        for (schoolClass, held) in Dictionary(grouping: holdings, by: \.classID) {
+        for case (let schoolClass?, let held) in Dictionary(grouping: holdings, by: \.classID) {
             let missed = calendar.served.subtracting(charged[schoolClass] ?? []).filter { day in
                 day < today && !calendar.isDayOff(day, for: schoolClass) && calendar.home(on: day, of: schoolClass) == nil
                     && held.contains { $0.rate(on: day) != nil }
@@ -122,7 +128,8 @@ struct MonthChecks: Sendable {
     }
 
     /// Returns the eaters' whole days of absence by their parents' notes (`note`), the days that pupils began before an order moved
-    /// them (`begun`), and the periods of compensation (`home`). A trip is no absence: a pupil may eat before it.
+    /// them (`begun`), the days whose payer the accountant has chosen (`decided`), and the periods of compensation (`home`).
+    /// A trip is no absence: a pupil may eat before it.
     private static func periods(
         of eaters: [UUID], at school: UUID, in month: SheetMonth, _ transaction: borrowing Transaction
     ) throws -> [String: [Period]] {
@@ -134,10 +141,20 @@ struct MonthChecks: Sendable {
             union all
             select 'begun', person_id, day, day from \(DiningPlace.finishing(at: school, on: Array(month.first...month.last))) b
             union all
+            select 'decided', person_id, day, day from \(decidedDays(at: school, in: month)) d
+            union all
             select 'home', person_id, greatest(from_on, \(month.first)), least(until_on, \(month.last)) from entitled
             where school_id = \(school) and kind = 'home' and from_on <= \(month.last) and until_on >= \(month.first)
             """, as: String.self, UUID.self, Day.self, Day.self)
         return rows.reduce(into: [:]) { $0[$1.0, default: []].append((pupil: $1.1, first: $1.2, last: $1.3)) }
+    }
+
+    /// A subquery of the `DecidedMealDay`s that Ledger has published, with the columns `person_id, day, grade`.
+    private static func decidedDays(at school: UUID, in month: SheetMonth) -> SQL {
+        """
+        (select (one ->> 'personID')::uuid as person_id, (one ->> 'day')::date as day, (one ->> 'grade')::integer as grade
+        from booked_month b, jsonb_array_elements(b.decided_days) one where b.school_id = \(school) and b.month = \(month.first))
+        """
     }
 
     private static func holdings(at school: UUID, in month: SheetMonth, _ transaction: borrowing Transaction) throws -> [Holding] {
@@ -155,6 +172,14 @@ struct MonthChecks: Sendable {
                 union all
                 select person_id, class_id, category_id, entitlement_id, from_on, until_on, true
                 from (\(EntitledAtMeals.of(DiningPlace.finishing(at: school, on: Array(month.first...month.last))))) begun
+                union all
+                select d.person_id, null, c.id, null, d.day, d.day, false from \(decidedDays(at: school, in: month)) d
+                join meal_category c on c.school_id = \(school) and c.kind <> 'home' and not c.ended
+                    and d.grade between c.grade_from and c.grade_to and d.day <= coalesce(c.valid_until, d.day)
+                where c.kind = 'grade' or exists (
+                    select from meal_entitlement e
+                    where e.person_id = d.person_id and e.category_id = c.id and not e.ended
+                        and d.day between e.valid_from and coalesce(e.valid_until, d.day) offset 0)
             )
             select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates,
                 c.kind = 'grade' as is_by_grade, e.is_of_begun_day,

@@ -21,9 +21,11 @@ enum WhenMonthIsBooked {
         guard
             let isFrozen = try transaction.first(
                 """
-                insert into booked_month as known (school_id, month, version, sums, until, closed_at)
-                values (\(told.schoolID), \(month.first), \(heard.version), \(JSON(told.sums)), \(told.until), \(told.closedAt))
+                insert into booked_month as known (school_id, month, version, sums, until, closed_at, decided_days)
+                values (\(told.schoolID), \(month.first), \(heard.version), \(JSON(told.sums)), \(told.until), \(told.closedAt),
+                    \(JSON(told.decidedDays ?? [])))
                 on conflict (school_id, month) do update set version = excluded.version, sums = excluded.sums, until = excluded.until,
+                    decided_days = excluded.decided_days,
                     closed_at = excluded.closed_at, titles = case when excluded.closed_at = known.closed_at then known.titles end
                 where excluded.version > known.version
                 returning titles is not null

@@ -10,6 +10,8 @@ struct ServedDays: Sendable {
         /// The corrections that today's facts and decisions call for.
         let differences: [Recount.Difference]
         let contradiction: ContradictedDay?
+        /// Nil unless a decision about an order or a period at home holds for the day.
+        var decided: DecidedMealDay?
     }
 
     private struct Key: Hashable {
@@ -77,6 +79,7 @@ struct ServedDays: Sendable {
                 awaitsRefund: charges.contains { awaitingRefund.contains($0.id) })
         }
         var counted: Int? = grade
+        var holding: DecidedMealDay?
         if let absence = absence(at: meals, grade: grade, booked: bookedGrades[key]) {
             // After an order the family pays what today's facts leave to it. On a day at home it pays the whole price.
             let ifFamilyPays: Int? = absence == .order ? grade : nil
@@ -88,13 +91,35 @@ struct ServedDays: Sendable {
                 return Verdict(differences: differences(inGrade: grade), contradiction: listed(absence, served, outcomes))
             }
             counted = decided.choice == .budget ? decided.grade : ifFamilyPays
+            holding = DecidedMealDay(personID: first.personID, day: first.day, grade: counted)
         }
         let found: [Recount.Difference] = differences(inGrade: counted)
-        guard let change = found.first?.cause else { return Verdict(differences: [], contradiction: nil) }
+        guard let change = found.first?.cause else { return Verdict(differences: [], contradiction: nil, decided: holding) }
         let payer: MealChoice = change == .withdrawn || change == .lowered ? .family : .budget
         let parts: [BudgetPart] = found.flatMap(\.parts).sorted { ($0.amount, $0.categoryID) < ($1.amount, $1.categoryID) }
         let category: UUID? = (payer == .family ? parts.first : parts.last)?.categoryID
-        return Verdict(differences: found, contradiction: category.map { listed(.benefit(change, category: $0), counted, [payer: found]) })
+        let contradiction: ContradictedDay? = category.map { listed(.benefit(change, category: $0), counted, [payer: found]) }
+        return Verdict(differences: found, contradiction: contradiction, decided: holding)
+    }
+
+    /// Returns the days of a month for which a decision about an order or a period at home holds, by child and day.
+    static func decided(in month: Month, at school: UUID, today: Day, _ tx: borrowing Transaction) throws
+        -> [DecidedMealDay]
+    {
+        let found: [(UUID, Day)] = try tx.rows(
+            """
+            select account_id, min(day) from meal_decision
+            where school_id = \(school) and made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
+                and day >= \(month.first) and day < \(month.next.first) and choice <> 'uneaten' and (cause = 'order' or cause like 'home %')
+            group by account_id
+            """, as: UUID.self, Day.self)
+        guard !found.isEmpty else { return [] }
+        let scope: Recount.Scope = .accounts(Dictionary(found, uniquingKeysWith: min))
+        let charges: [StandingCharge] = try Recount.charges(at: school, [scope], today: today, in: tx)
+            .filter { $0.day < month.next.first }
+        let served: ServedDays = try ServedDays(of: charges, since: month.first, at: school, in: tx)
+        return Dictionary(grouping: charges) { Key(account: $0.accountID, day: $0.day) }.values.compactMap { served.judge($0).decided }
+            .sorted { ($0.personID, $0.day) < ($1.personID, $1.day) }
     }
 
     /// Returns the fact by which the child was not where these meals were served to him.

@@ -8,6 +8,7 @@ import Service
 /// A job that publishes the sums of each open month that has changed, and once more when the month is over.
 ///
 /// Canteen compares its sales with them. What was booked for a closed month meanwhile is noted for a recount.
+/// An open month is also published when the decisions that hold for its days have changed.
 struct PublishMealMonths: ScheduledJob {
     static let name = "meal months"
 
@@ -30,11 +31,32 @@ struct PublishMealMonths: ScheduledJob {
                 let (months, since) = try Self.dueMonths(of: books, at: until, in: tx)
                 let today: Day = books.zone.day(of: now)
                 try WhenRightsChange.noteLateLines(at: books.school, since: since, today: today, in: tx)
-                return try months.count { month in
-                    try Self.update(month, of: books, until: until, in: tx, outbox)
-                }
+                let published: [Month] = try months.filter { try Self.update($0, of: books, until: until, in: tx, outbox) }
+                return try Set((published + Self.publishDecisions(of: books, today: today, in: tx, outbox)).map(\.first)).count
             }
         }
+    }
+
+    /// Publishes the open months whose decided days have changed, and returns them.
+    ///
+    /// A decision may move no money, and it lapses without a movement when its order or period is withdrawn.
+    private static func publishDecisions(of books: MonthBooks, today: Day, in tx: borrowing Transaction, _ outbox: Outbox) throws -> [Month] {
+        let open: [(Day, String?)] = try tx.rows(
+            "select month, decided_digest from told_month where school_id = \(books.school) and not is_closed order by month",
+            as: Day.self, String?.self)
+        var published: [Month] = []
+        for (first, known) in open {
+            let month: Month = Month(of: first)
+            let days: [String] = try ServedDays.decided(in: month, at: books.school, today: today, tx)
+                .map { "\($0.personID.text) \($0.day.iso) \($0.grade ?? -1)" }
+            let digest: String? = days.isEmpty ? nil : CorrectionPreview.digest(of: days)
+            guard digest != known else { continue }
+            let id: UUID = monthID(month, of: books)
+            try tx.execute("update told_month set decided_digest = \(digest), version = version + 1 where id = \(id) and not is_closed")
+            try outbox.publish(states(where: "t.id = \(id)", in: tx), in: tx)
+            published.append(month)
+        }
+        return published
     }
 
     /// Adds the latest movements to a month's settled sums, and returns whether the result was published.
@@ -127,10 +149,13 @@ struct PublishMealMonths: ScheduledJob {
             return try (state: state, books: MonthBooks(row: row), isOver: row["is_over", as: Bool.self])
         }
         return try stored.map { state, books, isOver in
-            MealMonthChanged(
+            let decided: [DecidedMealDay] =
+                try state.closedAt != nil
+                ? [] : ServedDays.decided(in: Month(of: state.month), at: books.school, today: books.zone.day(of: state.until), transaction)
+            return MealMonthChanged(
                 monthID: state.monthID, version: state.version, schoolID: state.schoolID, month: state.month, sums: state.sums,
                 accounts: isOver ? try books.accounts(in: Month(of: state.month), transaction) : [], until: state.until,
-                closedAt: state.closedAt, closedBy: state.closedBy)
+                closedAt: state.closedAt, closedBy: state.closedBy, decidedDays: decided.isEmpty ? nil : decided)
         }
     }
 }
