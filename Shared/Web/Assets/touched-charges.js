@@ -1,13 +1,14 @@
 // While a form is filled in, Ledger says how many charges for meals it would touch.
 // `data-fields` maps the parameters of Ledger's fragment to the form's fields, as in "day=effective&pupil=pupil".
+// A deletion has no fields, so its count is fetched when its `details` is opened.
 "use strict";
 
 for (const place of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-touched-charges]"))) {
-  const form = /** @type {HTMLFormElement} */ (place.closest("form"));
+  const form = place.closest("form");
   let asked = "";
   const ask = async () => {
     const address = new URL(place.dataset.touchedCharges ?? "", location.href);
-    const typed = new FormData(form);
+    const typed = new FormData(form ?? undefined);
     new URLSearchParams(place.dataset.fields).forEach((field, parameter) => {
       for (const value of typed.getAll(field)) if (value) address.searchParams.append(parameter, String(value));
     });
@@ -21,7 +22,11 @@ for (const place of /** @type {NodeListOf<HTMLElement>} */ (document.querySelect
     place.hidden = !text.trim();
     place.innerHTML = text;
   };
-  form.addEventListener("change", ask);
+  if (!place.dataset.fields) {
+    place.closest("details")?.addEventListener("toggle", ask);
+    continue;
+  }
+  form?.addEventListener("change", ask);
   // A form that comes back with an error keeps what was typed.
-  if (form.querySelector(".field--wrong")) ask();
+  if (form?.querySelector(".field--wrong")) ask();
 }

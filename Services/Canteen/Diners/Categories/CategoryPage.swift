@@ -29,6 +29,8 @@ struct CategoryPage: Page {
         let amount: Money
         let words: String
         let isRemovable: Bool
+        /// The address of Ledger's count of the charges that its removal touches.
+        let touchedByRemoval: String
     }
 
     struct Giving: Encodable, Sendable {
@@ -132,7 +134,9 @@ extension CategoryPage {
             Rate(
                 from: $0.from, amount: $0.amount,
                 words: visit.tr("%@ a day from %@", visit.format.money($0.amount), visit.format.date($0.from, thisYear: today.year)),
-                isRemovable: category.rates.count > 1)
+                isRemovable: category.rates.count > 1,
+                touchedByRemoval: Routes.address(
+                    "/ledger/schools/{school}/touched-charges/rate", school, query: ["category": category.id, "removed": $0.from]))
         }
         ratesAddress = Routes.address("/canteen/schools/{school}/categories/{category}/rates", school, category.id)
         touchedByDocument = Routes.address("/ledger/schools/{school}/touched-charges/document", school, query: ["category": category.id])

@@ -20,6 +20,8 @@ struct DocumentPage: Page {
     let deletion: String
     /// The address of Ledger's count of the charges that the typed days touch.
     let touchedCharges: String
+    /// The same for the deletion.
+    let touchedByDeletion: String
 }
 
 extension DocumentPage {
@@ -43,5 +45,7 @@ extension DocumentPage {
         deletion = Routes.address("/canteen/schools/{school}/categories/{category}/documents/{document}/deletion", school, id, one.id)
         touchedCharges = Routes.address(
             "/ledger/schools/{school}/touched-charges/document", school, query: ["category": id, "document": one.id, "pupil": one.personID])
+        touchedByDeletion = Routes.address(
+            "/ledger/schools/{school}/touched-charges/document", school, query: ["deleted": one.id, "pupil": one.personID])
     }
 }

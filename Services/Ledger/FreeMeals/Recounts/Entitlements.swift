@@ -118,6 +118,15 @@ struct Entitlements: Sendable {
         documents[child] = (documents[child] ?? []).filter { $0.id != document.id } + [document]
     }
 
+    /// Counts without a document, for a preview.
+    mutating func assumeDeleted(document: UUID, of child: UUID) { documents[child]?.removeAll { $0.id == document } }
+
+    /// Counts without the rate that begins on a day, for a preview.
+    mutating func assumeRemoved(rateFrom first: Day, of category: UUID) {
+        guard let index = categories.firstIndex(where: { $0.id == category }) else { return }
+        categories[index].rates.removeAll { $0.from == first }
+    }
+
     /// Counts with a new rate, for a preview.
     mutating func assume(_ rate: MealRate, of category: UUID) {
         guard let index = categories.firstIndex(where: { $0.id == category }) else { return }

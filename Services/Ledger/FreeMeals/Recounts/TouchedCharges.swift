@@ -21,6 +21,10 @@ struct TouchedCharges: Page {
         /// The document that is being corrected.
         let document: Input<UUID> = Input<UUID>.identifier("document")
         let rate: Input<Money> = Input<Money>.sum("rate", upTo: Money(roubles: 5000))
+        /// The document that is being deleted.
+        let deleted: Input<UUID> = Input<UUID>.identifier("deleted")
+        /// The first day of the rate that is being removed.
+        let removed: Input<Day> = Input<Day>.day("removed")
     }
 
     static let template: String = "month/touched-charges"
@@ -50,11 +54,11 @@ struct TouchedCharges: Page {
         ) { visit in try await TouchedCharges(database.read { try byDaysAtHome(visit, in: $0) }, visit) }
         book.page(
             "/ledger/schools/{school}/touched-charges/document", .giveMealCategories, about: school,
-            inputs: query.pupils.and(query.category, query.document, query.first, query.last)
+            inputs: query.pupils.and(query.category, query.document, query.first, query.last, query.deleted)
         ) { visit in try await TouchedCharges(database.read { try byDocument(visit, in: $0) }, visit) }
         book.report(
             "/ledger/schools/{school}/touched-charges/rate", .keepMealCategories, about: school,
-            inputs: query.category.and(query.rate, query.first)
+            inputs: query.category.and(query.rate, query.first, query.removed)
         ) { visit in try await TouchedCharges(database.read { try byRate(visit, in: $0) }, visit) }
     }
 
@@ -89,21 +93,31 @@ struct TouchedCharges: Page {
     }
 
     private static func byDocument(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
-        guard let child = visit.query(query.pupils)?.first, let category = visit.query(query.category), let first = visit.query(query.first)
-        else { return [] }
+        guard let child = visit.query(query.pupils)?.first else { return [] }
+        let oldest: Day = Recount.firstDay(today: visit.today)
+        if let deleted = visit.query(query.deleted) {
+            let charges: [StandingCharge] = try meals(of: [child], since: oldest, visit, in: tx)
+            return try repriced(charges, visit, in: tx) { $0.assumeDeleted(document: deleted, of: child) }
+        }
+        guard let category = visit.query(query.category), let first = visit.query(query.first) else { return [] }
         let document = Entitlements.Document(
             id: visit.query(query.document), category: category, from: first, until: visit.query(query.last))
-        let charges: [StandingCharge] = try meals(of: [child], since: Recount.firstDay(today: visit.today), visit, in: tx)
+        let charges: [StandingCharge] = try meals(of: [child], since: oldest, visit, in: tx)
         return try repriced(charges, visit, in: tx) { $0.assume(document, of: child) }
     }
 
     private static func byRate(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
-        guard let category = visit.query(query.category), let amount = visit.query(query.rate), let first = visit.query(query.first),
-            first <= visit.today
+        let removed: Day? = visit.query(query.removed)
+        let amount: Money? = removed == nil ? visit.query(query.rate) : nil
+        guard let category = visit.query(query.category), let first = removed ?? visit.query(query.first), first <= visit.today,
+            removed != nil || amount != nil
         else { return [] }
         let charges: [StandingCharge] = try Recount.charges(
             at: visit.uuid("school"), [.school(first...visit.today)], today: visit.today, in: tx)
-        return try repriced(charges, visit, in: tx) { $0.assume(MealRate(from: first, amount: amount), of: category) }
+        return try repriced(charges, visit, in: tx) { rights in
+            guard let amount else { return rights.assumeRemoved(rateFrom: first, of: category) }
+            rights.assume(MealRate(from: first, amount: amount), of: category)
+        }
     }
 
     /// Returns the meals that the route's school has served to these children, so another school's pupil has none.

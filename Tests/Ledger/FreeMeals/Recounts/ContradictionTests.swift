@@ -259,6 +259,10 @@ import Testing
                 ("\(document)&document=\(UUID.derived(from: masha, "document").text)&first=\((today - 4).iso)&last=\((today - 2).iso)", 3),
                 ("rate?category=\(school.poor.text)&rate=100&first=\((today - 4).iso)", 2),
                 ("rate?category=\(school.poor.text)&rate=88&first=\((today - 4).iso)", 0),
+                ("document?pupil=\(masha.text)&deleted=\(UUID.derived(from: masha, "document").text)", 2),
+                ("document?pupil=\(books.egor.text)&deleted=\(UUID.derived(from: masha, "document").text)", 0),
+                ("rate?category=\(school.poor.text)&removed=\((today - 80).iso)", 2),
+                ("rate?category=\(school.poor.text)&removed=\((today - 4).iso)", 0),
             ]
             let root: String = "/ledger/schools/\(books.school.text)/touched-charges/"
             for one in expected { try await expectEqual(read(Touched.self, root + one.query, head).count, one.count) }
