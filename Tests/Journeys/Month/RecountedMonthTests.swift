@@ -90,7 +90,8 @@ import Testing
         let listed: Listed = try await accountant.monthPage(school.ledger("recount?month=2026-10"), as: Listed.self)
         let group: Listed.Group = try #require(listed.groups.first)
         let fields: [(String, String)] =
-            [("once", UUID.v7().text), ("group", group.id), ("choice", choice), ("reason", "По приказу")] + group.rows.map { ("row", $0.id) }
+            [("once", UUID.v7().text), ("group", group.id), ("choice", choice), ("reason", "По приказу")]
+            + group.rows.map { ("row", $0.id) }
         try await expectEqual(accountant.post(listed.decisions, fields: fields).status, .seeOther)
         try await school.sumUp()
     }
@@ -127,7 +128,8 @@ import Testing
             school.setClock(day)
             try await school.confirm(.lunch, of: [.disabled], in: school.senior, on: day)
             school.setClock(day + 1)
-            let period = HomePeriod(id: .v7(), kind: .suspended, first: day, last: day, classIDs: [school.senior], changedAt: school.site.now)
+            let period = HomePeriod(
+                id: .v7(), kind: .suspended, first: day, last: day, classIDs: [school.senior], changedAt: school.site.now)
             let terms: [TermDays] = [TermDays(first: day - 30, last: day + 18)]
             try await school.site.hear(SchoolDaysChanged(schoolID: school.id, version: 2, terms: terms, homePeriods: [period]))
             try await Self.decide("family", school, readers.accountant)

@@ -16,7 +16,7 @@ enum MealChoice: String, CaseIterable, Sendable {
 enum ContradictionCause: Hashable, Sendable {
     /// By the orders, the child was not at the school on that day, or was in a grade with other free meals.
     case order
-    /// A period at home was entered or changed after the meal.
+    /// A period at home was entered or changed after the meal, or the meal was charged with the class's on a day at home.
     case home(HomePeriod)
     /// A document or a rate makes a category owe another sum than it has paid.
     case benefit(RecountCause, category: UUID)

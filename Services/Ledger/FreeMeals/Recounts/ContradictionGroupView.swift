@@ -90,7 +90,7 @@ struct ContradictionGroupView: Encodable, Sendable {
             let number: String = accounts[group.days[0].accountID]?.number.spacedNumber ?? ""
             return visit.tr("Account %@: by the orders, the pupil was not in this school or grade", number)
         case .home(let period):
-            return visit.tr("Days at home from %@ to %@ were entered after the meals", visit.date(period.first), visit.date(period.last))
+            return visit.tr("Meals were charged for the days at home from %@ to %@", visit.date(period.first), visit.date(period.last))
         case .benefit(let change, let category):
             return "«\(titles[category] ?? visit.tr("Category"))»: \(visit.words(change))"
         }

@@ -133,8 +133,9 @@ struct ServedDays: Sendable {
         guard !calendar.homePeriods.isEmpty, let schoolClass = rights.schoolClass(of: first.personID, on: first.day),
             let period = calendar.learningDay(first.day, of: schoolClass, pupil: first.personID).homePeriod
         else { return nil }
-        // A child who comes although the period is known may eat.
-        return period.contradictsMeals(soldAt: first.sale.soldAt) ? .home(period) : nil
+        // A child who comes although the period is known may eat. His own purchase shows that he came; a class's meal does not.
+        let isOnlyWithClass: Bool = meals.allSatisfy { $0.purchase == Purchase.collective.rawValue }
+        return period.contradictsMeals(soldAt: first.sale.soldAt) || period.keepsAtHome && isOnlyWithClass ? .home(period) : nil
     }
 
     /// A decision, a booked grade or a waiting refund.
@@ -158,6 +159,8 @@ struct ServedDays: Sendable {
 }
 
 extension HomePeriod {
+    var keepsAtHome: Bool { kind != .mayStayHome }
+
     /// Whether the period keeps its pupils at home, and was entered or changed after a sale.
-    func contradictsMeals(soldAt moment: Date) -> Bool { kind != .mayStayHome && changedAt.map { $0 > moment } ?? false }
+    func contradictsMeals(soldAt moment: Date) -> Bool { keepsAtHome && changedAt.map { $0 > moment } ?? false }
 }

@@ -61,12 +61,32 @@ enum WhenPlacesChange {
         }
     }
 
+    /// Follows the classes' meals that were charged since a moment, which contradict even a period at home that was known before.
+    static func follow(classMealsAt school: UUID, since moment: Date, today: Day, in tx: borrowing Transaction) throws {
+        let periods: [HomePeriod] = try Directory.schoolDays(of: school, in: tx).homePeriods.filter(\.keepsAtHome)
+        guard !periods.isEmpty else { return }
+        let found: [(UUID, Day)] = try tx.rows(
+            """
+            select l.account_id, min(l.day) from meal_line l
+            join unnest(\(periods.map(\.first))::date[], \(periods.map(\.last))::date[],
+                \(periods.map { $0.pupilID.map { Account.id(of: $0) } })::uuid[]) p (first_day, last_day, account_id)
+                on l.day between p.first_day and p.last_day and coalesce(p.account_id = l.account_id, true)
+            where l.supplier_id = \(OrganisationAccount.supplier.id(of: school)) and l.made_at >= \(moment) and l.kind = 'charge'
+                and exists (select from charge k where k.id = l.charge_id and k.purchase = \(Purchase.collective.rawValue) offset 0)
+            group by l.account_id
+            """, as: UUID.self, Day.self)
+        guard !found.isEmpty else { return }
+        try WhenRightsChange.note(.accounts(Dictionary(found, uniquingKeysWith: min)), at: school, today: today, in: tx)
+    }
+
     /// Follows a change of these schools' calendars.
     static func follow(calendarsOf schools: [UUID], at now: Date, in tx: borrowing Transaction) throws {
         for school in schools.sorted() {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
             let today: Day = zone.day(of: now)
             let oldest: Day = Recount.firstDay(today: today)
+            // The calendar may arrive after charges that were made when Journal had the period already.
+            try follow(classMealsAt: school, since: now - 86_400, today: today, in: tx)
             // A decision that the family pays lapses when its period is withdrawn or shortened.
             var found: [(UUID, Day)] = try tx.rows(
                 """

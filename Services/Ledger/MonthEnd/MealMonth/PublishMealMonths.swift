@@ -31,6 +31,7 @@ struct PublishMealMonths: ScheduledJob {
                 let (months, since) = try Self.dueMonths(of: books, at: until, in: tx)
                 let today: Day = books.zone.day(of: now)
                 try WhenRightsChange.noteLateLines(at: books.school, since: since, today: today, in: tx)
+                try WhenPlacesChange.follow(classMealsAt: books.school, since: since, today: today, in: tx)
                 let published: [Month] = try months.filter { try Self.update($0, of: books, until: until, in: tx, outbox) }
                 return try Set((published + Self.publishDecisions(of: books, today: today, in: tx, outbox)).map(\.first)).count
             }
@@ -40,7 +41,8 @@ struct PublishMealMonths: ScheduledJob {
     /// Publishes the open months whose decided days have changed, and returns them.
     ///
     /// A decision may move no money, and it lapses without a movement when its order or period is withdrawn.
-    private static func publishDecisions(of books: MonthBooks, today: Day, in tx: borrowing Transaction, _ outbox: Outbox) throws -> [Month] {
+    private static func publishDecisions(of books: MonthBooks, today: Day, in tx: borrowing Transaction, _ outbox: Outbox) throws -> [Month]
+    {
         let open: [(Day, String?)] = try tx.rows(
             "select month, decided_digest from told_month where school_id = \(books.school) and not is_closed order by month",
             as: Day.self, String?.self)

@@ -215,7 +215,8 @@ import Testing
         }
     }
 
-    @Test("HM-3: only a late period that keeps children at home is listed, and the family pays for it only while it holds")
+    @Test(
+        "HM-3: a till's sale is listed only for a late period that keeps children at home, and the family pays for it only while it holds")
     func periods() async throws {
         try await Cabinet.story(books) { cabinet in
             let day: Day = books.october.first + 20
@@ -235,6 +236,28 @@ import Testing
             try await decide(try #require(try await groups(accountant).first), "budget", accountant)
             try await expectEqual(school.paid(by: masha), 2_200)
             try await expect(books.firstDifference() == nil)
+        }
+    }
+
+    @Test("HM-3: a class's meal on a known day at home is listed, in a closed month too, unless the child bought a meal himself")
+    func classMealAtHome() async throws {
+        try await Cabinet.story(books) { cabinet in
+            let day: Day = books.october.first + 20
+            let known: Date = SchoolZone.moscow.start(of: day - 2)
+            try await school.seat()
+            try await keepAtHome(day...day, entered: known)
+            for child in [masha, books.egor] { try await school.eat(child, on: day, kind: .collective) }
+            try await school.eat(books.egor, ["breakfast"], on: day)
+            try await school.eat(masha, on: day + 1, kind: .collective)
+            try await books.database.transaction {
+                try WhenPlacesChange.follow(classMealsAt: books.school, since: known, today: today, in: $0)
+            }
+            try await closeOctober()
+            try await expectEqual(flags(), [1])
+            let listed: [ContradictedDay] = try await school.preview().contradictions
+            expect(listed.map(\.personID) == [masha] && listed.map(\.day) == [day])
+            try await keepAtHome(day...day, kind: .mayStayHome, entered: known, version: 2)
+            try await expect(groups(cabinet.accountant()).isEmpty)
         }
     }
 

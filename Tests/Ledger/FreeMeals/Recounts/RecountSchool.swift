@@ -70,7 +70,9 @@ struct RecountSchool: Sendable {
 
     /// Sells meals at a till, by the documents and rates that are known at this moment.
     @discardableResult
-    func eat(_ child: UUID, _ meals: [String] = ["lunch"], on day: Day, juice: Bool = false) async throws -> Charge {
+    func eat(_ child: UUID, _ meals: [String] = ["lunch"], on day: Day, juice: Bool = false, kind: PurchaseKind = .personal) async throws
+        -> Charge
+    {
         let held: [BudgetDay.Category] = try await books.database.read {
             try Entitlements(of: [child], at: books.school, in: $0).categories(of: child, on: day)
         }
@@ -85,7 +87,7 @@ struct RecountSchool: Sendable {
         let at: Date = SchoolZone.moscow.start(of: day) + (meals.first == "lunch" ? 12 : 9) * 3_600
         let charge = Charge(
             chargeID: .v7(), saleID: .v7(), attempt: 1, personID: child,
-            amount: portions.map(\.price).total + .roubles(juice ? 30 : 0), kind: .personal, what: "Обед", soldAt: at,
+            amount: portions.map(\.price).total + .roubles(juice ? 30 : 0), kind: kind, what: "Обед", soldAt: at,
             mealDay: day, portions: portions, benefit: MealBenefit(schoolID: books.school, grade: 4, portions: covered))
         try await expectEqual(books.decide([charge], at: at).first??.state, .posted)
         return charge
