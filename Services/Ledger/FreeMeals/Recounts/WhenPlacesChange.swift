@@ -72,7 +72,7 @@ enum WhenPlacesChange {
                 \(periods.map { $0.pupilID.map { Account.id(of: $0) } })::uuid[]) p (first_day, last_day, account_id)
                 on l.day between p.first_day and p.last_day and coalesce(p.account_id = l.account_id, true)
             where l.supplier_id = \(OrganisationAccount.supplier.id(of: school)) and l.made_at >= \(moment) and l.kind = 'charge'
-                and exists (select from charge k where k.id = l.charge_id and k.purchase = \(Purchase.collective.rawValue) offset 0)
+                and l.purchase = \(Purchase.collective.rawValue) and l.portions is not null
             group by l.account_id
             """, as: UUID.self, Day.self)
         guard !found.isEmpty else { return }
