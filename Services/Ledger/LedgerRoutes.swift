@@ -105,7 +105,7 @@ struct LedgerRoutes {
     /// Receipts for cash, to print and to reverse (AC-04).
     private func addReceipts(to book: inout RouteBook) {
         let (database, outbox) = (database, outbox)
-        let query = ReceiptsPage.number.and(ReceiptsPage.day).and(LatestRows.page)
+        let query = ReceiptsPage.number.and(ReceiptsPage.code).and(ReceiptsPage.day).and(LatestRows.page)
         book.page("/ledger/desk/receipts", .topUpAtDesk, about: .anySchool, inputs: query) {
             try await ReceiptsPage(for: $0, database)
         }

@@ -29,11 +29,28 @@ public struct ListDoor: Sendable {
         let title: String
         let field: String
         let hint: String
+        let steps: Steps?
 
-        public init(title: String, field: String, hint: String) {
+        public init(title: String, field: String, hint: String, steps: Steps? = nil) {
+            self.steps = steps
             self.title = title
             self.field = field
             self.hint = hint
+        }
+    }
+
+    /// The button and the headings for a file that its users do not call a list; English, the catalogue has the Russian.
+    public struct Steps: Sendable {
+        let look: String
+        let preview: String
+        let loading: String
+        let loaded: String
+
+        public init(look: String, preview: String, loading: String, loaded: String) {
+            self.look = look
+            self.preview = preview
+            self.loading = loading
+            self.loaded = loaded
         }
     }
 

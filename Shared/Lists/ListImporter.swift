@@ -93,6 +93,7 @@ struct ListImporter: TableImporter {
                             outcome.counts, isNews: true, bad: outcome.bad, remarks: outcome.remarks ?? [], account: outcome.account)
                         result.heading = outcome.heading
                         result.nextStep = outcome.nextStep
+                        result.withdrawn = outcome.withdrawn
                         return result
                     }
                 }

@@ -70,6 +70,8 @@ public struct ListOutcome: Sendable, Codable, Equatable {
     public var heading: Sentence?
     /// What the result offers as its main button, for a list whose loading leaves work to do.
     public var nextStep: Step?
+    /// The guesses, and the places of unused parts, that the reading of the file has reported and the importer has settled.
+    public var withdrawn: [Sentence]?
 
     /// - Parameter isNews: whether the list can be loaded; false for an all-or-nothing list while any row is bad.
     public init(

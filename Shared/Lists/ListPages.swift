@@ -23,6 +23,8 @@ struct ImportListPage: Page {
     /// The question which school of a ZIP is the reader's.
     var zipSchool: Field?
     let example: String?
+    /// The label of the button that sends the file.
+    let look: String
 
     init(_ visit: Visit, _ door: ListDoor, _ choices: [ListDoor.Choice], _ form: FormRenderer) throws {
         let inputs = ListInputs(door)
@@ -44,6 +46,7 @@ struct ImportListPage: Page {
         }
         example = door.example.isEmpty ? nil : action + "-example"
         file = form.field(inputs.file)
+        look = door.words.steps.map { visit.tr($0.look) } ?? visit.tr("Look at the list")
     }
 }
 
@@ -178,6 +181,7 @@ public struct ImportedListPage: Page {
             visit, list, outcome, table: table, showsStored: list.outcome == nil && loading == nil, about: about, links: links, alarm: alarm
         )
         if loading != nil { (title, mayTake) = (visit.tr("The list is being loaded"), false) }
+        if let steps = door.words.steps { title = visit.tr(loading != nil ? steps.loading : isDone ? steps.loaded : steps.preview) }
         self.loading = loading
         rows = visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows")
         (refused, columns) = (action + "/refused", action + "/columns")
@@ -196,6 +200,7 @@ public struct ImportedListPage: Page {
         remarks = (outcome.remarks ?? []).map { visit.tr($0) }
         var whole = list.account ?? table?.account ?? CellAccount()
         if let own = outcome.account { whole.add(list.account == nil ? own : own.withoutExcerpts) }
+        whole.withdraw(outcome.withdrawn ?? [])
         notes = whole.guesses.map { visit.tr($0) }
         account = AccountView(whole, visit)
         counts = outcome.counts.map { Count(label: visit.tr($0.label), value: $0.value) }

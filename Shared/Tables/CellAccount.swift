@@ -106,6 +106,18 @@ public struct CellAccount: Sendable, Codable, Equatable {
         for sentence in other.guesses { guess(sentence) }
     }
 
+    /// Takes back guesses, and unused parts by their places. Of several parts with one place, each mention takes back one.
+    public mutating func withdraw(_ sentences: [Sentence]) {
+        var left: [Sentence: Int] = Dictionary(sentences.map { ($0, 1) }, uniquingKeysWith: +)
+        guesses.removeAll { left[$0] != nil }
+        guessed = Set(guesses)
+        unused = unused.filter { entry in
+            guard let count = left[entry.place], count > 0 else { return true }
+            left[entry.place] = count - 1
+            return false
+        }
+    }
+
     /// The first hundred letters or so of some cells.
     static func excerpt(_ cells: some Sequence<String>, separator: String = " · ") -> String {
         var text = ""

@@ -145,7 +145,7 @@ def test_an_accountant_looks_at_a_register(visitor, demo, tmp_path):
     page.get_by_role("link", name="Загрузить выписку").click()
     page.get_by_label("Чья выписка").select_option("terminal")
     page.get_by_label("Файл выписки").set_input_files(file)
-    submit(page, "Посмотреть список")
+    submit(page, "Посмотреть выписку")
     expect(page.get_by_text("по строкам получается")).to_be_visible()
     expect(page.get_by_role("button", name="Загрузить", exact=True)).to_have_count(0)
     fits(page)

@@ -34,7 +34,7 @@ def test_an_accountant_settles_a_statement(visitor, demo, guardian, tmp_path):
         page.get_by_role("link", name="Загрузить выписку").click()
         page.get_by_label("Чья выписка").select_option(label="Банк школы")
         page.get_by_label("Файл выписки").set_input_files(file)
-        submit(page, "Посмотреть список")
+        submit(page, "Посмотреть выписку")
 
     before = balance()
     accountant = visitor("accountant", size=PHONE)

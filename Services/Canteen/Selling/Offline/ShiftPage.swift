@@ -102,7 +102,7 @@ extension ShiftPage {
         let sent = try await FormRenderer(for: visit, errors: errors)
         closed = own.reversed().compactMap { Closed($0, sent) }
         let form: FormRenderer = closed.contains(where: \.isRefused) ? FormRenderer(for: visit, typed: nil) : sent
-        open = own.last?.count == nil || form.typed != nil ? visit.tr("Shift no. %@", closed.count + 1) : nil
+        open = own.last?.count == nil || form.typed != nil ? visit.withCashier(visit.tr("Shift no. %@", closed.count + 1)) : nil
         openTakings = own.last.flatMap { $0.count == nil ? $0.takings(visit) : nil }
         shift = .v7(at: visit.now)
         let left: Money? = rest ?? own.compactMap(\.count).last { $0.till == nil }?.left
@@ -123,14 +123,19 @@ extension ShiftPage.Closed {
         let named: UUID? = sent.reader?[inputs.shift]
         let form: FormRenderer = named == count.shift ? sent : FormRenderer(for: visit, typed: nil)
         self.init(
-            shift: count.shift, heading: visit.tr("Shift no. %@ is closed", drawer.number), takings: drawer.takings(visit),
-            words: drawer.words(visit), isRight: drawer.isRight,
+            shift: count.shift, heading: visit.withCashier(visit.tr("Shift no. %@ is closed", drawer.number)),
+            takings: drawer.takings(visit), words: drawer.words(visit), isRight: drawer.isRight,
             fields: [
                 form.field(inputs.float, count.float, label: visit.tr("Change at its start"), id: "float-\(drawer.number)"),
                 form.field(inputs.counted, count.counted, label: visit.tr("In the drawer at its end"), id: "counted-\(drawer.number)"),
                 form.field(inputs.handedIn, count.handedIn, id: "handed-in-\(drawer.number)"),
             ], isRefused: named == count.shift)
     }
+}
+
+extension Visit {
+    /// Each cashier's shifts are numbered from 1, so a shift's heading names her.
+    fileprivate func withCashier(_ heading: String) -> String { "\(heading) · \(viewer.name)" }
 }
 
 /// What a cashier sold at one till on a day: the numbers of sales, and the sum of the completed ones.

@@ -20,9 +20,11 @@ struct DeskPage: Page {
         let pupilCode: String
         let amount: Money
         let amountText: String
-        /// Where it is printed or reversed.
+        /// Where it is printed, moved or reversed.
         let path: String
         let isReversed: Bool
+        /// Where its money lies now; nil unless it was moved.
+        let movedTo: String?
     }
 
     /// What was typed, and what is wrong with it.
@@ -105,7 +107,9 @@ extension DeskPage {
                 waiting: try account == nil && !isLookup ? queues(tx) : Queues(),
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
-                done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
+                done: try doneID.flatMap { id in
+                    try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil }
+                })
         }
         let purse = read.account.map { Purse($0, outlook: AccountOutlook(), for: visit) }
         if let purse { visit.looks(at: purse.child) }
@@ -168,7 +172,8 @@ extension Transaction {
     fileprivate func receipts(of schools: [UUID], at now: Date, _ visit: Visit) throws -> [DeskPage.Receipt] {
         try records(
             """
-            select t.id, t.made_at, b.time_zone, t.receipt, m.number, m.pupil_code, t.amount, b.school_id, back.id is not null as is_reversed
+            select t.id, t.made_at, b.time_zone, t.receipt, m.number, m.pupil_code, t.amount, b.school_id,
+                back.id is not null as is_reversed, \(DirectPayment.holders) as holders
             from \(taken(of: schools, at: now)) join meals_account m on m.id = t.account_id
             order by t.made_at desc limit 500
             """
@@ -180,8 +185,9 @@ extension Transaction {
                 time: visit.time(row["made_at", as: Date.self], in: SchoolZone(row["time_zone", as: String.self]) ?? .moscow),
                 receipt: row["receipt"], accountNumber: number, accountNumberText: number.spacedNumber, pupilCode: row["pupil_code"],
                 amount: amount, amountText: visit.plain(amount),
-                path: Routes.address("/ledger/schools/{school}/receipts/{receipt}", row["school_id", as: UUID.self], row["id", as: UUID.self]),
-                isReversed: row["is_reversed"])
+                path: Routes.address(
+                    "/ledger/schools/{school}/receipts/{receipt}", row["school_id", as: UUID.self], row["id", as: UUID.self]),
+                isReversed: row["is_reversed"], movedTo: PaymentWhereabouts.words(holders: row["holders"], paid: number, visit))
         }
     }
 }

@@ -17,6 +17,8 @@ struct DeskReceipt: Sendable, Equatable {
     /// The cashier's number at this desk; Ledger stores no names (D-05).
     let keeper: Int?
     let reversedAt: Date?
+    /// The accounts that have its money; empty if it was never moved.
+    let holders: [String]
 
     /// Returns a top-up's receipt; nil unless this school's desk took it.
     static func of(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> DeskReceipt? {
@@ -29,15 +31,24 @@ struct DeskReceipt: Sendable, Equatable {
     ///   - offset: How many of the latest are left out.
     ///   - number: Only the receipts with this number, in either case.
     ///   - day: Only those taken on this day of the school.
+    ///   - account: Only those whose money this account has or had.
     static func latest(
-        _ count: Int, after offset: Int = 0, at schools: [UUID], number: String?, day: Day? = nil, in tx: borrowing Transaction
+        _ count: Int, after offset: Int = 0, at schools: [UUID], number: String?, day: Day? = nil, account: UUID? = nil,
+        in tx: borrowing Transaction
     ) throws -> [DeskReceipt] {
         let numbered: SQL = number.map { "and number = any(\([$0, $0.uppercased(), $0.lowercased()]))" } ?? ""
         let dated: SQL = day.map { "and \(taken(on: $0))" } ?? ""
+        let held: SQL? = account.map {
+            """
+            and transfer_id in (
+                select id from transfer where account_id = \($0) and kind = 'topUp'
+                union select top_up_id from top_up_part where account_id = \($0))
+            """
+        }
         return try found(
             among: """
                 lateral (
-                    select * from receipt where desk_id = b.cash_desk_id \(numbered) \(dated)
+                    select * from receipt where desk_id = b.cash_desk_id \(numbered) \(dated) \(held ?? "")
                     order by taken_at desc, transfer_id limit \(offset + count))
                 """, "b.school_id = any(\(schools)) order by t.made_at desc, t.id limit \(count) offset \(offset)", in: tx)
     }
@@ -66,7 +77,7 @@ struct DeskReceipt: Sendable, Equatable {
         try tx.records(
             """
             select t.id, b.school_id, b.time_zone, r.number, m.person_id, m.number as account_number, m.pupil_code, t.amount, t.made_at,
-                k.number as keeper, back.made_at as reversed_at
+                k.number as keeper, back.made_at as reversed_at, \(DirectPayment.holders) as holders
             from school_books b join \(receipts) r on r.desk_id = b.cash_desk_id
             join transfer t on t.id = r.transfer_id and t.kind = 'topUp'
             join meals_account m on m.id = t.account_id
@@ -82,6 +93,6 @@ extension DeskReceipt: Record {
         try self.init(
             id: row["id"], school: row["school_id"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, number: row["number"],
             child: row["person_id"], accountNumber: row["account_number"], pupilCode: row["pupil_code"], amount: row["amount"],
-            takenAt: row["made_at"], keeper: row["keeper"], reversedAt: row["reversed_at"])
+            takenAt: row["made_at"], keeper: row["keeper"], reversedAt: row["reversed_at"], holders: row["holders"])
     }
 }

@@ -79,7 +79,7 @@ extension ReceiptPage {
     }
 }
 
-/// The receipts of the reader's desks, newest first: all of them, those of a day, or those with one number.
+/// The receipts of the reader's desks, newest first: all of them, those of a day or an account, or those with one number.
 struct ReceiptsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: String
@@ -88,15 +88,19 @@ struct ReceiptsPage: Page {
         let accountNumberText: String
         let amountText: String
         let isReversed: Bool
+        /// Where its money lies now; nil unless it was moved.
+        let movedTo: String?
     }
 
     static let number = Input.line("number", .tr("Receipt number"), maximumLength: 40).optional
+    static let code: Input<String?> = Input.line("code", .tr("Account number or pupil code"), maximumLength: 40).optional
     static let day = Input.day("day", .tr("Day")).optional
 
     static let template = "desk/receipts"
     let title: String
     let section = "desk"
     let search: Field
+    let codeField: Field
     let dayField: Field
     /// The count and sum of the requested day's receipts, in words.
     let total: String?
@@ -110,26 +114,38 @@ extension ReceiptsPage {
         let number = visit.query(Self.number)
         // A number is looked for among all days.
         let day = number == nil ? visit.query(Self.day) : nil
+        let code: String? = visit.query(Self.code)
         let latest = LatestRows(for: visit, forPrograms: 100)
-        let (receipts, ofDay) = try await database.read { tx in
+        let (receipts, ofDay) = try await database.read { tx -> ([DeskReceipt], (count: Int, sum: Money)?) in
             let schools = try tx.deskSchools(of: visit.viewer)
+            var account: UUID?
+            if let code {
+                guard let found = try tx.accounts(.typed(code), at: visit.now).first else { return ([], nil) }
+                account = found.id
+            }
             return try (
-                DeskReceipt.latest(latest.count + 1, after: latest.offset, at: schools, number: number, day: day, in: tx),
-                day.map { try DeskReceipt.total(on: $0, at: schools, in: tx) }
+                DeskReceipt.latest(latest.count + 1, after: latest.offset, at: schools, number: number, day: day, account: account, in: tx),
+                (code == nil ? day : nil).map { try DeskReceipt.total(on: $0, at: schools, in: tx) }
             )
         }
         title = visit.tr("Receipts")
         let form = FormRenderer(for: visit, typed: nil)
         (search, dayField) = (form.field(Self.number, number), form.field(Self.day, day))
+        codeField = form.field(Self.code, code)
         total = ofDay.map { "\(visit.trn($0.count, "%d receipt", "%d receipts")), \(visit.money($0.sum))" }
         pages = latest.pager(hasMore: receipts.count > latest.count, visit) {
-            Routes.address("/ledger/desk/receipts", query: ["number": number, "day": day, "page": $0])
+            Routes.address("/ledger/desk/receipts", query: ["number": number, "code": code, "day": day, "page": $0])
         }
         rows = receipts.prefix(latest.count).map {
             Row(
                 number: $0.number, address: Routes.address("/ledger/schools/{school}/receipts/{receipt}", $0.school, $0.id),
                 when: visit.fullMoment($0.takenAt, in: $0.zone), accountNumberText: $0.accountNumber.spacedNumber,
-                amountText: visit.money($0.amount), isReversed: $0.reversedAt != nil)
+                amountText: visit.money($0.amount), isReversed: $0.reversedAt != nil,
+                movedTo: PaymentWhereabouts.words(holders: $0.holders, paid: $0.accountNumber, visit))
+        }
+        guard code == nil else {
+            nothing = .empty(visit.tr("No such receipt concerns this account."), visit.tr("Check the digits on the contract."))
+            return
         }
         nothing =
             number == nil

@@ -21,6 +21,8 @@ struct HolderDebtPage: Page {
     let facts: [SupplierPaymentPage.Fact]
     let saved: String?
     let alarm: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     /// Who makes the order, or that a waiting order has become too large.
     let note: String?
     /// The URL of the form for the payer's details while they are missing.
@@ -38,9 +40,12 @@ struct HolderDebtPage: Page {
 extension HolderDebtPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let (debt, number, paidInto) = try await database.read { tx in
+        let (debt, number, paidInto, differing) = try await database.read { tx in
             let debt: HolderDebt = try HolderDebt.named(by: visit, in: tx)
-            return try (debt, tx.nextOrderNumber(of: school, on: visit.today), SupplyTerms(of: debt.creditor.school, in: tx).paidInto)
+            return try (
+                debt, tx.nextOrderNumber(of: school, on: visit.today), SupplyTerms(of: debt.creditor.school, in: tx).paidInto,
+                debt.orders.isEmpty ? [] : BankOrder.paidOtherwise(of: school, in: tx)
+            )
         }
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs: HolderOrderForm.Ordering = HolderOrderForm.ordering
@@ -48,6 +53,7 @@ extension HolderDebtPage {
         title = visit.tr("Debt for the parents' money")
         back = Routes.address("/ledger/schools/{school}/holders", school)
         unpaid = debt.unpaid
+        bankDifferences = differing.filter { order in debt.orders.contains { $0.id == order.id } }.compactMap { $0.warning(visit) }
         facts = [
             .init(name: visit.tr("Payer"), value: visit.name(of: debt.debtor)),
             .init(name: visit.tr("Payee"), value: visit.name(of: debt.creditor)),

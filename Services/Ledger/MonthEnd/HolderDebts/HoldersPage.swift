@@ -21,6 +21,8 @@ struct HoldersPage: Page {
     let holder: String
     /// The warning that the families' QR code names somebody else.
     let warning: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     let debts: [SupplierPage.Row]
     /// Newest first; empty until the accountant has answered.
     let entries: [Entry]
@@ -36,11 +38,11 @@ struct HoldersPage: Page {
 extension HoldersPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let (terms, owed, others) = try await database.read { tx in
+        let (terms, owed, others, differing) = try await database.read { tx in
             let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
             let debts: [HolderDebt] = try HolderDebt.all(under: terms, on: visit.today, in: tx)
             let others: Set<UUID> = Set(debts.flatMap { [$0.debtor.school, $0.creditor.school] }).subtracting([school])
-            return (terms, debts, try Directory.schools(Array(others), in: tx))
+            return (terms, debts, try Directory.schools(Array(others), in: tx), try BankOrder.paidOtherwise(of: school, in: tx))
         }
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs: HolderForm = HolderForm.inputs
@@ -51,6 +53,7 @@ extension HoldersPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         holder = visit.sentence(about: present)
         warning = terms.warningAboutCode(visit)
+        bankDifferences = differing.filter { $0.kind == .holder || $0.kind == .incoming }.compactMap { $0.warning(visit) }
         debts = owed.map { debt in
             let outside: [UUID] = [debt.debtor, debt.creditor].filter { $0.kind != .school }.map(\.school)
             var words: [String] = others.filter { outside.contains($0.id) }.map(\.name)

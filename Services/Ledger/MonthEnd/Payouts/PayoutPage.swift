@@ -18,6 +18,8 @@ struct PayoutPage: Page {
     let facts: [Fact]
     let saved: String?
     let alarm: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     /// A warning that the order goes to another account than the family asked for.
     let otherAccount: String?
     /// The URL of the compensation's row on Canteen's list, which names the child.
@@ -49,10 +51,12 @@ extension PayoutPage {
         let number: Int
         /// The id under which Canteen's list has the child.
         let listedAs: UUID
+        let differing: [BankOrder]
 
         init(_ id: UUID, of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
             let found: Payout = try tx.payout(id, of: school)
             payout = found
+            differing = try found.order == nil ? [] : BankOrder.paidOtherwise(of: school, in: tx).filter { $0.id == id }
             let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
             payer = found.recordedPayer(under: terms) ?? found.payer(under: terms, on: today)
             number = try tx.nextOrderNumber(of: school, on: today)
@@ -91,6 +95,7 @@ extension PayoutPage {
         isWaived = payout.isWaived
         isWaiting = payout.isWaiting
         isUncorrected = payout.isUncorrected
+        bankDifferences = read.differing.compactMap { $0.warning(visit) }
         facts = Self.facts(of: read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks] ?? (payout.lacksRights ? visit.lostRightsWarning : nil)

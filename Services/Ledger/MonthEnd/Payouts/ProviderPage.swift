@@ -29,6 +29,8 @@ struct ProviderPage: Page {
     let facts: [Fact]
     let saved: String?
     let alarm: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     let excess: String?
     /// The URL of the form for the payer's details while they are missing.
     let details: String?
@@ -57,6 +59,8 @@ extension ProviderPage {
         title = debt.name
         back = Routes.address("/ledger/schools/{school}/providers", school)
         left = debt.left
+        let differing: [BankOrder] = try await database.read { try BankOrder.paidOtherwise(of: school, in: $0) }
+        bankDifferences = differing.filter { $0.kind == .provider && $0.about == provider }.compactMap { $0.warning(visit) }
         facts = [
             Fact(name: visit.tr("Collected from families, less refunds"), value: visit.money(debt.earned)),
             Fact(name: visit.tr("Paid to the organisation by the school"), value: visit.money(debt.paid)),
@@ -69,9 +73,7 @@ extension ProviderPage {
             debt.left < .zero
             ? visit.tr("After refunds the orders exceed the debt by %@. The next is less by that.", visit.money(-debt.left))
             : nil
-        let payer: String = Routes.address(
-            "/ledger/schools/{school}/supplier/details", school, query: ["side": "payer"])
-        details = hasPayer ? nil : payer
+        details = hasPayer ? nil : Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["side": "payer"])
         id = form.token
         let action: String = Routes.address("/ledger/schools/{school}/providers/{payee}/orders", school, provider)
         ordering = debt.left > .zero ? action : nil

@@ -72,6 +72,8 @@ struct SupplierPage: Page {
     let fields: [Field]
     let isFormOpen: Bool
     let alarm: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     let details: String
     let statement: String
     let nothing: StateBlock
@@ -85,8 +87,11 @@ extension SupplierPage {
         let inputs = PaymentForm.fields
         isReturnOpen = sentForm.reader?.has(inputs.returned) ?? false
         let form: FormRenderer = isReturnOpen ? blank : sentForm
-        let (all, number) = try await database.read { tx in
-            try (SupplierAccounts(of: school, in: tx), tx.nextOrderNumber(of: school, on: visit.today))
+        let (all, number, differing) = try await database.read { tx in
+            try (
+                SupplierAccounts(of: school, in: tx), tx.nextOrderNumber(of: school, on: visit.today),
+                BankOrder.paidOtherwise(of: school, in: tx)
+            )
         }
         let request: FormReader = sentForm.reader ?? visit.queryReader
         let chosen: MealContract =
@@ -116,7 +121,8 @@ extension SupplierPage {
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
         acts = Self.acts(of: account, at: school, contract: link, visit)
-        payments = Self.payments(of: account, at: school, visit)
+        payments = Self.payments(of: account, differing, at: school, visit)
+        bankDifferences = differing.filter { order in account.payments.contains { $0.id == order.id } }.compactMap { $0.warning(visit) }
         action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
         token = UUID.v7(at: visit.now).text
         let asked: Month? = visit.queryReader[inputs.month]
@@ -171,9 +177,10 @@ extension SupplierPage {
         return words
     }
 
-    private static func payments(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Row] {
+    private static func payments(of account: SupplierAccount, _ differing: [BankOrder], at school: UUID, _ visit: Visit) -> [Row] {
         account.payments.reversed().map { payment in
-            let object = visit.object(of: payment)
+            let paid: Money? = differing.first { $0.id == payment.id }?.paid
+            let object: String = visit.object(of: payment) + (paid.map { " · " + visit.tr("the bank has paid %@", visit.money($0)) } ?? "")
             return Row(
                 title: visit.title(of: payment),
                 address: Routes.address("/ledger/schools/{school}/supplier/payments/{order}", school, payment.reverses ?? payment.id),

@@ -17,6 +17,8 @@ struct SupplierPaymentPage: Page {
     let amount: Money
     let facts: [Fact]
     let saved: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     /// When and why the payment was reversed; nil if it was not.
     let reversed: String?
     /// The URL of the payment order's file for 1С.
@@ -37,6 +39,8 @@ extension SupplierPaymentPage {
         title = visit.title(of: payment)
         back = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": payment.contract])
         amount = payment.amount
+        let differing: [BankOrder] = try await database.read { try BankOrder.paidOtherwise(of: school, in: $0) }
+        bankDifferences = differing.filter { $0.id == payment.id }.compactMap { $0.warning(visit) }
         let ofOrder: [Fact] =
             read.order.map { order in
                 [

@@ -21,6 +21,8 @@ struct CardDeskPage: Page {
         let amountText: String
         /// Whether an automatic top-up has debited it.
         let isAutomatic: Bool
+        /// Where its money lies now; nil unless it was moved.
+        let movedTo: String?
     }
 
     static let template = "desk/cards"
@@ -49,6 +51,8 @@ struct CardPaymentAtDesk: Equatable, Sendable {
     let isChargedBack: Bool
     /// Of a debit: the terms that its payer has agreed to, one a line.
     let consent: String?
+    /// The accounts that have its money; empty if it was never moved, or another school was paid.
+    let holders: [String]
 }
 
 /// Which payments to read.
@@ -76,7 +80,10 @@ extension Transaction {
             case .code(let code):
                 """
                 (m.number = \(code.groupedDigits ?? code) or m.pupil_code = any(\(RussianTyping.latinSpellings(of: code)))
-                    or p.id::text = \(code.lowercased()) or p.acquirer_id = \(code))
+                    or p.id::text = \(code.lowercased()) or p.acquirer_id = \(code)
+                    or p.school_id = any(\(schools)) and p.transfer_id in (
+                        select x.top_up_id from meals_account h join top_up_part x on x.account_id = h.id
+                        where h.number = \(code.groupedDigits ?? code) or h.pupil_code = any(\(RussianTyping.latinSpellings(of: code)))))
                 """
             case .id(let id): "p.id = \(id)"
             }
@@ -105,7 +112,10 @@ extension Transaction {
                 exists (select from card_refund r where r.payment_id = p.id and r.state = 'asked') as is_returning,
                 coalesce((select sum(r.amount) from \(gone)), 0)::bigint as returned,
                 exists (select from \(gone) and r.origin = 'chargeback') as is_charged_back,
-                (select a.terms from auto_debit d join auto_top_up a on a.id = d.top_up_id where d.id = p.id) as consent
+                (select a.terms from auto_debit d join auto_top_up a on a.id = d.top_up_id where d.id = p.id) as consent,
+                coalesce((
+                    select \(DirectPayment.holders) from transfer t where t.id = p.transfer_id and p.school_id = any(\(schools))
+                ), '{}') as holders
             from card_payment p join meals_account m on m.id = p.account_id
             where \(school) and \(condition)
             order by p.made_at desc, p.id limit 100
@@ -115,7 +125,8 @@ extension Transaction {
             payments[row.id].map {
                 CardPaymentAtDesk(
                     payment: $0, schoolID: row.schoolID, accountNumber: row.accountNumber, pupilCode: row.pupilCode, reason: row.reason,
-                    isReturning: row.isReturning, returned: row.returned, isChargedBack: row.isChargedBack, consent: row.consent)
+                    isReturning: row.isReturning, returned: row.returned, isChargedBack: row.isChargedBack, consent: row.consent,
+                    holders: row.holders)
             }
         }
     }
@@ -156,7 +167,7 @@ extension CardDeskPage.Line {
             id: payment.id, path: Routes.address("/ledger/schools/{school}/card-payments/{payment}", read.schoolID, payment.id),
             when: visit.format.moment(payment.madeAt, now: visit.now), account: read.accountNumber.spacedNumber, card: payment.card,
             state: payment.state.rawValue, stateText: words, tone: tone, amount: payment.amount, amountText: visit.plain(payment.amount),
-            isAutomatic: read.consent != nil)
+            isAutomatic: read.consent != nil, movedTo: PaymentWhereabouts.words(holders: read.holders, paid: read.accountNumber, visit))
     }
 }
 
@@ -192,6 +203,7 @@ private struct FoundPayment: Record {
     let returned: Money
     let isChargedBack: Bool
     let consent: String?
+    let holders: [String]
 
     init(row: DatabaseRow) throws {
         id = try row["id"]
@@ -203,5 +215,6 @@ private struct FoundPayment: Record {
         returned = try row["returned"]
         isChargedBack = try row["is_charged_back"]
         consent = try row["consent"]
+        holders = try row["holders"]
     }
 }

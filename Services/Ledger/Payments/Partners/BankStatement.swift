@@ -126,9 +126,17 @@ struct BankStatement {
 
     /// Some banks write into an incoming payment when the payer's own bank has debited it.
     func isOutgoing(_ document: Document) -> Bool {
-        guard own.isDisjoint(with: document.accounts(of: "Плательщик")) else { return true }
+        guard own.isDisjoint(with: document.accounts(of: "Плательщик")) else { return !isCreditedFromSameAccount(document) }
         let isDebited: Bool = !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty
         return isDebited && own.isDisjoint(with: document.accounts(of: "Получатель"))
+    }
+
+    /// A bank may name the owner's account on both sides of a cash deposit, and organisations share an account at the Treasury.
+    private func isCreditedFromSameAccount(_ document: Document) -> Bool {
+        let payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
+        guard payers == document.accounts(of: "Получатель").intersection(own), !document["ДатаПоступило"].isEmpty else { return false }
+        // With both days, a payment between two organisations may be the owner's own.
+        return document["ДатаСписано"].isEmpty || Set([document["ПлательщикИНН"], document["ПолучательИНН"]]).subtracting([""]).count < 2
     }
 
     /// Converts a document to a row of a settlement file; nil for an outgoing payment or one to another account.
@@ -138,10 +146,13 @@ struct BankStatement {
         let number = String(document["Номер"].prefix(40))
         let sum = document["Сумма"]
         let day = document["ДатаПоступило"].isEmpty ? document["Дата"] : document["ДатаПоступило"]
-        let place = Sentence("Payment %@ of %@, %@ ₽", number, String(day.prefix(20)), String(CellValue.decimal.shown(sum).prefix(20)))
+        let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
+        let mention: PaymentMention = PaymentMention(number: digits, day: day, sum: sum)
+        let place: Sentence = mention.place
         let isToUs = !own.isDisjoint(with: payee)
         if isOutgoing(document) {
-            account.skip(place, cells: ["…"], why: Sentence("It is an outgoing payment: nothing is credited."))
+            let debited: Sentence = debit(of: document).map { PaymentMention($0).place } ?? place
+            account.skip(debited, cells: ["…"], why: Sentence("It is an outgoing payment: nothing is credited."))
             return nil
         }
         if !own.isEmpty, !payee.isEmpty, !isToUs {
@@ -156,11 +167,9 @@ struct BankStatement {
         if named == nil, AcquirerTransfer.matches(PayerWords(payer: name, purpose: purpose)) {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, is ЮKassa's transfer of card payments: it is not credited.", all: place.values))
         } else if named == nil, CashDeposit.speaksOfCash(PayerWords(purpose: purpose)) {
-            account.guess(
-                Sentence("Payment %@ of %@, %@ ₽, speaks of cash: it waits unless it is the desk's recorded cash.", all: place.values))
+            account.guess(mention.mayBeCash)
         } else if named == nil {
-            account.guess(
-                Sentence("Payment %@ of %@, %@ ₽: its purpose names no single account, so it waits for a decision.", all: place.values))
+            account.guess(mention.namesNoAccount)
         } else if !isIncoming, !payer.isEmpty || !payee.isEmpty {
             named = nil
             account.guess(
@@ -171,7 +180,6 @@ struct BankStatement {
         if !seen.insert(document.fields).inserted {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: each one counts.", all: place.values))
         }
-        let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
         let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
         // A person's INN has twelve digits, and is not read.
         let inn: String = StatementPayee(in: document["ПлательщикИНН"]).inn

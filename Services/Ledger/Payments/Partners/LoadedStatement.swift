@@ -13,6 +13,8 @@ struct LoadedStatement {
         var takenOver = 0
     }
 
+    /// The keys of its lines, in their order.
+    let lineKeys: [StatementNumbers.Key]
     private let schools: [UUID]
     private let keys: Set<StatementNumbers.Key>
     private let ofOthers: Set<StatementNumbers.Key>
@@ -33,6 +35,7 @@ struct LoadedStatement {
             where l.school_id <> all(\(desks))
             """, as: UUID.self, String.self)
         schools = desks
+        lineKeys = all
         keys = Set(all)
         ofOthers = Set(others.map { StatementNumbers.Key(partnerID: $0.0, number: $0.1) })
     }

@@ -17,7 +17,10 @@ extension ListDoor {
             .init(
                 title: "Load a statement", field: "The statement's file",
                 hint:
-                    "A bank's statement for 1C adds to what is known. A table of numbers, days, accounts and sums replaces its days."
+                    "A bank's statement for 1C adds to what is known. A table of numbers, days, accounts and sums replaces its days.",
+                steps: Steps(
+                    look: "Look at the statement", preview: "What the statement would do", loading: "The statement is being loaded",
+                    loaded: "The statement is loaded")
             ),
             about: About("Whose statement", nothing: "No terminal and no bank brings money here.") { _, tx in
                 try [Choice(SchoolBank.choice, SchoolBank.title)] + tx.partners().map { Choice($0.name, $0.title) }
@@ -67,7 +70,7 @@ extension ListDoor {
                 account: own, stored: stored)
         }
         guard register.faults.isEmpty else {
-            return answer([], [Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")])
+            return answer([], [Sentence("A statement is loaded whole or not at all: mend the rows below and bring it again.")])
         }
         // A terminal's register under this partner would show as unpaid what the terminal has brought itself.
         if isOwnBank, !register.isStatement {
@@ -79,21 +82,27 @@ extension ListDoor {
         let before: [String] = try tx.registered(of: partner, on: days, at: schools)
         let statement: LoadedStatement? =
             try register.isStatement ? LoadedStatement(before: register, of: partner, by: bringer, in: tx) : nil
-        let review: StatementReview? = try register.isStatement ? StatementReview(before: register, at: context.school, in: tx) : nil
+        let today: Day = try Directory.zone(of: context.school, in: tx).day(of: context.now)
+        let review: StatementReview? =
+            try register.isStatement ? StatementReview(before: register, at: context.school, on: today, in: tx) : nil
         let added: Int = try register.bring(of: partner, file: table.name, by: bringer, in: tx, at: context.now)
         let isNews: Bool = try added > 0 || tx.registered(of: partner, on: days, at: schools) != before
         if let statement, let review {
             let marked: Int = try mark(context, tx, outbox)
             let left: LoadedStatement.Waiting = try statement.waiting(in: tx, at: context.now)
             for case let note? in left.notes { own.guess(note) }
+            let found: RecognisedLines = try RecognisedLines(of: register, keys: statement.lineKeys, at: context.school, in: tx)
+            for doubt in found.doubts { own.guess(doubt) }
             var counts: [ListOutcome.Count] = [
                 .init("not known before", added + left.takenOver), .init("to be credited", left.ready),
                 .init("unclear", left.notes.count),
             ]
+            if found.matchedDebits > 0 { counts.append(.init("outgoing payments matched to orders", found.matchedDebits)) }
             if marked > 0 { counts.append(.init("orders marked as paid", marked)) }
-            var remarks: [Sentence] = try review.remarks(on: Directory.zone(of: context.school, in: tx).day(of: context.now), in: tx)
+            var remarks: [Sentence] = try review.remarks(paying: found.orders, in: tx) + found.remarks
             if left.ready > 0 { remarks.append(Sentence("Loading credits nothing. After it, press «Credit all».")) }
             var outcome: ListOutcome = try answer(counts, isNews: isNews || marked > 0 || review.hasAddedFacts(in: tx), remarks)
+            outcome.withdrawn = found.withdrawn
             let creditAll: String = Routes.address("/ledger/schools/{school}/register-credits", context.school)
             if left.ready > 0 { outcome.nextStep = ListOutcome.Step(Sentence("Credit all"), action: creditAll) }
             return outcome

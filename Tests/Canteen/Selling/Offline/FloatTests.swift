@@ -74,6 +74,7 @@ import Testing
             for _ in 1...2 { try await expectEqual(second.post(page, ["float": "500", "counted": "500"]).status, .seeOther) }
             let closed: String = try await second.get(page).body
             expect(closed.contains("С продажами сходится") && closed.contains("прежняя смена оставила 505"))
+            expect(closed.contains("Смена № 1 закрыта · "), "The heading names its cashier.")
             try await expect(isWaiting())
             try await expect(accountant.get("/canteen/sales").body.contains(#"name="seen" value="0_-500""#))
             let shifts: [UUID] = try await canteen.database.rows(

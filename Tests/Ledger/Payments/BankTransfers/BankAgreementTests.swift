@@ -202,6 +202,16 @@ extension SchoolOfTests {
             expectEqual(said.first?.contains("is for 400,00 ₽, but the bank has paid 4"), true)
             expectEqual(said.last, "Order no. 3 of 18.11.2026 for 50,00 ₽ is in no statement.")
             try await expect(!desk.browser.get("/ledger/desk/registers").body.contains("Банк сходится"))
+            let orders: [UUID] = try await school.database.rows("select id from supplier_payment order by number", as: UUID.self)
+            let pages: [String] = ["/supplier"] + orders.map { "/supplier/payments/\($0.text)" }
+            for (page, differs) in zip(pages, [true, false, true, false]) {
+                try await expectEqual(desk.browser.get(desk.root + page).body.contains("в учёте не отражена"), differs, "\(page)")
+            }
+            let same: String = try await desk.browser.get(desk.preview(statement(outgoing(2, 4000, on: 18)))).body
+            for text in ["Что изменит выписка", "сопоставлен с поручением", "Поручение № 2"] { expect(same.contains(text), "\(text)") }
+            for text in ["он не зачисляется", "Поручение № 3"] { expect(!same.contains(text), "\(text)") }
+            let other: String = try await desk.browser.get(desk.preview(statement(salary))).body
+            expect(other.contains("он не зачисляется") && !other.contains("Поручение №"))
             try await desk.load(statement(outgoing(3, 50, on: 19)))
             try await expectEqual(desk.differences().count, 1)
             let kept: [String] = try await school.database.read {
@@ -209,6 +219,27 @@ extension SchoolOfTests {
                     "select convert_from(content, 'UTF8') from brought_list union all select d::text from bank_debit d", as: String.self)
             }
             for word in ["Окладов", "40817810000000000002"] { expect(!kept.joined().contains(word), "\(word)") }
+        }
+    }
+
+    @Test("EX-9, AC-04: the preview says whether a line is the desk's cash, also with the owner's account on both sides")
+    func cash() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: Desk = try await Desk(cabinet)
+            let line: String = incoming(5, 700, "Взнос наличных").replacing("Плательщик=", with: "ПлательщикСчет=\(ours)\nПлательщик=")
+            let preview: String = try await desk.preview(statement(days(20...20, from: 0, to: 700), line))
+            let before: String = try await desk.browser.get(preview).body
+            expect(before.contains("не распознан как сдача наличных") && !before.contains("исходящий"))
+            try await cabinet.school.topUp(cabinet.school.masha, 700)
+            let deposit: [String: String] = ["id": UUID.v7().text, "amount": "700", "day": "20.11.2026"]
+            try await expectEqual(desk.browser.post(desk.root + "/cash/deposits", deposit).status, .seeOther)
+            for title in ["Что изменит выписка", "Выписка загружена"] {
+                let seen: String = try await desk.browser.get(preview).body
+                for text in [title, "₽, распознан как сдача наличных"] { expect(seen.contains(text), "\(text)") }
+                for text in ["не распознан", "ждёт решения"] { expect(!seen.contains(text), "\(text)") }
+                _ = try await desk.browser.post(preview)
+            }
+            try await expect(desk.bank().agrees)
         }
     }
 

@@ -102,6 +102,12 @@ private struct MovingDesk: Sendable {
             try await expectEqual(desk.free(), [-8000, 30_000, 70_000])
             try await expect(desk.browser.get(page).body.contains("Это Агеев"))
             try await expect(desk.browser.get("/ledger/desk/day.json").body.contains(#""cash":100000"#))
+            for list in ["/ledger/desk", "/ledger/desk/receipts?code=0270000001", "/ledger/desk/receipts?code=0270000003"] {
+                let seen: String = try await desk.browser.get(list).body
+                expect(seen.contains(page) && seen.contains("сейчас на счетах \("0270000002".spacedNumber), "), "\(list)")
+            }
+            try await expect(!desk.browser.get("/ledger/desk/receipts?code=1").body.contains(page))
+            try await expect(desk.browser.get("/ledger/desk/day").body.contains("в день зачисления"))
 
             try await school.decide([school.charge(school.egor, 50)])
             for _ in 1...2 { try await expectEqual(desk.browser.post(page + "/reversal", [:]).status, .seeOther) }
@@ -120,6 +126,8 @@ private struct MovingDesk: Sendable {
             let payment: UUID = try await shop.pay(1000)
             let page: String = desk.page(ofCard: payment)
             try await desk.move(page, [25_000, 75_000, 0])
+            let found: String = try await desk.browser.get("/ledger/desk/cards?code=0270000002").body
+            expect(found.contains(page) && found.contains("сейчас на счетах"))
             try await school.decide([school.charge(school.egor, 150)])
             let form: [String: String] = ["id": UUID.v7().text, "amount": "100", "reason": "Ошиблись"]
             try await expectEqual(cabinet.mother().post(page + "/refunds", form).status, .notFound)

@@ -46,6 +46,8 @@ struct CertificateMoneyPage: Page {
     let registers: LinkRow?
     /// A notice of who keeps the certificates of a school that is no register, or of why nothing can be reserved.
     let notice: String?
+    /// Where the bank has paid another sum than an order says.
+    let bankDifferences: [String]
     /// The number of steps that wait for the reader; `waiting` has the oldest of them.
     let waitingCount: Int
     let waiting: [Waiting]
@@ -81,6 +83,7 @@ extension CertificateMoneyPage {
         let names: [UUID: String]
         let isPaidItself: Bool
         let waiting: [WaitingRegister]
+        let differing: [BankOrder]
 
         init(_ visit: Visit, in transaction: borrowing Transaction) throws {
             guard let school = try Directory.school(visit.uuid("school"), in: transaction) else { throw Problem.notFound }
@@ -98,6 +101,7 @@ extension CertificateMoneyPage {
                 by: "organisation_id", of: school.id, (month?.first ?? first)...(month?.first ?? last), as: UUID.self, in: transaction)
             let mayPay: Bool = try FundingReports.mayPay(at: school.id, visit, in: transaction)
             waiting = try mayPay ? WaitingRegister.all(of: school.id, on: today, in: transaction) : []
+            differing = try mayPay ? BankOrder.paidOtherwise(of: school.id, in: transaction).filter { $0.kind == .certificates } : []
             let named: [UUID] = organisations.map(\.id) + waiting.map(\.parties.organisation) + [school.registerID]
             names = try FundingReports.names(of: Array(Set(named)), in: transaction)
             isPaidItself =
@@ -130,6 +134,7 @@ extension CertificateMoneyPage {
         }
         title = visit.tr("Payments by certificates")
         register = read.school.name
+        bankDifferences = read.differing.compactMap { $0.warning(visit) }
         let links = read.registers.map {
             LinkRow.Link($0.name, Routes.address("/ledger/schools/{school}/certificate-money", $0.id), isCurrent: $0.id == school)
         }

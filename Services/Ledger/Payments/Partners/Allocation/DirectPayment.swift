@@ -43,6 +43,15 @@ struct DirectPayment: Sendable {
     /// Where the money lies, in the order of the accounts' numbers.
     var parts: [AccountPart] { AccountPart.sums(of: [AccountPart(number: paid.number, amount: left)] + changes.map(\.part)) }
 
+    /// The numbers of the accounts where the top-up `t` lies, as an SQL array. It is empty for one that was never moved.
+    static let holders: SQL = """
+        case when exists (select from top_up_part where top_up_id = t.id offset 0) then array(
+            select h.number from (
+                select t.account_id, t.amount union all select account_id, amount from top_up_part where top_up_id = t.id
+            ) x join meals_account h on h.id = x.account_id group by 1 having sum(x.amount) > 0 order by 1
+        ) else '{}' end
+        """
+
     /// Returns nil unless the top-up is a desk's receipt or a credited card payment.
     static func of(_ topUp: UUID, in tx: borrowing Transaction) throws -> DirectPayment? { try found("\(topUp)", in: tx) }
 

@@ -11,6 +11,13 @@ struct PaymentWhereabouts: Encodable, Sendable, Equatable {
     /// The form that moves or divides it; nil while that cannot be done.
     let movePath: String?
 
+    /// Says in a list where a payment lies now; nil while no other account than the paid one has any of it.
+    static func words(holders: [String], paid: String, _ visit: Visit) -> String? {
+        guard holders.contains(where: { $0 != paid }) else { return nil }
+        let numbers: String = holders.map(\.spacedNumber).joined(separator: ", ")
+        return holders.count == 1 ? visit.tr("now on the account %@", numbers) : visit.tr("now on the accounts %@", numbers)
+    }
+
     /// Returns nil unless this school was paid, because the accounts are its pupils'.
     init?(_ payment: DirectPayment?, at school: UUID, _ visit: Visit) {
         guard let payment, payment.school == school else { return nil }

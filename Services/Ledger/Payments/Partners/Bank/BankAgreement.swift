@@ -17,6 +17,7 @@ struct BankDifference: Sendable {
     /// Names it with its sums, so that an explanation ends when the difference changes.
     let subject: String
     let sentence: Sentence
+    var order: UUID?
     /// The page of its order.
     var address: String?
     var explanation: String?
@@ -100,18 +101,21 @@ struct BankAgreement: Sendable {
         return found
     }
 
+    /// Says that the bank has paid another sum than the books count for an order; nil if it has not.
+    static func otherSum(of order: BankOrder) -> Sentence? {
+        guard let paid = order.paid, !order.stands || paid != order.amount else { return nil }
+        let both: [String] = ["\(order.number)", order.day.dotted, text(of: order.amount), text(of: paid)]
+        return order.stands
+            ? Sentence("Order no. %@ of %@ is for %@ ₽, but the bank has paid %@ ₽.", all: both)
+            : Sentence("Order no. %@ of %@ for %@ ₽ is cancelled, but the bank has paid %@ ₽.", all: both)
+    }
+
     private static func difference(of order: BankOrder, _ chains: [BankChain], at school: UUID) -> BankDifference? {
         let named: [String] = ["\(order.number)", order.day.dotted, text(of: order.amount)]
         let sentence: Sentence
-        if let paid = order.paid {
-            let both: [String] = named + [text(of: paid)]
-            if !order.stands {
-                sentence = Sentence("Order no. %@ of %@ for %@ ₽ is cancelled, but the bank has paid %@ ₽.", all: both)
-            } else if paid != order.amount {
-                sentence = Sentence("Order no. %@ of %@ is for %@ ₽, but the bank has paid %@ ₽.", all: both)
-            } else {
-                sentence = Sentence("The bank has paid order no. %@ of %@ for %@ ₽, which is not marked as paid.", all: named)
-            }
+        if order.paid != nil {
+            sentence =
+                otherSum(of: order) ?? Sentence("The bank has paid order no. %@ of %@ for %@ ₽, which is not marked as paid.", all: named)
         } else {
             let isIncoming: Bool = order.kind == .incoming
             let due: Day = isIncoming ? order.day.adding(workingDays: daysOnTheWay) : order.day
@@ -122,7 +126,7 @@ struct BankAgreement: Sendable {
             sentence = Sentence("Order no. %@ of %@ for %@ ₽ is in no statement.", all: named)
         }
         let subject: String = "\(order.kind.rawValue) \(order.id.text) \(order.stands) \(order.paid?.kopecks ?? 0)"
-        return BankDifference(kind: .order, subject: subject, sentence: sentence, address: order.address(at: school))
+        return BankDifference(kind: .order, subject: subject, sentence: sentence, order: order.id, address: order.address(at: school))
     }
 
     private static func text(of amount: Money) -> String { (amount < .zero ? "−" : "") + CellValue.decimal.shown("\(amount.absolute)") }

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Web
 
@@ -68,6 +69,37 @@ struct BankOrder: Sendable, Record {
 
     /// Returns the orders that have no line although they are not older than the first statement, and those that differ from their lines.
     static func unsettled(of school: UUID, in tx: borrowing Transaction) throws -> [BankOrder] {
+        let condition: SQL = """
+            case when paid is null then stands and day >= (select min(first_on) from bank_period where school_id = \(school))
+                else paid <> amount or not stands or not is_marked end
+            """
+        return try compared(of: school, condition, in: tx)
+    }
+
+    /// Returns the orders for which the bank has paid another sum than the books count. Without statements it reads no order.
+    static func paidOtherwise(of school: UUID, in tx: borrowing Transaction) throws -> [BankOrder] {
+        let hasStatements: SQL = "exists (select from bank_period where school_id = \(school))"
+        return try compared(of: school, "\(hasStatements) and paid is not null and (paid <> amount or not stands)", in: tx)
+    }
+
+    /// Returns the order of each of these outgoing lines that has one.
+    static func orders(ofDebits debits: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [UUID: UUID] {
+        let found: [(UUID, UUID)] = try tx.rows(
+            """
+            with o as (\(sent(by: school))), paired as (\(pairs(at: school)))
+            select id, order_id from paired where id = any(\(debits))
+            """, as: UUID.self, UUID.self)
+        return Dictionary(found) { first, _ in first }
+    }
+
+    /// Names the difference for the pages that show this order; nil unless the bank has paid another sum.
+    func warning(_ visit: Visit) -> String? {
+        guard let paid, let sentence = BankAgreement.otherSum(of: self) else { return nil }
+        let difference: String = visit.money((stands ? paid - amount : paid).absolute)
+        return visit.tr(sentence) + " " + visit.tr("The difference of %@ is not booked: check it before the next payment.", difference)
+    }
+
+    private static func compared(of school: UUID, _ condition: SQL, in tx: borrowing Transaction) throws -> [BankOrder] {
         try tx.records(
             """
             with o as (\(sent(by: school))), paired as (\(pairs(at: school))), compared as (
@@ -84,10 +116,7 @@ struct BankOrder: Sendable, Record {
                     (select sum(d.amount)::bigint from register_decision d where d.order_id = h.id), h.payee ->> 'account', false
                 from holder_order h where h.other_school_id = \(school)
             )
-            select * from compared
-            where case when paid is null then stands and day >= (select min(first_on) from bank_period where school_id = \(school))
-                else paid <> amount or not stands or not is_marked end
-            order by day, number, kind
+            select * from compared where \(condition) order by day, number, kind
             """, as: BankOrder.self)
     }
 

@@ -69,7 +69,7 @@ extension BankStatement {
             closing: opening == nil ? nil : closing, turnover: all.filter { first <= $0.day && $0.day <= last }.map(\.amount).total)
     }
 
-    private func debit(of document: Document) -> BankDebit? {
+    func debit(of document: Document) -> BankDebit? {
         guard let dated = Self.day(document["Дата"]) ?? Self.day(document["ДатаСписано"]), let amount = Self.money(document["Сумма"]),
             amount > .zero
         else { return nil }

@@ -29,12 +29,16 @@ struct KeepStatementFacts {
     }
 
     /// Equal lines of one statement are counted, since the bank has paid each of them.
-    private func keepDebits(in tx: borrowing Transaction) throws {
+    static func ids(of debits: [BankDebit], at school: UUID) -> [UUID] {
         var counts: [BankDebit: Int] = [:]
-        let ids: [UUID] = debits.map { debit in
+        return debits.map { debit in
             counts[debit, default: 0] += 1
             return .derived(from: school, "\(StatementFact.debit(debit).cell) \(counts[debit, default: 0])")
         }
+    }
+
+    private func keepDebits(in tx: borrowing Transaction) throws {
+        let ids: [UUID] = Self.ids(of: debits, at: school)
         try tx.execute(
             """
             insert into bank_debit (id, school_id, document, dated, amount, payee_ending)

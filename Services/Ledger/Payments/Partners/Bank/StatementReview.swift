@@ -6,12 +6,17 @@ import Tables
 /// Tells what a statement changes in the comparison with the bank, for its preview and its result.
 struct StatementReview {
     private let school: UUID
+    private let today: Day
     private let known: Int
+    /// The subjects of the differences that were there before.
+    private let earlier: Set<String>
     private let strangers: [StatementPayee]
 
     /// Reads what is known before the statement is brought in.
-    init(before statement: PartnerRegister, at school: UUID, in tx: borrowing Transaction) throws {
+    init(before statement: PartnerRegister, at school: UUID, on today: Day, in tx: borrowing Transaction) throws {
         self.school = school
+        self.today = today
+        earlier = Set(try BankAgreement(of: school, on: today, in: tx)?.differences.map(\.subject) ?? [])
         known = try Self.countFacts(of: school, in: tx)
         let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
         var parties: [BankParty] = (terms.payers + terms.suppliers).map(\.party.details) + terms.holders.compactMap(\.agent)
@@ -24,15 +29,16 @@ struct StatementReview {
 
     func hasAddedFacts(in tx: borrowing Transaction) throws -> Bool { try Self.countFacts(of: school, in: tx) != known }
 
-    /// Returns the warnings of unknown owners, and the first differences that stay once the statement is in.
-    func remarks(on today: Day, in tx: borrowing Transaction) throws -> [Sentence] {
+    /// Returns the warnings of unknown owners, and the first differences that the statement brings or whose orders it pays.
+    func remarks(paying orders: Set<UUID>, in tx: borrowing Transaction) throws -> [Sentence] {
         let warnings: [Sentence] = strangers.map {
             Sentence(
                 "Account %@ (INN %@) is in none of the school's bank details. Check that this is the right statement.", $0.account,
                 $0.inn.isEmpty ? "—" : $0.inn)
         }
         let open: [BankDifference] = try BankAgreement(of: school, on: today, in: tx)?.open ?? []
-        return warnings + open.filter { $0.kind != .lateStatement }.prefix(10).map(\.sentence)
+        let own: [BankDifference] = open.filter { !earlier.contains($0.subject) || $0.order.map(orders.contains) == true }
+        return warnings + own.filter { $0.kind != .lateStatement }.prefix(10).map(\.sentence)
     }
 
     private static func countFacts(of school: UUID, in tx: borrowing Transaction) throws -> Int {
