@@ -4,6 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 import Service
+import Web
 
 /// A job that publishes the sums of each open month that has changed, and once more when the month is over.
 ///
