@@ -58,6 +58,8 @@ public struct SchoolRecord: Sendable, Hashable {
     public internal(set) var buildings: [SchoolBuilding] = []
     /// The first day on which the school is closed; nil for an open one.
     public internal(set) var closedOn: Day?
+    /// The system that the school has named for its marks. It counts only while `keepsMarks` is false.
+    public internal(set) var outsideGradebook: OutsideGradebook?
 
     public func isClosed(on day: Day) -> Bool { closedOn.map { $0 <= day } ?? false }
 
@@ -79,7 +81,13 @@ public struct SchoolRecord: Sendable, Hashable {
 
     public var hasInformer: Bool { !modules.contains(Self.withoutInformer) }
 
-    /// Whether a module other than the informer is connected. A school that has named none has all.
+    /// Stands among the modules of a school that keeps its marks in another system (BS-1).
+    public static let withoutGradebook: String = "no-gradebook"
+
+    /// Whether the school keeps marks and homework in Zvonok. If it does not, no page, letter or alert mentions them (BS-2).
+    public var keepsMarks: Bool { !modules.contains(Self.withoutGradebook) }
+
+    /// Whether a module other than the informer and the gradebook is connected. A school that has named none has all.
     public func has(module: String) -> Bool { modules.isEmpty || modules.contains(module) }
 }
 

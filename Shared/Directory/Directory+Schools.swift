@@ -56,7 +56,8 @@ extension Directory {
     private static func schools(where condition: SQL, _ recalled: Recalled, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         try tx.records(
             """
-            select id, name, time_zone, modules, contacts, is_municipality, municipality_id, buildings, closed_on, ended
+            select id, name, time_zone, modules, contacts, is_municipality, municipality_id, buildings, closed_on, outside_gradebook,
+                ended
             from directory_school where \(condition) order by name, id
             """
         ) { row in
@@ -66,7 +67,7 @@ extension Directory {
                 id: id, name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
                 contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, isMunicipality: row["is_municipality"],
                 municipalityID: row["municipality_id"], buildings: row["buildings", as: JSON<[SchoolBuilding]>?.self]?.value ?? [],
-                closedOn: row["closed_on"])
+                closedOn: row["closed_on"], outsideGradebook: row["outside_gradebook", as: JSON<OutsideGradebook>?.self]?.value)
             recalled.schools.note((record, try row["ended"]), for: id)
             recalled.zones[id] = record.zone
             return record

@@ -22,6 +22,9 @@ public struct LearningDay: Sendable, Equatable {
     /// Whether a pupil who is taught at home has individual subjects. He then takes his other subjects as any classmate does (HM-7).
     public internal(set) var hasOwnLessons: Bool = false
 
+    /// The class's usual week if it has no timetable on this day. A day without known lessons is then no day without lessons (BS-3).
+    public internal(set) var routine: ClassRoutine?
+
     /// Whether a pupil is taught at home and has no individual subject yet, so that he only follows his class's topics and homework.
     public var followsClassFromHome: Bool { lessons == .atHome && !hasOwnLessons }
 

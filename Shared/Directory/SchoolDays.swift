@@ -13,6 +13,7 @@ public struct SchoolDays: Sendable, Equatable {
     /// The classes whose lessons of a day are all cancelled.
     private var cancelledByDay: [Day: Set<UUID>] = [:]
     private var shifts: [ShiftOfClasses] = []
+    private var routines: [UUID: [ClassRoutine]] = [:]
     /// All periods at home, those of single pupils included. A page must show only the ones that concern its reader.
     public private(set) var homePeriods: [HomePeriod] = []
     /// The subjects that pupils take apart from their classes.
@@ -39,6 +40,7 @@ public struct SchoolDays: Sendable, Equatable {
             for day in some.days { cancelledByDay[day, default: []].formUnion(some.classIDs) }
         }
         shifts = event.shifts ?? []
+        routines = Dictionary(grouping: event.routines ?? [], by: \.classID)
         homePeriods = event.homePeriods ?? []
         curricula = Curricula(event.ownSubjects ?? [])
         publishedAt = event.at
@@ -58,10 +60,16 @@ public struct SchoolDays: Sendable, Equatable {
                 period?.kind == .remote ? .remote : .atSchool
             }
         var learning: LearningDay = LearningDay(lessons: lessons, homePeriod: period)
+        learning.routine = routine(of: schoolClass, on: day)
         if let pupil, period?.kind == .taughtAtHome {
             learning.hasOwnLessons = curricula.subjects(of: pupil).contains { $0.way == .individually && $0.holds(on: day) }
         }
         return learning
+    }
+
+    /// Returns the week of a class that has no timetable on a day; nil if it has one, or if Journal is too old to say.
+    public func routine(of schoolClass: UUID, on day: Day) -> ClassRoutine? {
+        routines[schoolClass]?.last { $0.holds(on: day) }
     }
 
     /// Returns the shift in which a class learns on a day, counted from 1.
@@ -88,7 +96,8 @@ public struct SchoolDays: Sendable, Equatable {
     ///
     /// - Parameter schoolClass: Nil asks whether it is one for any class of the school.
     public func isSchoolDay(_ day: Day, for schoolClass: UUID? = nil) -> Bool {
-        byCalendar(day, for: schoolClass) ?? (day.weekday <= 5)
+        byCalendar(day, for: schoolClass) ?? schoolClass.flatMap { routine(of: $0, on: day) }?.weekdays.contains(day.weekday)
+            ?? (day.weekday <= 5)
     }
 
     /// Returns whether a day is a school day for a class; nil for a day that the calendar does not cover.
@@ -100,7 +109,9 @@ public struct SchoolDays: Sendable, Equatable {
         if let classes = classesByDay[day], schoolClass.map(classes.contains) ?? true { return true }
         if workingDays.contains(day) { return true }
         if daysOff.contains(day) { return false }
-        if terms.contains(where: { $0.first <= day && day <= $0.last }) { return day.weekday <= 5 }
+        if terms.contains(where: { $0.first <= day && day <= $0.last }) {
+            return schoolClass.flatMap { routine(of: $0, on: day) }?.weekdays.contains(day.weekday) ?? (day.weekday <= 5)
+        }
         return isInHolidays(day) ? false : nil
     }
 

@@ -98,6 +98,8 @@ public struct SchoolChanged: VersionedEvent {
     public let closedOn: Day?
     /// The earlier names, the oldest first; nil for none.
     public let formerNames: [FormerSchoolName]?
+    /// Where the school keeps its marks while `modules` has `no-gradebook`; nil if it has named no system.
+    public let outsideGradebook: OutsideGradebook?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
@@ -105,8 +107,9 @@ public struct SchoolChanged: VersionedEvent {
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
         contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
         buildings: [SchoolBuilding]? = nil, code: String? = nil, closedOn: Day? = nil, formerNames: [FormerSchoolName]? = nil,
-        ended: Bool = false
+        outsideGradebook: OutsideGradebook? = nil, ended: Bool = false
     ) {
+        self.outsideGradebook = outsideGradebook
         self.code = code
         self.formerNames = formerNames
         self.closedOn = closedOn
@@ -135,7 +138,8 @@ public struct SchoolChanged: VersionedEvent {
             buildings: [
                 SchoolBuilding(id: Example.school, name: "Основное здание"),
                 SchoolBuilding(id: Example.building, name: "Начальная школа", classIDs: [Example.otherClass]),
-            ], code: "g7", closedOn: Example.day, formerNames: [FormerSchoolName(name: "Школа № 7", until: Example.moment)], ended: false)
+            ], code: "g7", closedOn: Example.day, formerNames: [FormerSchoolName(name: "Школа № 7", until: Example.moment)],
+            outsideGradebook: OutsideGradebook(name: "Моя школа", address: "https://myschool.example/"), ended: false)
     }
 }
 

@@ -23,6 +23,28 @@ public struct DaysOfClasses: Codable, Sendable, Equatable {
     }
 }
 
+/// The week of a class between two dates on which it has no timetable (BS-3).
+public struct ClassRoutine: Codable, Sendable, Equatable {
+    public let classID: UUID
+    /// The weekdays on which the class learns, with 1 for Monday. They are Monday to Friday until the school enters others.
+    public let weekdays: [Int]
+    /// When the class's day usually begins; nil if the school has not said, and then no missing entry is reported.
+    public let start: TimeOfDay?
+    /// The first and the last day on which this holds; nil for no bound.
+    public let first: Day?
+    public let last: Day?
+
+    public init(classID: UUID, weekdays: [Int] = [1, 2, 3, 4, 5], start: TimeOfDay? = nil, first: Day? = nil, last: Day? = nil) {
+        self.classID = classID
+        self.weekdays = weekdays
+        self.start = start
+        self.first = first
+        self.last = last
+    }
+
+    public func holds(on day: Day) -> Bool { (first ?? day) <= day && day <= (last ?? day) }
+}
+
 /// Which days are school days for which classes: Monday to Friday within the terms, with lists of exceptions.
 ///
 /// It also says who stays at home on which days, who takes which subject apart from his class, and in which shift a class learns.
@@ -48,6 +70,8 @@ public struct SchoolDaysChanged: VersionedEvent {
     public let shifts: [ShiftOfClasses]?
     /// The subjects that pupils take apart from their classes, in the same years as `homePeriods`; nil when there are none.
     public let ownSubjects: [OwnSubject]?
+    /// The classes without a timetable. Their Saturdays are in `classDays` too; nil when there are none, and from an older publisher.
+    public let routines: [ClassRoutine]?
     /// When Journal published this version; nil from an older publisher.
     public let at: Date?
     public let ended: Bool
@@ -55,7 +79,7 @@ public struct SchoolDaysChanged: VersionedEvent {
     public init(
         schoolID: UUID, version: Int64, terms: [TermDays], daysOff: [Day] = [], workingDays: [Day] = [], classDays: [DaysOfClasses] = [],
         homePeriods: [HomePeriod]? = nil, cancelledDays: [DaysOfClasses]? = nil, shifts: [ShiftOfClasses]? = nil,
-        ownSubjects: [OwnSubject]? = nil, at: Date? = nil, ended: Bool = false
+        ownSubjects: [OwnSubject]? = nil, routines: [ClassRoutine]? = nil, at: Date? = nil, ended: Bool = false
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -67,6 +91,7 @@ public struct SchoolDaysChanged: VersionedEvent {
         self.cancelledDays = cancelledDays
         self.shifts = shifts
         self.ownSubjects = ownSubjects
+        self.routines = routines
         self.at = at
         self.ended = ended
     }
@@ -93,6 +118,7 @@ public struct SchoolDaysChanged: VersionedEvent {
                     pupilIDs: [Example.otherChild], classID: Example.schoolClass, subject: "Алгебра", way: .individually,
                     groupID: Example.group, first: monday + 14, last: Example.lastDay)
             ],
+            routines: [ClassRoutine(classID: Example.otherClass, start: TimeOfDay("08:30"), first: monday, last: Example.lastDay)],
             at: Example.moment, ended: false)
     }
 }
