@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The pupils of a whole school who are likely to fail the current period, class by class, as ``TermRisks`` finds them.
+/// The pupils of a school or of one class who are likely to fail the current period, class by class, as ``TermRisks`` finds them.
 struct FailingPupilsPage: Page {
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
@@ -27,7 +27,9 @@ struct FailingPupilsPage: Page {
     let title: String
     let section: String = "school"
     let back: String
-    /// The school's totals; nil if nobody is at risk.
+    /// The address of the whole school's list; nil unless one class is shown.
+    let wholeSchool: String?
+    /// The totals; nil if nobody is at risk.
     let summary: String?
     let classes: [SchoolClass]
     /// Whether the list is short enough to be shown unfolded.
@@ -36,6 +38,7 @@ struct FailingPupilsPage: Page {
 
 extension FailingPupilsPage {
     private static let maximumUnfolded: Int = 20
+    static let shownClass: Input<UUID?> = Input.identifier("class").optional
 
     static func address(_ school: UUID) -> String { Routes.address("/journal/schools/{school}/failing", school) }
 
@@ -47,7 +50,9 @@ extension FailingPupilsPage {
         let links: StaffLinks
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
-            classes = try Directory.classes(ofSchool: school, in: tx).sorted { $0.name < $1.name }
+            let shown: UUID? = visit.query(FailingPupilsPage.shownClass)
+            classes = try Directory.classes(ofSchool: school, in: tx).filter { shown == nil || $0.id == shown }.sorted { $0.name < $1.name }
+            guard shown == nil || !classes.isEmpty else { throw Problem.notFound }
             let pupils: [UUID: [ChildRecord]] = try Directory.pupils(ofClasses: classes.map(\.id), in: tx)
             self.pupils = pupils
             risks = try TermRisks.of(
@@ -60,7 +65,9 @@ extension FailingPupilsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let school: UUID = try visit.uuid("school")
         let read: Reading = try await database.read { try Reading(school, visit, in: $0) }
-        title = visit.tr("Likely failures")
+        let shown: ClassRecord? = visit.query(Self.shownClass) == nil ? nil : read.classes.first
+        title = visit.tr("Likely failures") + (shown.map { ": \($0.name.text)" } ?? "")
+        wholeSchool = shown == nil ? nil : Self.address(school)
         back = SchoolTodayPage.address(school)
         classes = zip(read.classes, read.risks).compactMap { record, risks in
             let listed: [Pupil] = (read.pupils[record.id] ?? []).compactMap { child in
@@ -72,7 +79,7 @@ extension FailingPupilsPage {
                 summary: visit.trn(listed.count, "%d pupil", "%d pupils") + " · " + risks.period.title(visit), pupils: listed)
         }
         let all: [Pupil] = classes.flatMap(\.pupils)
-        isOpen = all.count <= Self.maximumUnfolded
+        isOpen = shown != nil || all.count <= Self.maximumUnfolded
         summary =
             all.isEmpty
             ? nil

@@ -28,7 +28,9 @@ package enum SchoolTodayRoutes {
             try await AbsentPupilsPage(for: $0, database)
         }
         book.page("/journal/schools/{school}/gradebooks", .seeSchoolToday, about: school) { try await GradebooksPage(for: $0, database) }
-        book.report("/journal/schools/{school}/failing", .seeSchoolToday, about: school) { try await FailingPupilsPage(for: $0, database) }
+        book.report("/journal/schools/{school}/failing", .seeSchoolToday, about: school, inputs: FailingPupilsPage.shownClass) {
+            try await FailingPupilsPage(for: $0, database)
+        }
         book.page("/journal/schools/{school}/free-rooms", .manageTimetable, about: school, inputs: FreeRoomsPage.query) {
             try await FreeRoomsPage(for: $0, database)
         }

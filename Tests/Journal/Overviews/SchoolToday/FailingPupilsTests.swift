@@ -72,6 +72,18 @@ import Web
         }
     }
 
+    @Test("It shows one class of the school alone and unfolded") func oneClass() async throws {
+        try await school.open()
+        try await write([school.masha: "2"], in: school.schoolClass)
+        try await addClass(grade: 5)
+        try await school.serve(at: Self.late) { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            let page: String = try await School.opened("\(address)?class=\(school.schoolClass.text)", by: head)
+            expect(page.contains("Белова Маша") && !page.contains("Юдина Вера") && page.contains("Вся школа"))
+            try await expectEqual(head.get("\(address)?class=\(UUID.v7().text)").status, .notFound)
+        }
+    }
+
     @Test("It takes as many statements for five classes as for two") func statements() async throws {
         try await school.open()
         try await write([school.masha: "2", school.egor: "н"], in: school.schoolClass)
