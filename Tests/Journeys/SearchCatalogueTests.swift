@@ -56,6 +56,28 @@ import Testing
         expectEqual(Set(catalogue.actions.compactMap(\.module)).subtracting(SchoolModule.all.map(\.key)), [])
     }
 
+    @Test("every action and guide is the first of its kind for its own title, in both languages") func titles() throws {
+        var translations: Catalogue = Catalogue()
+        let views: URL = SearchCatalogue.file.deletingLastPathComponent()
+        let root: URL = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+        try translations.add(root.appending(path: "Shared/Web/Views/ru.po").path)
+        try translations.add(views.appending(path: "ru.po").path)
+        let kinds: [[(title: String, words: SearchCatalogue.Words)]] = [
+            catalogue.actions.map { ($0.title, $0.words) }, catalogue.guides.map { ($0.title, $0.words) },
+        ]
+        for entries in kinds {
+            let titles: [[String]] = entries.map { [$0.title, translations.text($0.title, .russian)] }
+            for (place, own) in titles.enumerated() {
+                expect(own[0] != own[1], "«\(own[0])» has no Russian")
+                for title in own {
+                    let typed: [String] = SearchQuery.readings(of: title, classes: []).first?.words ?? []
+                    let scores: [Int] = zip(titles, entries).map { catalogue.fit(of: typed, titles: $0, words: $1.words)?.score ?? 0 }
+                    expectEqual(scores.indices.filter { scores[$0] >= scores[place] }, [place], "\(title)")
+                }
+            }
+        }
+    }
+
     /// Returns the parts of an address's path, with an empty one for each parameter.
     private static func steps(of address: String) -> [Substring] {
         address.prefix { $0 != "?" && $0 != "#" }.split(separator: "/").map { $0.hasPrefix("{") ? "" : $0 }

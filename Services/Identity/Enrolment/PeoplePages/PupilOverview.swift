@@ -50,6 +50,8 @@ struct PupilOverview: Encodable, Sendable {
     let parents: [Parent]
     /// Whether the reader may know the parents; if he may not, the list is empty.
     let showsParents: Bool
+    /// Whether the reader sees the telephones but cannot correct them.
+    let namesCorrectors: Bool
     let lessons: Fragment?
     let meals: Fragment?
     let entrance: Fragment?
@@ -72,6 +74,7 @@ extension PupilOverview {
         isOfficeOpen = visit.method == .post
         born = reader.may(.seeClassToday) && !showsOffice ? birthDate.map { visit.tr("born %@", visit.format.date($0, thisYear: 0)) } : nil
         restriction = reader.seesRestriction ? try reader.restriction(in: tx) : nil
+        namesCorrectors = reader.seesPhones && !reader.may(.correctContacts)
         showsParents = reader.seesPhones || reader.may(.writeToFamily)
         parents = showsParents ? try reader.parents(in: tx) : []
         lessons = reader.lessons

@@ -19,8 +19,8 @@ struct SearchCandidate: Sendable {
     let id: UUID
     let name: PersonName
     let formerNames: [String]
-    /// Whether the text is his login or his number in the lists.
-    let isExact: Bool
+    /// Whether the text is his login, his number in the lists, or a parent's telephone that the school holds.
+    var isExact: Bool
     /// Nil for a reader who does not keep the school's people.
     let login: String?
     /// The page that the result leads to; nil for a former parent, who has none.

@@ -21,7 +21,9 @@ struct SearchCandidates: Sendable {
         let former: [FormerParent] = isKeeper ? try FormerParent.all(at: [school], in: tx) : []
         let pupils: [SearchCandidate] = scope.holds(.seePupilPage) ? try statements.pupils(in: tx) : []
         let seesParents: Bool = isKeeper || scope.holds(.seeClassList)
-        let parents: [SearchCandidate] = seesParents ? try statements.parents(and: former.map(\.id), in: tx) : []
+        let byPhone: [SearchCandidate] = seesParents ? try statements.parents(withPhones: TypedPhones(in: text).endings, in: tx) : []
+        let byName: [SearchCandidate] = seesParents ? try statements.parents(and: former.map(\.id), in: tx) : []
+        let parents: [SearchCandidate] = byPhone + byName.filter { named in !byPhone.contains { $0.id == named.id } }
         let staff: [SearchCandidate] = try statements.staff(in: tx)
         let children: [UUID] = isKeeper ? [] : parents.flatMap { $0.children.map(\.id) }
         let links: StaffLinks = try StaffLinks(scope.visit, pupils: pupils.filter { $0.kind == .pupil }.map(\.id) + children, in: tx)
@@ -117,6 +119,31 @@ struct SearchCandidates: Sendable {
         /// Returns the parents with their children at the school. Adults whom a family has invited are only for the school's keepers.
         func parents(and former: [UUID], in tx: borrowing Transaction) throws -> [SearchCandidate] {
             let isTied: SQL = "not g.ended and (\(isKeeper) or g.source <> 'family')"
+            return try parents(tiedBy: isTied, and: former, where: "(\(isExact) or \(isNamed))", in: tx)
+        }
+
+        /// Returns the parents with rights today whose listed telephone ends so. What a parent has entered is never read (ID-11).
+        func parents(withPhones endings: [String], in tx: borrowing Transaction) throws -> [SearchCandidate] {
+            guard !endings.isEmpty else { return [] }
+            let today: Day = scope.visit.today
+            let hasRights: SQL = """
+                not g.ended and g.source <> 'family' and coalesce(g.until_on >= \(today), true) and not exists (
+                    select from rights_ending e
+                    where e.child_id = g.child_id and e.guardian_id = g.guardian_id and e.cancelled_at is null and e.from_on <= \(today))
+                """
+            let patterns: [String] = endings.map { "%\($0)" }
+            let hasPhone: SQL = "split_part(\(RosterContact.listed), '|', 1) like any (\(patterns)::text[])"
+            return try parents(tiedBy: hasRights, and: [], where: hasPhone, in: tx).map { found in
+                var parent: SearchCandidate = found
+                parent.isExact = true
+                return parent
+            }
+        }
+
+        /// Returns the adults `p` who meet a condition, of the former parents and those whose guardianship `g` counts.
+        private func parents(
+            tiedBy isTied: SQL, and former: [UUID], where condition: SQL, in tx: borrowing Transaction
+        ) throws -> [SearchCandidate] {
             let rows: [SearchCandidate] = try tx.records(
                 """
                 select \(columns), c.id as child_id, c.surname as child_surname, c.given_name as child_given, c.class_id, c.grade, c.letter
@@ -126,7 +153,7 @@ struct SearchCandidates: Sendable {
                             select g.guardian_id from guardianship g
                             where g.child_id = any(array(select person_id from pupil where school_id = \(school) and not ended))
                                 and \(isTied)))
-                        and not p.ended and (\(isExact) or \(isNamed)) offset 0) p
+                        and not p.ended and \(condition) offset 0) p
                     left join lateral (
                         select x.id, x.surname, x.given_name, x.patronymic, u.class_id, k.grade, k.letter
                         from guardianship g join pupil u on u.person_id = g.child_id join person x on x.id = g.child_id

@@ -63,8 +63,8 @@ struct SearchCatalogue: Decodable, Sendable {
         let ofClass: Target?
         /// An English sentence below the title.
         let hint: String?
-        /// The role whose holders are named below the title as those who can help.
-        let helper: Role?
+        /// The roles whose holders are named below the title, for a reader who cannot do it himself.
+        let helpers: Set<Role>?
     }
 
     struct Guide: Decodable, Sendable {
@@ -74,6 +74,9 @@ struct SearchCatalogue: Decodable, Sendable {
         let sections: Set<String>?
         let address: String
     }
+
+    /// More than any words can score, so that an entry is the first for its own title.
+    private static let wholeTitleScore: Int = 100
 
     /// The words of a sentence that name nothing.
     let fillers: Words
@@ -95,6 +98,21 @@ struct SearchCatalogue: Decodable, Sendable {
 
     func isFiller(_ typed: String) -> Bool {
         fillers.all.contains { $0 == typed || $0.count > 4 && WordForms.isForm(typed, ofWord: $0) }
+    }
+
+    /// Returns how well some typed words name an entry, and which of them do; nil if none does.
+    ///
+    /// - Parameter titles: the entry's title in English and in the reader's language.
+    func fit(of typed: [String], titles: [String], words listed: Words?) -> (score: Int, words: [String])? {
+        guard !typed.isEmpty else { return nil }
+        let titleWords: [[String]] = titles.map(\.foldedWords)
+        if titleWords.contains(typed) { return (Self.wholeTitleScore, typed) }
+        let own: Words = Words(all: titleWords.flatMap(\.self) + (listed?.all ?? []))
+        let telling: [String] = typed.filter { !isFiller($0) }.withoutRepeats
+        // Fillers count where nothing else is typed, and then all must fit: «кого нет», «школа».
+        let fitting: [String] = (telling.isEmpty ? typed : telling).filter { own.score([$0]) > 0 }
+        guard telling.isEmpty ? fitting == typed : !fitting.isEmpty else { return nil }
+        return (own.score(fitting), fitting)
     }
 
     /// Returns whether a typed word is a filler, or a word of anything in the catalogue.

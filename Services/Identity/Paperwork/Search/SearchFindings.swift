@@ -11,7 +11,7 @@ struct SearchFindings: Sendable {
     let sections: [(entry: StaffSearch.Section, score: Int)]
     let guides: [SearchCatalogue.Guide]
     /// The words that name neither a person who was found nor anything of the catalogue.
-    private let unexplained: [String]
+    let unexplained: [String]
 
     /// Returns the findings of the reading that explains most of the text, the earliest of equal ones.
     static func best(of readings: [SearchQuery], among candidates: [SearchCandidate], _ scope: SearchScope) -> SearchFindings? {
@@ -22,17 +22,13 @@ struct SearchFindings: Sendable {
         let catalogue: SearchCatalogue = .shared
         let exact: [SearchCandidate] = candidates.filter(\.isExact)
         let named: NamedPeople = NamedPeople(query, among: candidates.filter { !$0.isExact }, catalogue)
-        let telling: [String] = query.words.filter { !catalogue.isFiller($0) }.withoutRepeats
-        // «Школа» alone names a section.
-        let words: [String] = telling.isEmpty && query.words.count == 1 ? query.words : telling
         var explained: Set<String> = Set(named.words)
         func ranked<Entry>(_ entries: [Entry], by known: (Entry) -> (String, SearchCatalogue.Words?)) -> [(entry: Entry, score: Int)] {
             entries.compactMap { (entry: Entry) -> (entry: Entry, score: Int)? in
                 let (title, listed) = known(entry)
-                let own: SearchCatalogue.Words = .init(all: "\(title) \(scope.visit.tr(title))".foldedWords + (listed?.all ?? []))
-                let fitting: [String] = words.filter { own.score([$0]) > 0 }
-                explained.formUnion(fitting)
-                return fitting.isEmpty ? nil : (entry: entry, score: own.score(fitting))
+                guard let fit = catalogue.fit(of: query.words, titles: [title, scope.visit.tr(title)], words: listed) else { return nil }
+                explained.formUnion(fit.words)
+                return (entry: entry, score: fit.score)
             }.sorted { $0.score > $1.score }
         }
         self.query = query
@@ -41,7 +37,7 @@ struct SearchFindings: Sendable {
         actions = ranked(usable) { ($0.title, $0.words) }
         sections = ranked(scope.sections) { ($0.title, catalogue.sections[$0.key]) }
         guides = ranked(catalogue.guides.filter { scope.hasAny(of: $0.sections) }) { ($0.title, $0.words) }.map(\.entry)
-        unexplained = words.filter { !explained.contains($0) && !catalogue.knows($0) }
+        unexplained = query.words.withoutRepeats.filter { !explained.contains($0) && !catalogue.knows($0) }
     }
 
     /// A reading that finds nothing is the worst. Then the unexplained words count, and a class with its letter wins over a grade.

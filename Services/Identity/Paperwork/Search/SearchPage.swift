@@ -41,6 +41,8 @@ struct SearchPage: Page {
     let section: String = StaffSearch.section
     let text: String
     let groups: [Group]
+    /// Tells a teacher whom she can find, and whom to ask about the others. It never depends on a pupil whom she may not find.
+    let limits: [String]
 
     static func add(to book: inout RouteBook, _ database: Database) {
         // A faulty catalogue stops the service at its start, and not at the first search.
@@ -55,19 +57,30 @@ struct SearchPage: Page {
         let scope: SearchScope = try SearchScope(visit, in: tx)
         self.text = text
         title = text.isEmpty ? visit.tr("Quick search") : visit.tr("Search: %@", text)
-        groups = text.isEmpty ? [] : try Self.groups(for: text, scope, in: tx)
+        let results: SearchResults? = text.isEmpty ? nil : try Self.results(for: text, scope, in: tx)
+        groups = results?.groups ?? []
+        limits = try results.map { scope.findsOnlyOwnPupils && $0.mayMissSomebody } == true ? Self.limits(scope, in: tx) : []
     }
 
-    private static func groups(for text: String, _ scope: SearchScope, in tx: borrowing Transaction) throws -> [Group] {
+    private static func limits(_ scope: SearchScope, in tx: borrowing Transaction) throws -> [String] {
+        let visit: Visit = scope.visit
+        let office: [PersonRecord] = try Directory.staff(ofSchool: scope.school.id, roles: [.secretary, .deputyHead], in: tx)
+        return [
+            visit.tr("You find only the pupils whom you teach, and the classes that you lead."),
+            visit.tr("Ask the secretary or a deputy head about other pupils and classes."),
+        ] + SearchResults.whoCanHelp(office, visit)
+    }
+
+    private static func results(for text: String, _ scope: SearchScope, in tx: borrowing Transaction) throws -> SearchResults? {
         let readings: [SearchQuery] = SearchQuery.readings(of: text, classes: scope.classes)
         let candidates: SearchCandidates = try SearchCandidates(text, readings, scope, in: tx)
-        guard let found = SearchFindings.best(of: readings, among: candidates.all, scope) else { return [] }
+        guard let found = SearchFindings.best(of: readings, among: candidates.all, scope) else { return nil }
         let pupils: [UUID] = found.people.filter { $0.kind == .pupil }.prefix(SearchResults.maximumPeople).map(\.id)
-        var helpers: [Role: [PersonRecord]] = [:]
-        for role in Set(found.actions.compactMap(\.entry.helper)) {
-            helpers[role] = try Directory.staff(ofSchool: scope.school.id, roles: [role], in: tx)
+        var helpers: [Set<Role>: [PersonRecord]] = [:]
+        for roles in Set(found.actions.compactMap(\.entry.helpers)) {
+            helpers[roles] = try Directory.staff(ofSchool: scope.school.id, roles: roles, in: tx)
         }
         let labels: ClassmateLabels = try ClassmateLabels(of: pupils, in: tx)
-        return SearchResults(scope: scope, found: found, candidates: candidates, labels: labels, helpers: helpers).groups
+        return SearchResults(scope: scope, found: found, candidates: candidates, labels: labels, helpers: helpers)
     }
 }

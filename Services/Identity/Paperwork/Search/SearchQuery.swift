@@ -16,7 +16,8 @@ struct SearchQuery: Sendable, Equatable {
     private(set) var words: [String] = []
 
     /// Returns the readings of a text, the likeliest first: as typed, with Russian letters for Latin look-alikes, and in the other layouts.
-    static func readings(of text: String, classes: [ClassRecord]) -> [SearchQuery] {
+    static func readings(of typed: String, classes: [ClassRecord]) -> [SearchQuery] {
+        let text: String = TypedPhones(in: typed).rest
         var texts: [String] = [text, withoutLookAlikes(text), RussianTyping.onRussianKeys(text)]
         // A letter whose key is a sign in the Latin layout was meant as a letter.
         let latin: String = RussianTyping.onLatinKeys(text)
@@ -29,7 +30,7 @@ struct SearchQuery: Sendable, Equatable {
         var rest: ArraySlice<String> = Self.runs(of: text).prefix(Self.maximumWords)
         var ofGrades: [ClassRecord] = []
         while let word = rest.popFirst() {
-            let ofGrade: [ClassRecord] = all.filter { $0.name.grade == Int(word) }
+            let ofGrade: [ClassRecord] = all.filter { String($0.name.grade) == word }
             let letter: String? = rest.first.flatMap { next in
                 RussianTyping.read(next) { letter in ofGrade.contains { $0.name.letter.folded == letter } }
             }

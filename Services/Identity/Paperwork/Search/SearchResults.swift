@@ -20,7 +20,7 @@ struct SearchResults {
     let found: SearchFindings
     let candidates: SearchCandidates
     let labels: ClassmateLabels
-    let helpers: [Role: [PersonRecord]]
+    let helpers: [Set<Role>: [PersonRecord]]
 
     private var visit: Visit { scope.visit }
     private var school: UUID { scope.school.id }
@@ -40,6 +40,12 @@ struct SearchResults {
         let namesNobody: Bool = !found.query.words.isEmpty && found.query.words.allSatisfy(SearchCatalogue.shared.knows)
         let middle: [Group] = namesNobody ? [actions] + people : people + [actions]
         return ([classes] + middle + [guides]).filter { !$0.hits.isEmpty }
+    }
+
+    /// Whether the text may name a pupil or a class that is not among the results.
+    var mayMissSomebody: Bool {
+        guard found.people.isEmpty else { return false }
+        return groups.isEmpty || !found.unexplained.isEmpty || found.query.classes.contains { hit(of: $0) == nil }
     }
 
     // MARK: People and classes
@@ -128,21 +134,40 @@ struct SearchResults {
 
     private func hit(of action: SearchCatalogue.Action) -> Hit? {
         var hit: Hit = Hit(name: visit.tr(action.title), details: action.hint.map { [visit.tr($0)] } ?? [])
-        if let role = action.helper, let people = helpers[role], !people.isEmpty {
-            hit.details.append(visit.tr("Who can help: %@", people.map(\.name.full).joined(separator: ", ")))
-        }
         if let target = action.ofSchool, mayOpen(target) {
             hit.address = target.address(at: school)
+            if found.query.classes.count == 1, let named = classLinks(of: action, among: found.query.classes).first {
+                (hit.address, hit.what) = (named.address, named.title)
+            }
         } else if let target = action.ofPupil, scope.holds(target.permission), scope.holds(.seePupilPage) {
             guard !found.people.contains(where: { $0.kind == .pupil }) else { return nil }
             hit.details.append(visit.tr("Add the pupil's surname to the search."))
+            if found.query.classes.isEmpty { hit.links = classLinks(of: action, among: scope.ownClasses) }
         } else if let target = action.ofClass, scope.holds(target.permission) {
             guard found.query.classes.isEmpty else { return nil }
-            hit.details.append(visit.tr("Add the class to the search."))
-        } else if action.helper == nil {
+            let own: [SearchPage.Link] = classLinks(of: action, among: scope.ownClasses)
+            let hasOthers: Bool = own.isEmpty || scope.holdsEverywhere(target.permission)
+            if own.count == 1, !hasOthers { (hit.address, hit.what) = (own[0].address, own[0].title) } else { hit.links = own }
+            if hasOthers { hit.details.append(visit.tr("Add the class to the search.")) }
+        } else if let roles = action.helpers {
+            hit.details += Self.whoCanHelp(helpers[roles] ?? [], visit)
+        } else {
             return nil
         }
         return hit
+    }
+
+    /// Returns the sentence that names some people, or none for nobody.
+    static func whoCanHelp(_ people: [PersonRecord], _ visit: Visit) -> [String] {
+        people.isEmpty ? [] : [visit.tr("Who can help: %@", people.map(\.name.full).withoutRepeats.joined(separator: ", "))]
+    }
+
+    /// Returns a link, titled with the class's name, for each of some classes about which the reader may do an action.
+    private func classLinks(of action: SearchCatalogue.Action, among classes: [ClassRecord]) -> [SearchPage.Link] {
+        guard let target = action.ofClass else { return [] }
+        return classes.filter { powers.may(target.permission, at: school, inClass: $0.id) }.map {
+            SearchPage.Link(title: $0.name.text, address: target.address(at: school, about: $0.id), isForm: target.isForm)
+        }
     }
 
     private func mayOpen(_ target: SearchCatalogue.Target) -> Bool {

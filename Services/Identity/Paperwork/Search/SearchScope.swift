@@ -23,6 +23,12 @@ struct SearchScope: Sendable {
         roles = held.filter { $0.schoolID == school.id }
     }
 
+    /// The classes that the reader leads.
+    var ownClasses: [ClassRecord] { classes.filter { record in roles.contains { $0.classID == record.id } } }
+
+    /// Whether the reader finds some of the school's pupils, but not all.
+    var findsOnlyOwnPupils: Bool { holds(.seePupilPage) && !holdsEverywhere(.seePupilPage) }
+
     /// Returns whether the reader holds a permission over anything at the school.
     func holds(_ permission: Permission) -> Bool { roles.contains { $0.holds(permission) } }
 

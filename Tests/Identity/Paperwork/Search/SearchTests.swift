@@ -32,6 +32,7 @@ import Web
         }
 
         let groups: [Group]
+        let limits: [String]
 
         subscript(key: String) -> [Hit] { groups.first { $0.key == key }?.hits ?? [] }
 
@@ -199,7 +200,7 @@ import Web
             let cashier: Browser = try await school.signedIn("S3", at: client)
             let first: KeyValuePairs<String, String> = [
                 "справку": "/study-certificates", "cghfdrf": "/study-certificates", "звонков": "#bells", "bells": "#bells",
-                "иудды": "#bells", "закрыть 3А на карантин на неделю": "/home-periods/new", "замена": "/substitutions#missing",
+                "иудды": "#bells", "закрыть 3А на карантин на неделю": "&kind=suspended", "замена": "/substitutions#missing",
                 "льгота": "/canteen/categories", "какой кабинет свободен третьим уроком": "/free-rooms", "двойки": "/failing",
                 "табель": "/substitution-hours", "объявление всем родителям о собрании": "/notifier/announcements/new",
             ]
@@ -222,6 +223,83 @@ import Web
             try await expectEqual(Self.find("Ёлкин потерял карту", head)["pupils"].map(\.links.count), [0])
             let help: [String] = try await Self.find("мама забыла пароль", secretary)["actions"].first?.details ?? []
             expectEqual(help.last, "Кто может помочь: Савина Инна Петровна")
+        }
+    }
+
+    @Test("an action leads to the class that is named, or else to the reader's own") func classes() async throws {
+        try await story { school, client in
+            let (place, seventh) = try await (school.place(coded: "demo").text, school.classID("7Б").text)
+            let leader: Browser = try await school.signedIn("S2", at: client)
+            let list: String = "/identity/classes/\(seventh)/list"
+            let today: String = "/journal/classes/\(seventh)/today"
+            let own: KeyValuePairs<String, String> = [
+                "отсутствующие": today, "кого нет": today, "кого сегодня нет": today, "список класса": list,
+                "пропуски за четверть": "/journal/classes/\(seventh)/missed",
+            ]
+            for (text, address) in own {
+                try await expect(Self.find(text, leader)["actions"].contains { $0.address == address }, "\(text)")
+            }
+            try await expectEqual(Self.find("телефоны родителей 7б", leader)["classes"].flatMap(\.links).map(\.address), [list])
+            let head: Browser = try await school.signedIn("S5", at: client)
+            let failing: String? = try await Self.find("двоечники 7б", head)["actions"].first?.address
+            expectEqual(failing, "/journal/schools/\(place)/failing?class=\(seventh)")
+        }
+    }
+
+    @Test("the office's words find their pages, or who has the right") func office() async throws {
+        try await story { school, client in
+            let secretary: Browser = try await school.signedIn("S8", at: client)
+            for text in ["восстановить ученика", "восстановить в школе", "принять обратно"] {
+                try await expectEqual(Self.find(text, secretary).names("actions").first, "Выбывшие", "\(text)")
+            }
+            try await expectEqual(Self.find("восстановить пароль", secretary).names("actions").first, "Забытый пароль")
+            let curator: Browser = try await school.signedIn("S1", at: client)
+            for text in ["уволить", "уволить учителя"] {
+                try await expectEqual(Self.find(text, secretary)["actions"].first?.details.last, "Кто может помочь: Савина Инна Петровна")
+                try await expectEqual(Self.find(text, curator)["actions"].first?.address, "/identity/staff")
+            }
+            try await expect(Self.find("замена", secretary)["guides"].contains { $0.address == "/notifier/help/guides/moves" })
+            let leader: Browser = try await school.signedIn("S2", at: client)
+            let help: String? = try await Self.find("исправить телефон", leader)["actions"].first?.details.last
+            expect(help?.contains("Белых Юлия Львовна") == true)
+            let pupil: String = "/identity/people/\(try await school.id("P1").text)"
+            try await expect(leader.get(pupil).body.contains("Телефоны исправляет"))
+            try await expect(!secretary.get(pupil).body.contains("Телефоны исправляет"))
+        }
+    }
+
+    @Test("a teacher reads whom she can find, whether or not the pupil exists") func limits() async throws {
+        try await story { school, client in
+            let leader: Browser = try await school.signedIn("S2", at: client)
+            let limits: [String] = try await Self.find("Пётр", leader).limits
+            expect(limits.last?.contains("Белых Юлия Львовна") == true)
+            for text in ["Несуществующий", "3а", "телефон Петра", "пропуски 3а"] {
+                try await expectEqual(Self.find(text, leader).limits, limits, "\(text)")
+            }
+            for text in ["Ёлкин", "7б", "пропуски"] { try await expectEqual(Self.find(text, leader).limits, [], "\(text)") }
+            try await expectEqual(Self.find("Несуществующий", school.signedIn("S5", at: client)).limits, [])
+        }
+    }
+
+    @Test("ID-11: a telephone is no class, and finds a parent only if the school holds it") func telephones() async throws {
+        try await story { school, client in
+            let mother: UUID = try await school.id("G3")
+            try await school.database.transaction { tx in
+                _ = try tx.execute("update contact set phone = '+79165550397', phone_is_own = true where person_id = \(mother)")
+            }
+            for number in ["S8", "S5", "S2"] {
+                let reader: Browser = try await school.signedIn(number, at: client)
+                for text in ["000-00-03", "8 (916) 000-00-03", "+7 916 0000003"] {
+                    let found: Results = try await Self.find(text, reader)
+                    expect(found.names("parents") == ["Ёлкина Ирина"] && found.groups.count == 1, "\(number) \(text)")
+                }
+                for text in ["555-03-97", "+7 916 555-03-97", "+7 916"] {
+                    try await expectEqual(Self.find(text, reader).groups.map(\.key), [], "\(number) \(text)")
+                }
+            }
+            for number in ["S3", "S6", "X1"] {
+                try await expectEqual(Self.find("000-00-03", school.signedIn(number, at: client)).groups.map(\.key), [], "\(number)")
+            }
         }
     }
 
