@@ -145,3 +145,23 @@ def test_the_whole_term_stands_beside_the_open_lesson(visitor: Any, size: Any) -
 def school_year(day: re.Match[str]) -> int:
     """In which the demo's school year of a day began."""
     return int(day[1]) if int(day[2]) >= 9 else int(day[1]) - 1
+
+
+def test_teachers_names_stay_whole_in_the_days_lessons(visitor: Any) -> None:
+    """At 390 px no word of a teacher's name is broken in «Уроки сегодня»."""
+    page: Page = visitor("class-teacher", PHONE).go("/")
+    page.get_by_role("link", name="Мой класс").first.click()
+    expect(page.locator("main .class-pupils")).to_be_visible()
+    lines = page.locator("main td.class-teacher").evaluate_all("""cells => cells.flatMap(cell => {
+        const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT), counts = [];
+        while (texts.nextNode()) {
+            for (const word of texts.currentNode.data.matchAll(/[А-Яа-яЁё]+/g)) {
+                const range = document.createRange();
+                range.setStart(texts.currentNode, word.index);
+                range.setEnd(texts.currentNode, word.index + word[0].length);
+                counts.push(range.getClientRects().length);
+            }
+        }
+        return counts;
+    })""")
+    assert all(count == 1 for count in lines)

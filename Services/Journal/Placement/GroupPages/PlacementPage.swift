@@ -22,14 +22,15 @@ struct PlacementPage: Page {
         let school: UUID = try visit.uuid("school")
         let only: UUID? = visit.query(Self.pupil)
         let form = try await FormRenderer(for: visit, errors: nil)
-        let (unplaced, mayManage) = try await database.read { tx in
+        let (unplaced, mayManage, child) = try await database.read { tx in
             let unplaced = try UnplacedPupils(
                 SchoolTimetable.of(school: school, in: tx), only: only, today: visit.today, in: tx)
             return (
-                unplaced, try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == school }
+                unplaced, try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == school },
+                try only.flatMap { try Directory.child($0, in: tx) }
             )
         }
-        title = visit.tr("Pupils without a subgroup")
+        title = only == nil ? visit.tr("Pupils without a subgroup") : visit.tr("The pupil's subgroups")
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         empty = only == nil ? EmptySubgroups(unplaced, of: school, mayManage: mayManage, visit) : nil
         // An empty division is filled as a whole, so its class is not listed pupil by pupil.
@@ -38,6 +39,7 @@ struct PlacementPage: Page {
         var known: Set<UUID> = []
         let asked: [ChildRecord] = listed.flatMap(\.pupils).filter { known.insert($0.id).inserted }
         pupils = asked.map { GroupChoice($0, unplaced, isOpen: $0.id == asked.first?.id, form) }
+        let isInClass: Bool = child.map { $0.schoolID == school && $0.classID != nil && !$0.hasLeft } ?? false
         let state: StateBlock =
             only == nil
             ? .empty(
@@ -45,7 +47,9 @@ struct PlacementPage: Page {
                 visit.tr("A newcomer appears here on his first day in the class."))
             : .empty(
                 visit.tr("There is no subgroup to choose"),
-                visit.tr("A newcomer appears here on his first day in the class."))
+                isInClass
+                    ? visit.tr("The pupil has his subgroups already, or the class's timetable has none that he can join.")
+                    : visit.tr("A newcomer appears here on his first day in the class."))
         nobody = asked.isEmpty && empty == nil ? state : nil
     }
 }

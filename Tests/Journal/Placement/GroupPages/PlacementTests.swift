@@ -70,6 +70,8 @@ import Web
             _ = try await head.post(root + "/placement" + own, ["group-0": first.text])
             try await expectEqual(members(), ["Английский язык, 2 группа"], "the form moves nobody")
             try await expect(head.get(root + "/placement/part" + own).body.isEmpty)
+            let settled: String = try await head.get(root + "/placement" + own).body
+            expect(settled.contains("уже записан в подгруппы") && !settled.contains("без оценок") && !settled.contains("первый день"))
             try await expect(!head.get("/journal/periods?part=1").body.contains("без подгруппы"))
         }
     }
