@@ -6,6 +6,10 @@ public struct Field: Encodable, Sendable, Equatable {
         public let value: String
         public let title: String
         public let isChosen: Bool
+        /// The heading of the option group that begins with this choice.
+        var opensGroup: String? = nil
+        /// True for the last choice of an option group.
+        var closesGroup: Bool? = nil
 
         public init(_ value: String, _ title: String, isChosen: Bool = false) {
             self.value = value
@@ -37,7 +41,7 @@ public struct Field: Encodable, Sendable, Equatable {
     let accept: String?
     /// Whether several files may be chosen.
     let isMany: Bool
-    let choices: [Choice]
+    private(set) var choices: [Choice]
     let isChoice: Bool
     /// The hint and the error, for those who hear the page; nil when there is neither.
     let describedBy: String?
@@ -144,6 +148,20 @@ public struct Field: Encodable, Sendable, Equatable {
     ) -> Field {
         Field(
             name, label, type: "file", value: "", hint: hint, wrong: wrong, isRequired: isRequired, accept: accept, isMany: isMany, id: id)
+    }
+
+    /// Returns this choice with its options in headed groups, in the given order. Options that no group names come first.
+    public func grouped(_ groups: [(title: String, values: [String])]) -> Field {
+        var field: Field = self
+        field.choices = choices.filter { choice in !groups.contains { $0.values.contains(choice.value) } }
+        for group in groups {
+            var members: [Choice] = choices.filter { group.values.contains($0.value) }
+            guard !members.isEmpty else { continue }
+            members[0].opensGroup = group.title
+            members[members.count - 1].closesGroup = true
+            field.choices += members
+        }
+        return field
     }
 
     /// One of several values.

@@ -113,6 +113,44 @@ struct TakeRole: Sendable {
     }
 }
 
+/// Replaces the subjects of a school's subject teacher. He keeps the role, even with no subject.
+struct CorrectSubjects: Sendable {
+    let personID: UUID
+    let school: UUID
+    /// The subjects with commas between them.
+    let typed: String
+    let by: UUID
+    let now: Date
+
+    /// - Throws: ``AppointmentRefused``.
+    func run(in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let role: Role = .subjectTeacher
+        if let refused = try Appointment.of(by, at: school, about: personID, in: tx).refusal(toGive: role) { throw refused }
+        try tx.execute("select from person where id = \(personID) for update")
+        let own: SQL = "person_id = \(personID) and school_id = \(school) and role = \(role.rawValue) and not ended"
+        let held: [String] = try tx.rows("select distinct coalesce(subject, '') from role_held where \(own) order by 1", as: String.self)
+        guard !held.isEmpty else { throw AppointmentRefused.nobody }
+        // An imported subject may have a comma in its name.
+        let whole: [String] = held.filter { $0.contains(",") && typed.contains($0) }
+        let rest: String = whole.reduce(typed) { $0.replacing($1, with: "") }
+        let named: [String] = whole + rest.split(separator: ",").map(\.trimmed).filter { !$0.isEmpty }
+        let wanted: [String] = named.isEmpty ? [""] : named.map { held.contains($0) ? $0 : String($0.prefix(80)).trimmed }
+        for subject in wanted where !held.contains(subject) {
+            try GiveRole(personID: personID, school: school, role: role, className: "", subject: subject, by: by, now: now)
+                .run(in: tx, outbox)
+        }
+        let dropped: [String] = held.filter { !wanted.contains($0) }
+        guard !dropped.isEmpty else { return }
+        try tx.execute(
+            "update role_held set ended = true, ended_by = 'appointment' where \(own) and coalesce(subject, '') = any(\(dropped))")
+        for subject in dropped where !subject.isEmpty {
+            let detail: [String: String] = ["role": role.rawValue, "subject": subject]
+            try Audit.note(.roleTaken, by: by, about: personID, onlyAt: [school], detail: detail, at: now, in: tx)
+        }
+        try Appointment.publish(personID, to: outbox, in: tx)
+    }
+}
+
 extension Appointment {
     /// What somebody may give at a school to somebody; to anybody else when nobody is named.
     static func of(_ by: UUID, at school: UUID, about personID: UUID?, in transaction: borrowing Transaction) throws -> Appointment {

@@ -30,6 +30,34 @@ struct ClassAndStaffRoutes: Sendable {
             "/identity/schools/{school}/staff/new", .addTeachers, about: school, inputs: Self.staff.and(Cabinet.spellingInputs),
             again: { try await staffPage($0, errors: $1) }
         ) { try await enterStaff($0) }
+        let subjects: String = "/identity/schools/{school}/staff/subjects"
+        book.page(subjects, .addTeachers, about: school, inputs: TeacherSubjectsPage.teacher.and(EntryRoutes.done)) {
+            try await subjectsPage($0)
+        }
+        book.form(
+            subjects, .addTeachers, about: school, inputs: TeacherSubjectsPage.teacher.and(Self.staff.subjects, Cabinet.spellingInputs),
+            again: { try await subjectsPage($0, errors: $1) }
+        ) { try await correctSubjects($0) }
+    }
+
+    private func subjectsPage(_ visit: Visit, errors: FieldErrors? = nil) async throws -> TeacherSubjectsPage {
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        return try await cabinet.database.read { try TeacherSubjectsPage(form, in: $0) }
+    }
+
+    private func correctSubjects(_ visit: Visit) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let (teacher, typed) = try reader.read(TeacherSubjectsPage.teacher, Self.staff.subjects)
+        guard let teacher else { throw FieldErrors([TeacherSubjectsPage.teacher.name: visit.tr("Choose the teacher.")]) }
+        try await cabinet.checkSpelling(of: typed, in: reader.form, visit)
+        let command: CorrectSubjects = CorrectSubjects(
+            personID: teacher, school: try visit.uuid("school"), typed: typed, by: visit.viewer.personID, now: visit.now)
+        do {
+            try await cabinet.enter(for: visit) { try command.run(in: $0, $1) }
+        } catch is AppointmentRefused {
+            throw Problem.notFound
+        }
+        return .seeOther(TeacherSubjectsPage.address(at: command.school, of: teacher, isSaved: true))
     }
 
     private func classesPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ClassesPage {
@@ -89,7 +117,8 @@ struct ClassAndStaffRoutes: Sendable {
                 appointment.roles.isEmpty ? try TeacherHiring(at: id, added: added, by: appointment, visit, in: tx) : nil
             return StaffEntryPage(
                 visit, school: (id, school), givable: hiring == nil ? appointment.roles : [.subjectTeacher],
-                classes: try ListedClass.of(id, in: tx), form: form, namesakes: namesakes, hiring: hiring)
+                classes: try ListedClass.of(id, in: tx), form: form, namesakes: namesakes, hiring: hiring,
+                knownSubjects: try SchoolSubjects.offered(at: [id], in: tx))
         }
     }
 

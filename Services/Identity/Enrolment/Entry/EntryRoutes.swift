@@ -101,19 +101,23 @@ struct EntryRoutes: Sendable {
 
     private func dataPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> PersonDataPage {
         let id = try visit.uuid("person")
-        let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass], UUID?)? in
+        let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass], (pupil: UUID?, own: UUID))? in
             guard let own = try ListNumbers.school(of: id, keptBy: visit.viewer.personID, in: transaction),
                 let card = try PersonCard.read(id, at: [own], in: transaction),
                 let (gender, school) = try transaction.first(
                     "select p.gender, u.school_id from person p left join pupil u on u.person_id = p.id where p.id = \(id)",
                     as: String.self, UUID?.self)
             else { return nil }
-            return (card, gender, try school.map { try ListedClass.of($0, in: transaction) } ?? [], school)
+            return (card, gender, try school.map { try ListedClass.of($0, in: transaction) } ?? [], (school, own))
         }
         guard let (card, gender, classes, school) = found else { throw Problem.notFound }
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
-        return PersonDataPage(
-            visit, card, gender: Gender(rawValue: gender) ?? .female, school: school, classes: classes, form: form)
+        var page: PersonDataPage = PersonDataPage(
+            visit, card, gender: Gender(rawValue: gender) ?? .female, school: school.pupil, classes: classes, form: form)
+        if card.kind != .pupil {
+            page.subjects = try await cabinet.database.read { try TeacherSubjectsPage.link(to: id, at: school.own, for: visit, in: $0) }
+        }
+        return page
     }
 
     private func correct(_ visit: Visit) async throws -> Answer {

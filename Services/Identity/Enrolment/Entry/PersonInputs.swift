@@ -79,7 +79,7 @@ struct StaffInputs: Inputs {
     let className = Input.line("class", .tr("Class, for a class teacher or tutor"), maximumLength: 40).or("")
     let subjects = Input.line(
         "subject", .tr("Subjects, for a teacher"), maximumLength: 300, hint: .tr("Several with commas between them.")
-    ).or("")
+    ).assisted(suggestions: "subjects").or("")
     let namesake = Input.namesake
 }
 

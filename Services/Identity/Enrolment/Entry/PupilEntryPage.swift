@@ -112,6 +112,8 @@ struct PersonDataPage: Page {
     let left: Field
     /// Whether the ``leaving`` dialog was submitted with an error.
     let isLeaving: Bool
+    /// The address of the form that corrects a teacher's subjects.
+    var subjects: String?
 
     init(
         _ visit: Visit, _ card: PersonCard, gender: Gender, school: UUID?, classes: [ListedClass],
@@ -133,8 +135,8 @@ struct PersonDataPage: Page {
         let isPupil = card.kind == .pupil
         // A newcomer gets his class by an order.
         let hasClass: Bool = isPupil && card.classID != nil
-        classField =
-            hasClass ? form.field(inputs.schoolClass, card.classID, among: classes.map { (value: $0.id, title: $0.name.description) }) : nil
+        let grade: Int = classes.first { $0.id == card.classID }?.name.grade ?? 0
+        classField = hasClass ? form.moveField(inputs.schoolClass, card.classID, grade: grade, among: classes) : nil
         let moving = visit.tr("With another class, the day of the move: today, unless you write another.")
         since = hasClass ? form.field(inputs.since, card.since, hint: moving) : nil
         if isPupil {

@@ -19,6 +19,17 @@ struct ReturnPage: Page {
     let fields: [Field]
     let closedPeriods: ClosedPeriodsNote
 
+    /// Returns the page's address; nil if this reader can admit this leaver only by an order.
+    static func address(of leaver: UUID, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> String? {
+        guard try SchoolsOf.keeper(visit.viewer, [.curator, .secretary], in: tx).contains(school) else { return nil }
+        let isListed: Bool? = try tx.first(
+            """
+            select u.ended and u.class_id is not null and p.roster_number is not null
+            from pupil u join person p on p.id = u.person_id where u.person_id = \(leaver) and u.school_id = \(school)
+            """, as: Bool.self)
+        return isListed == true ? Routes.address("/identity/schools/{school}/leavers/{person}/return", school, leaver) : nil
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school: UUID = try visit.uuid("school")
         let id: UUID = try visit.uuid("person")

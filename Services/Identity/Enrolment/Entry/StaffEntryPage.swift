@@ -24,14 +24,19 @@ struct StaffEntryPage: Page {
     let rolesWrong: String?
     let classField: Field
     let subjectField: Field
+    let knownSubjects: [String]
+    /// The address of the form that corrects the subjects of a teacher who is entered already.
+    let correction: String
     let namesakes: NamesakeQuestion?
     /// Present for a reader who may add only subject teachers.
     let hiring: TeacherHiring?
 
     init(
         _ visit: Visit, school: (id: UUID, name: String), givable: [Role], classes: [ListedClass], form: FormRenderer,
-        namesakes: [Namesake], hiring: TeacherHiring?
+        namesakes: [Namesake], hiring: TeacherHiring?, knownSubjects: [String]
     ) {
+        self.knownSubjects = knownSubjects
+        correction = TeacherSubjectsPage.address(at: school.id)
         self.hiring = hiring
         title = hiring == nil ? visit.tr("New member of staff") : visit.tr("New teacher")
         section = hiring == nil ? "staff" : visit.sections.contains("people") ? "people" : "school"

@@ -48,7 +48,8 @@ struct NewOrderPage: Page {
         let kind = reader[inputs.kind] ?? .enrolment
         let from = reader[inputs.from]
         let named = reader[inputs.pupils] ?? []
-        let classes: [(value: UUID?, title: String)] = try ListedClass.of(school.id, in: tx).map { ($0.id, $0.name.text) }
+        let listed: [ListedClass] = try ListedClass.of(school.id, in: tx)
+        let classes: [(value: UUID?, title: String)] = listed.map { ($0.id, $0.name.text) }
         (title, self.school, back, self.kind, self.from) = (visit.tr(kind.title), school.name, school.orders, kind.rawValue, from)
         action = Routes.address("/identity/schools/{school}/orders/new", school.id)
         joined = inputs.line.paper.asked(in: form)
@@ -57,13 +58,13 @@ struct NewOrderPage: Page {
         let isAll = form.reader == nil && visit.isAsked(WaitingLinesPage.all)
         let rows = try tx.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter
+            select p.id, p.surname, p.given_name, p.patronymic, u.class_id, k.grade, k.letter
             from pupil u join person p on p.id = u.person_id left join class k on k.id = u.class_id
             where u.school_id = \(school.id) and (u.person_id = any(\(named)) or u.class_id = \(from) and not u.ended)
             order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
-            try (id: row["id", as: UUID.self], name: row.name(), className: row.optionalClassName())
+            try (id: row["id", as: UUID.self], name: row.name(), className: row.optionalClassName(), home: row["class_id", as: UUID?.self])
         }
         let labels = try ClassmateLabels(of: rows.map { $0.id }, in: tx)
         let pupils = rows.map { row in
@@ -86,7 +87,10 @@ struct NewOrderPage: Page {
             Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, $0)
         }
         self.namesakes = namesakes
-        let fields = Self.fields(kind, isNewChild: kind == .enrolment && pupils.isEmpty, classes: classes, form)
+        let isAhead: Bool? = try tx.first(
+            "select exists (select from order_line where person_id = any(\(pupils.map(\.id))) and state = 'ahead')", as: Bool.self)
+        let target: Field = Self.target(kind, from: Set(rows.compactMap { $0.home }), mayGoBack: isAhead == true, among: listed, form)
+        let fields = Self.fields(kind, isNewChild: kind == .enrolment && pupils.isEmpty, target: target, form)
         let council: [Field] = Self.councilFields(kind, form)
         let number = form.field(
             inputs.line.paper.number, hint: visit.tr("Without a number the movement is made all the same, and waits for one."))
@@ -105,16 +109,31 @@ struct NewOrderPage: Page {
         return [form.field(inputs.councilNumber, hint: hint), form.field(inputs.councilDay)]
     }
 
-    private static func fields(_ kind: OrderKind, isNewChild: Bool, classes: [(value: UUID?, title: String)], _ form: FormRenderer)
-        -> [Field]
-    {
+    /// Returns the selector of the new class. A move offers the parallel classes first, and a leaver's last class is preselected.
+    ///
+    /// - Parameters:
+    ///   - homes: the present or last classes of the listed pupils.
+    ///   - mayGoBack: whether one of them has a movement ahead, after which he may be ordered back into his present class.
+    private static func target(
+        _ kind: OrderKind, from homes: Set<UUID>, mayGoBack: Bool, among classes: [ListedClass], _ form: FormRenderer
+    ) -> Field {
+        let grades: Set<Int> = Set(classes.filter { homes.contains($0.id) }.map(\.name.grade))
+        let home: UUID? = homes.count == 1 ? classes.first { homes.contains($0.id) }?.id : nil
+        if kind == .otherClass, grades.count == 1, let grade = grades.first {
+            return form.moveField(inputs.toClass, grade: grade, among: classes.filter { mayGoBack || $0.id != home })
+        }
+        let choices: [(value: UUID?, title: String)] = classes.map { ($0.id, $0.name.text) }
+        return form.field(inputs.toClass, .some(kind == .enrolment ? home : nil), among: choices, blank: form.visit.tr("not chosen"))
+    }
+
+    private static func fields(_ kind: OrderKind, isNewChild: Bool, target: Field, _ form: FormRenderer) -> [Field] {
         let visit = form.visit
         var fields: [Field] = []
         if isNewChild {
             let person = PersonFields(form, numberHint: visit.tr("May stay empty: the next list of the school brings it."))
             fields = [person.surname, person.given, person.patronymic, form.field(inputs.birth), person.gender, person.number]
         }
-        if !kind.endsStudies { fields.append(form.field(inputs.toClass, among: classes, blank: visit.tr("not chosen"))) }
+        if !kind.endsStudies { fields.append(target) }
         let day = kind.endsStudies ? visit.tr("The first day away.") : visit.tr("The first day in the class.")
         let proposed: Day = kind == .leaving || kind == .otherClass ? visit.today + 1 : visit.today
         fields.append(form.field(inputs.line.effective, proposed, hint: day + " " + visit.tr("It may be past, or still to come.")))

@@ -150,7 +150,9 @@ struct BookEntryPage: Page {
                     title: visit.tr("A leaver's papers"),
                     address: Routes.address("/journal/schools/{school}/leavers/{pupil}", school.id, id)))
         }
-        if entry.mayReturn {
+        if entry.mayReturn, let address = try ReturnPage.address(of: id, at: school.id, for: visit, in: tx) {
+            acts.append(.init(title: visit.tr("Take the pupil back"), address: address))
+        } else if entry.mayReturn {
             acts.append(.init(title: visit.tr("Admit again"), address: visit.newOrder(.enrolment, about: id, at: school.id)))
         }
         self.acts = acts

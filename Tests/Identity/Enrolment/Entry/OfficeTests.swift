@@ -231,6 +231,54 @@ import Testing
         }
     }
 
+    @Test("A move offers the parallel classes first, other grades apart, and not the pupil's own class") func moveChoice() async throws {
+        try await story { secretary, _, place in
+            _ = try await secretary.post(place + "/classes", ["class": "7Я"])
+            let page: String = try await secretary.get("\(place)/orders/new?kind=otherClass&pupil=\(school.id("P1").text)").body
+            let groups: [String] = page.components(separatedBy: "<optgroup")
+            try #require(groups.count == 3)
+            try await expect(groups[1].contains(school.classID("7Я").text) && groups[1].contains("Та же параллель"))
+            try await expect(groups[2].contains(school.classID("3А").text))
+            try await expect(!page.contains("<option value=\"\(school.classID("7Б").text)"))
+        }
+    }
+
+    @Test("SC-06: whoever may add a teacher corrects his subjects, but gives and takes no role by it") func subjects() async throws {
+        try await story { secretary, client, place in
+            try await expect(secretary.get(place + "/staff/new").body.contains("<option value=\"Математика\">"))
+            let hired: [String: String] = ["surname": "Кедрова Юлия Олеговна", "role": "subjectTeacher", "subject": "матем, Химия"]
+            _ = try await secretary.post(place + "/staff/new", hired)
+            let id: UUID = try #require(
+                try await school.database.rows("select id from person where surname = 'Кедрова'", as: UUID.self).first)
+            let path: String = place + "/staff/subjects"
+            try await expect(secretary.get("/identity/people/\(id.text)/data").body.contains("\(path)?teacher=\(id.text)"))
+            try await expect(secretary.get("\(path)?teacher=\(id.text)").body.contains("name=\"subject\""))
+            try await school.store(.deputyHead, of: "G3", at: "demo")
+            let deputy: Browser = try await school.signedIn("G3", at: client)
+            let held: SQL = "select coalesce(subject, '') from role_held where person_id = \(id) and not ended order by 1"
+            for (reader, typed, expected) in [(secretary, "Математика, Химия", ["Математика", "Химия"]), (deputy, "", [""])] {
+                try await expectEqual(reader.post(path, ["teacher": id.text, "subject": typed]).status, .seeOther)
+                try await expectEqual(school.database.rows(held, as: String.self), expected)
+            }
+            for other in ["S3", "G1"] {
+                try await expectEqual(secretary.post(path, ["teacher": school.id(other).text, "subject": "Химия"]).status, .notFound)
+            }
+        }
+    }
+
+    @Test("A leaver's own page leads to the form of return, and an order preselects his class too") func wayBack() async throws {
+        try await story { secretary, _, place in
+            let anna: String = try await school.id("P1").text
+            let back: String = "\(place)/leavers/\(anna)/return"
+            _ = try await secretary.post("/identity/people/\(anna)/leaving", ["left": (today - 10).iso])
+            let entry: String = try await secretary.get("\(place)/alphabetical-book/\(anna)").body
+            expect(entry.contains(back) && !entry.contains("Зачислить снова"))
+            for path in [back, "\(place)/orders/new?kind=enrolment&pupil=\(anna)"] {
+                try await expect(secretary.get(path).body.contains("value=\"\(school.classID("7Б").text)\" selected"), "\(path)")
+            }
+        }
+    }
+
     @Test("A leaver returns on the named day into the named class") func leaver() async throws {
         try await story { secretary, _, place in
             let anna: UUID = try await school.id("P1")
