@@ -36,10 +36,10 @@ extension Directory {
             """
             insert into directory_school as t (
                 id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code,
-                closed_on, closed_at, former_names, outside_gradebook)
+                closed_on, closed_at, former_names, outside_gradebook, is_caterer, admissions)
             select id, name, time_zone, array(select jsonb_array_elements_text(modules)), contacts, ended, epoch,
                 version, told_at, is_municipality, municipality_id, nullif(buildings, '[]'), code, closed_on, closed_at, nullif(former_names, '[]'),
-                outside_gradebook -> 0
+                outside_gradebook -> 0, is_caterer, nullif(admissions, '[]')
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
                 \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
@@ -47,10 +47,11 @@ extension Directory {
                 \(events.map { $0.isMunicipality ?? false }), \(events.map(\.municipalityID)),
                 \(events.map { JSON($0.buildings ?? []) }), \(events.map(\.code)), \(events.map(\.closedOn)),
                 \(closedAt), \(events.map { JSON($0.formerNames ?? []) }),
-                \(events.map { JSON($0.outsideGradebook.map { [$0] } ?? []) })
+                \(events.map { JSON($0.outsideGradebook.map { [$0] } ?? []) }), \(events.map { $0.isCaterer ?? false }),
+                \(events.map { JSON($0.admissions ?? []) })
             ) as s (
                 id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code,
-                closed_on, closed_at, former_names, outside_gradebook)
+                closed_on, closed_at, former_names, outside_gradebook, is_caterer, admissions)
             on conflict (id) do update set
                 name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules, code = coalesce(excluded.code, t.code),
                 is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id, buildings = excluded.buildings,
@@ -58,7 +59,8 @@ extension Directory {
                     when (t.time_zone, t.name, t.closed_on) is not distinct from (excluded.time_zone, excluded.name, excluded.closed_on)
                     then t.zone_changed_at else clock_timestamp() end,
                 closed_on = excluded.closed_on, closed_at = excluded.closed_at, former_names = excluded.former_names,
-                outside_gradebook = excluded.outside_gradebook, contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
+                outside_gradebook = excluded.outside_gradebook, is_caterer = excluded.is_caterer, admissions = excluded.admissions,
+                contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
             where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             """)

@@ -60,6 +60,12 @@ public struct SchoolRecord: Sendable, Hashable {
     public internal(set) var closedOn: Day?
     /// The system that the school has named for its marks. It counts only while `keepsMarks` is false.
     public internal(set) var outsideGradebook: OutsideGradebook?
+    /// A caterer has staff, but no classes, pupils or modules.
+    public internal(set) var isCaterer: Bool = false
+    public internal(set) var admissions: [CatererAdmission] = []
+
+    /// Whether a caterer's office may see the school's portions and complaints of a day (CT-6).
+    public func admits(caterer: UUID, on day: Day) -> Bool { admissions.contains { $0.catererID == caterer && $0.holds(on: day) } }
 
     public func isClosed(on day: Day) -> Bool { closedOn.map { $0 <= day } ?? false }
 

@@ -57,7 +57,7 @@ extension Directory {
         try tx.records(
             """
             select id, name, time_zone, modules, contacts, is_municipality, municipality_id, buildings, closed_on, outside_gradebook,
-                ended
+                is_caterer, admissions, ended
             from directory_school where \(condition) order by name, id
             """
         ) { row in
@@ -67,7 +67,8 @@ extension Directory {
                 id: id, name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
                 contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, isMunicipality: row["is_municipality"],
                 municipalityID: row["municipality_id"], buildings: row["buildings", as: JSON<[SchoolBuilding]>?.self]?.value ?? [],
-                closedOn: row["closed_on"], outsideGradebook: row["outside_gradebook", as: JSON<OutsideGradebook>?.self]?.value)
+                closedOn: row["closed_on"], outsideGradebook: row["outside_gradebook", as: JSON<OutsideGradebook>?.self]?.value,
+                isCaterer: row["is_caterer"], admissions: row["admissions", as: JSON<[CatererAdmission]>?.self]?.value ?? [])
             recalled.schools.note((record, try row["ended"]), for: id)
             recalled.zones[id] = record.zone
             return record
@@ -83,10 +84,10 @@ extension Directory {
     /// One school or municipality; also one that has ended.
     public static func school(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolRecord? { try anySchool(id, in: tx)?.record }
 
-    /// Returns these schools or municipalities, sorted by name; without ids, all current schools and no municipality.
+    /// Returns these schools or municipalities, sorted by name; without ids, all current schools, and no municipality or caterer.
     public static func schools(_ ids: [UUID]? = nil, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         guard let ids = ids?.withoutRepeats.sorted() else {
-            return try schools(where: "not ended and not is_municipality", tx.memory(Recalled.self), in: tx)
+            return try schools(where: "not ended and not is_municipality and not is_caterer", tx.memory(Recalled.self), in: tx)
         }
         if ids.count > 1 { return try schools(where: "id = any(\(ids)) and not ended", tx.memory(Recalled.self), in: tx) }
         guard let only = ids.first, let school = try anySchool(only, in: tx), !school.hasEnded else { return [] }
@@ -119,6 +120,12 @@ extension Directory {
     /// The schools and organisations that lie in a municipality, by name.
     public static func schools(ofMunicipality id: UUID, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         try schools(where: "municipality_id = \(id) and not ended", tx.memory(Recalled.self), in: tx)
+    }
+
+    /// Returns the schools that have ever admitted a caterer, or will, by name. `SchoolRecord.admits` says on which days (CT-6).
+    public static func schools(ofCaterer id: UUID, in tx: borrowing Transaction) throws -> [SchoolRecord] {
+        let named: SQL = "jsonb_build_array(jsonb_build_object('catererID', \(id)::uuid))"
+        return try schools(where: "admissions is not null and admissions @> \(named) and not ended", tx.memory(Recalled.self), in: tx)
     }
 
     /// The time zones in which there are schools.

@@ -173,7 +173,7 @@ public struct Entitlement: Sendable {
 
     // MARK: - Roles
 
-    private var worksAtSchool: Bool { (rights?.roles ?? []).contains { !Role.ofMunicipalities.contains($0.role) } }
+    private var worksAtSchool: Bool { (rights?.roles ?? []).contains { Role.ofSchools.contains($0.role) } }
 
     private func hasRole(over place: Place, _ permission: Permission) -> Bool {
         (rights?.roles ?? []).contains { held in

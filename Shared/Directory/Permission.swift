@@ -371,6 +371,21 @@ extension Permission {
     /// Enter, invite, appoint and dismiss the people of a municipality.
     public static let keepMunicipalStaff = Permission("keepMunicipalStaff", wholeSchool: [.authorisedBody])
 
+    /// CT-1 to CT-4: the figures of all schools of a municipality, without any pupil's name.
+    public static let seeDepartment: Permission = Permission("seeDepartment", wholeSchool: [.educationOfficer])
+    /// CT-5, CT-9: enter the categories of free meals, their rates, and the terms that a municipality's schools share.
+    public static let setTownRules: Permission = Permission("setTownRules", wholeSchool: [.educationOfficer])
+    /// CT-6: admit a caterer to the school, and link its contracts to him.
+    public static let admitCaterers: Permission = Permission("admitCaterers", wholeSchool: [.director])
+    /// CT-7, CT-10: a caterer's portions, complaints, cyclic menu and prices, at the schools and on the days of his admissions.
+    public static let runCatering: Permission = Permission("runCatering", wholeSchool: [.catererManager])
+    /// CT-6, CT-10: the totals of a caterer's acts, and what each school owes him.
+    public static let seeCatererActs: Permission = Permission("seeCatererActs", wholeSchool: Role.ofCaterers)
+    /// Load a caterer's bank statements, read their payers, and decide his unclear payments.
+    public static let keepCatererBank: Permission = Permission("keepCatererBank", wholeSchool: [.catererAccountant])
+    /// Enter, invite, appoint and dismiss the people of a caterer.
+    public static let keepCatererStaff: Permission = Permission("keepCatererStaff", wholeSchool: [.catererManager])
+
     /// All of them: the tests walk it, so a new one is put here too.
     public static let all: [Permission] = [
         seeDiary, seeMarks, seeRemarks, seeAttendance, seeMeals, seePurchases, seeMoney, setLimit, topUpByCard, moveMoney, takeMoneyOut,
@@ -400,6 +415,7 @@ extension Permission {
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
         payCertificates,
         seePupilPage, seeClassPage, seeTeacherPage, correctContacts,
+        seeDepartment, setTownRules, admitCaterers, runCatering, seeCatererActs, keepCatererBank, keepCatererStaff,
     ]
 
     /// Whether using it about a child is a look at the child (BY-10). Choosing one's own letters and reading one's own messages is

@@ -5,6 +5,7 @@ import Kernel
 enum Example {
     static let school = id(1)
     static let municipality = id(120)
+    static let caterer: UUID = id(230)
     static let schoolClass = id(2)
     static let child = id(3)
     static let guardian = id(4)

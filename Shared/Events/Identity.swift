@@ -26,11 +26,19 @@ public enum Role: String, DescribedEnum {
     case authorisedBody
     /// Issues and activates a municipality's certificates (держатель реестра, CE-1).
     case registerKeeper
+    /// Reads the figures of a municipality's schools, and enters their common rates and terms (CT-1).
+    case educationOfficer
+    /// Keeps a caterer's menu, prices and staff, and reads his portions, complaints and acts (CT-6).
+    case catererManager
+    /// Loads a caterer's bank statements, and reads his acts.
+    case catererAccountant
 
     /// Those that are held at a municipality, and nowhere else.
-    public static let ofMunicipalities: [Role] = [.authorisedBody, .registerKeeper]
+    public static let ofMunicipalities: [Role] = [.authorisedBody, .registerKeeper, .educationOfficer]
+    /// Those that are held at a caterer, and nowhere else.
+    public static let ofCaterers: [Role] = [.catererManager, .catererAccountant]
     /// Those that are held at a school or an organisation.
-    public static let ofSchools: [Role] = allCases.filter { !ofMunicipalities.contains($0) }
+    public static let ofSchools: [Role] = allCases.filter { !ofMunicipalities.contains($0) && !ofCaterers.contains($0) }
 }
 
 /// What of a child a guardian’s grant covers.
@@ -100,6 +108,10 @@ public struct SchoolChanged: VersionedEvent {
     public let formerNames: [FormerSchoolName]?
     /// Where the school keeps its marks while `modules` has `no-gradebook`; nil if it has named no system.
     public let outsideGradebook: OutsideGradebook?
+    /// True for a caterer, who has staff but no classes, pupils or modules; nil for all others.
+    public let isCaterer: Bool?
+    /// The past, present and future admissions of caterers to the school; nil for none.
+    public let admissions: [CatererAdmission]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
@@ -107,8 +119,10 @@ public struct SchoolChanged: VersionedEvent {
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
         contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
         buildings: [SchoolBuilding]? = nil, code: String? = nil, closedOn: Day? = nil, formerNames: [FormerSchoolName]? = nil,
-        outsideGradebook: OutsideGradebook? = nil, ended: Bool = false
+        outsideGradebook: OutsideGradebook? = nil, isCaterer: Bool? = nil, admissions: [CatererAdmission]? = nil, ended: Bool = false
     ) {
+        self.isCaterer = isCaterer
+        self.admissions = admissions
         self.outsideGradebook = outsideGradebook
         self.code = code
         self.formerNames = formerNames
@@ -139,7 +153,8 @@ public struct SchoolChanged: VersionedEvent {
                 SchoolBuilding(id: Example.school, name: "Основное здание"),
                 SchoolBuilding(id: Example.building, name: "Начальная школа", classIDs: [Example.otherClass]),
             ], code: "g7", closedOn: Example.day, formerNames: [FormerSchoolName(name: "Школа № 7", until: Example.moment)],
-            outsideGradebook: OutsideGradebook(name: "Моя школа", address: "https://myschool.example/"), ended: false)
+            outsideGradebook: OutsideGradebook(name: "Моя школа", address: "https://myschool.example/"), isCaterer: false,
+            admissions: [CatererAdmission(catererID: Example.caterer, first: Example.day, last: Example.lastDay)], ended: false)
     }
 }
 

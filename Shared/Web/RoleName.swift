@@ -23,6 +23,9 @@ extension Role {
         case .employee: "other staff"
         case .authorisedBody: "authorised body"
         case .registerKeeper: "register keeper"
+        case .educationOfficer: "education officer"
+        case .catererManager: "caterer's manager"
+        case .catererAccountant: "caterer's accountant"
         }
     }
 }

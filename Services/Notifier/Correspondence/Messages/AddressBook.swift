@@ -72,7 +72,7 @@ struct AddressBook: Sendable {
 
     /// Returns the writer's roles at schools; a role at a municipality gives no recipients.
     private static func roles(of writer: Viewer, in tx: borrowing Transaction) throws -> [RoleHeld] {
-        try Directory.roles(of: writer.personID, in: tx).filter { !Role.ofMunicipalities.contains($0.role) }
+        try Directory.roles(of: writer.personID, in: tx).filter { Role.ofSchools.contains($0.role) }
     }
 
     /// Returns the children through whom the writer belongs to schools; for a pupil, the pupil's own record.
