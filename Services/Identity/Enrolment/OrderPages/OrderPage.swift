@@ -40,6 +40,8 @@ struct Cancelling: Encodable, Sendable {
     let restored: String?
     /// What may be lost, because a pupil who is put back was moved longer ago than ``held``.
     let warning: String?
+    /// The addresses of Ledger's fragments about the meals charged since the movements that are taken back.
+    let charges: [String]
     /// The label of the tick that leaves the pupils where they are.
     let keeping: String
     let button: String
@@ -74,11 +76,23 @@ struct Cancelling: Encodable, Sendable {
                 "More than seven days have passed, so slots and seats may have been released. They do not come back; the family is told what was lost."
             )
             : nil
+        let past: [OrderLine] = own.map(\.line).filter { $0.state == .done && $0.effectiveOn < visit.today && !kept.contains($0.id) }
+        charges = try Self.addressesOfCharges(after: past, at: visit.uuid("school"))
         keeping =
             own.contains { $0.line.orderID != nil }
             ? visit.tr("Only the paper is wrong: the movement stands, and waits for another number")
             : visit.tr("The movement stands, but needs no order")
         self.button = button
+    }
+
+    /// Returns one address for each day and hundred pupils, because the proxy limits an address's length.
+    private static func addressesOfCharges(after lines: [OrderLine], at school: UUID) -> [String] {
+        Dictionary(grouping: lines, by: \.effectiveOn).sorted { $0.key < $1.key }.flatMap { day, own -> [String] in
+            let address: String = Routes.address("/ledger/schools/{school}/touched-charges/order", school, query: ["day": day])
+            return stride(from: 0, to: own.count, by: 100).map { start -> String in
+                address + own.dropFirst(start).prefix(100).map { "&pupil=\($0.personID.text)" }.joined()
+            }
+        }
     }
 
     private static func effect(on listed: ListedLine, stays: Bool, _ visit: Visit) -> String {

@@ -60,10 +60,19 @@ extension HomePeriodPreview {
             "/canteen/schools/{school}/home-portions", snapshot.days.school,
             query: ["first": effect.days.lowerBound, "last": effect.days.upperBound, "shift": period.shift, "pupil": period.pupilID])
         portions = address + period.classIDs.map { "&class=\($0.text)" }.joined() + "&kind=\(period.kind.rawValue)"
+        addCharges(effect, at: snapshot.days.school, isLost: false, visit)
+    }
+
+    private mutating func addCharges(_ effect: HomePeriodEffect, at school: UUID, isLost: Bool, _ visit: Visit) {
+        let period: HomePeriod = effect.period
         guard period.kind != .mayStayHome, effect.days.lowerBound <= visit.today else { return }
+        let losing: UUID? = isLost ? period.id : nil
         let touched: String = Routes.address(
-            "/ledger/schools/{school}/touched-charges/home", snapshot.days.school,
-            query: ["first": effect.days.lowerBound, "last": effect.days.upperBound, "shift": period.shift, "pupil": period.pupilID])
+            "/ledger/schools/{school}/touched-charges/home", school,
+            query: [
+                "first": effect.days.lowerBound, "last": effect.days.upperBound, "shift": period.shift, "pupil": period.pupilID,
+                "period": losing,
+            ])
         charges = touched + period.classIDs.map { "&class=\($0.text)" }.joined()
     }
 
@@ -74,6 +83,7 @@ extension HomePeriodPreview {
             counts.append(Count(name: visit.tr("Lessons that return"), value: effect.gone.count))
         }
         notes.append(visit.tr("Meal orders for these days count again, unless ordering has closed."))
+        addCharges(effect, at: snapshot.days.school, isLost: true, visit)
         if effect.days.lowerBound < visit.today { warnings.append(visit.tr("The period no longer explains the days already past.")) }
         try addOverlaps(effect.overlaps, snapshot.days.entered, visit, in: tx)
     }

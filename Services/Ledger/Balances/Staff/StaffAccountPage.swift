@@ -6,6 +6,8 @@ import Postgres
 import Web
 
 /// The account of a member of staff with a month's statement, for himself and for the accountant of its school.
+///
+/// The accountant reads the closed account of a pupil here too, because the pages of a child who has left are closed to staff.
 struct StaffAccountPage: Page {
     static let template = "staff/account"
     let title: String
@@ -18,6 +20,7 @@ struct StaffAccountPage: Page {
     /// Where the accountant settles a closed account.
     let settling: String?
     let isOwn: Bool
+    let isStaff: Bool
     let months: Pager
     let opening: Money
     let closing: Money
@@ -36,14 +39,20 @@ struct StaffAccountPage: Page {
         ) { visit in
             try await StaffAccountPage(.code(visit.parameter("number")), at: visit.uuid("school"), visit, database)
         }
+        book.page(
+            "/ledger/schools/{school}/closed-accounts/{number}", .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: StatementInputs.month
+        ) { visit in
+            try await StaffAccountPage(.code(visit.parameter("number")), at: visit.uuid("school"), ofLeaver: true, visit, database)
+        }
     }
 }
 
 extension StaffAccountPage {
     /// - Parameter desk: the accountant's school, which must keep the account; nil for the owner.
-    private init(_ key: AccountKey, at desk: UUID?, _ visit: Visit, _ database: Database) async throws {
+    private init(_ key: AccountKey, at desk: UUID?, ofLeaver: Bool = false, _ visit: Visit, _ database: Database) async throws {
         let (read, schoolName) = try await database.read { tx -> (StatementPage.Reading, String) in
-            guard let account = try tx.accounts(key, at: visit.now).first, account.isStaff,
+            guard let account = try tx.accounts(key, at: visit.now).first, ofLeaver ? !account.isStaff && !account.isOpen : account.isStaff,
                 desk == nil || desk == account.schoolID
             else { throw Problem.notFound }
             return try (Self.reading(account, visit, in: tx), Directory.school(account.schoolID, in: tx)?.name ?? "")
@@ -51,8 +60,10 @@ extension StaffAccountPage {
         let account: Account = read.account
         let month = Month(of: read.filter.first)
         isOwn = desk == nil
-        title = isOwn ? visit.tr("My account for meals") : visit.tr("Account of a member of staff")
-        section = isOwn ? "my-account" : "staff-accounts"
+        isStaff = account.isStaff
+        let whose: String = ofLeaver ? visit.tr("Account statement") : visit.tr("Account of a member of staff")
+        title = isOwn ? visit.tr("My account for meals") : whose
+        section = isOwn ? "my-account" : ofLeaver ? "account" : "staff-accounts"
         purse = Purse(account, outlook: AccountOutlook(), for: visit)
         school = schoolName
         let cash: String = Routes.address("/ledger/desk", query: ["code": account.number])
@@ -60,9 +71,7 @@ extension StaffAccountPage {
         settling =
             account.isOpen || desk == nil ? nil : Routes.address("/ledger/leavers", query: ["code": account.number])
         months = visit.mealMonths(around: month) { other in
-            guard let desk else { return Routes.address("/ledger/my-account", query: ["month": other.iso]) }
-            return Routes.address(
-                "/ledger/schools/{school}/staff-accounts/{number}", desk, account.number, query: ["month": other.iso])
+            (desk == nil ? "/ledger/my-account" : account.statementAddressForDesk) + "?month=\(other.iso)"
         }
         opening = read.statement.opening
         closing = read.statement.closing
@@ -85,7 +94,8 @@ extension StaffAccountPage {
         return StatementPage.Reading(
             account: account, filter: filter, statement: statement, outlook: AccountOutlook(), roles: roles, others: [:],
             requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: false, mayMove: false, mayAskRefund: true,
-            mayTakeOut: false, hasSubsidies: false, categories: [], seesCertificate: false, seesPurchases: true, seesGrounds: false,
-            schoolDays: [:])
+            mayTakeOut: false, hasSubsidies: false, categories: [], seesCertificate: false, seesPurchases: account.isStaff,
+            seesGrounds: false,
+            schoolDays: [:], opensChildsPages: account.isStaff)
     }
 }

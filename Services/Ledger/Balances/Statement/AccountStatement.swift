@@ -61,7 +61,7 @@ struct StatementLine: Equatable {
     let balance: Money?
     /// Whether a paid service was charged for one lesson, by whoever noted that the child was there.
     var isForLesson = false
-    /// What a correction is about and why it was made.
+    /// What a correction or a meal's refund is about and why it was made. A refund has a reason only if the accountant decided it.
     var corrected: Corrected?
     /// What tells a movement of card money from an ordinary payment or refund.
     var cardOrigin: CardOrigin?
@@ -207,7 +207,12 @@ extension Transaction {
                 case when t.kind = 'charge' and t.purchase = 'service'
                     then exists (select from service_due d where d.id = t.sale_id and d.period like '____-__-__') else false end as is_for_lesson,
                 coalesce(paid.budget, 0) as budget, paid.categories,
-                case when t.kind = 'correction' then (select to_jsonb(c) from correction c where c.id = t.id) end as corrected,
+                case when t.kind = 'correction' then (select to_jsonb(c) from correction c where c.id = t.id)
+                    when t.kind = 'refund' and t.purchase <> 'service' then (
+                        select jsonb_build_object('subject', 'refund', 'day', coalesce(k.meal_on, k.business_on), 'reason',
+                            coalesce((select q.reason from refund_request q where q.id = t.id and q.group_id is not null), ''))
+                        from charge k where k.id = t.refunds)
+                end as corrected,
                 case when t.method = 'bankCard' then \(Self.cardOrigin) end as card_origin
             from account_line t
             left join lateral (\(Self.budget(of: "t.id", when: "t.kind = 'charge' and t.amount + t.moved > 0"))) paid on true

@@ -137,6 +137,8 @@ extension StatementPage {
         let seesGrounds: Bool
         /// The rest of this month, where the picture has a forecast.
         let schoolDays: [Day: Bool]
+        /// False where the accountant reads the account of a pupil who has left.
+        var opensChildsPages: Bool = true
     }
 
     init(_ read: Reading, for visit: Visit) {

@@ -146,6 +146,10 @@ struct StatementRows {
         case .subsidised: parts.append(visit.tr("fully paid by a subsidy"))
         case .reversal: parts.append(visit.tr("the sale was cancelled"))
         case .refund(_, let asker):
+            if let meal = line.corrected {
+                if meal.day != line.day { parts.append(visit.tr("for the meals of %@", visit.date(meal.day))) }
+                if read.seesGrounds, !meal.reason.isEmpty { parts.append(visit.tr("reason: %@", meal.reason)) }
+            }
             if let asker { parts.append(visit.tr("asked by: %@", who(asker, isStaff: false))) }
             if let by = line.by { parts.append(visit.tr("confirmed by: %@", who(by, isStaff: true))) }
             if let place = place(line), !hasPlaceApart { parts.append(visit.tr("bought at: %@", place)) }
@@ -231,6 +235,7 @@ struct StatementRows {
     }
 
     private func links(_ line: StatementLine) -> [StatementPage.Link] {
+        guard read.opensChildsPages else { return [] }
         // The other pages behind a line are a child's.
         guard !read.account.isStaff else { return [dispute(ofStaff: line)].compactMap(\.self) }
         switch line.happening {

@@ -111,7 +111,8 @@ extension DeskPage {
                     try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil }
                 })
         }
-        let purse = read.account.map { Purse($0, outlook: AccountOutlook(), for: visit) }
+        var purse: Purse? = read.account.map { Purse($0, outlook: AccountOutlook(), for: visit) }
+        if let account = read.account, !account.isStaff { purse?.statementPath = account.statementAddressForDesk }
         if let purse { visit.looks(at: purse.child) }
         self.init(
             title: isToday ? visit.tr("Today") : visit.tr("Personal account"), section: isToday ? "desk" : "account", isToday: isToday,

@@ -25,10 +25,12 @@ enum ContradictionCause: Hashable, Sendable {
     var key: String {
         switch self {
         case .order: "order"
-        case .home(let period): "home \(period.id.text)"
+        case .home(let period): Self.key(ofPeriod: period.id)
         case .benefit(let change, let category): "\(change.rawValue) \(category.text)"
         }
     }
+
+    static func key(ofPeriod id: UUID) -> String { "home \(id.text)" }
 }
 
 /// One child's meals of one day whose charges contradict today's facts. A day is decided as a whole, because rates are daily.
@@ -41,6 +43,8 @@ struct ContradictedDay: Sendable, Equatable {
     let charges: [StandingCharge]
     /// The grade in which he was served.
     let grade: Int?
+    /// His class by the orders; nil on a day on which he had none at the school.
+    let className: ClassName?
     /// The corrections that each choice of a payer would post.
     let outcomes: [MealChoice: [Recount.Difference]]
     /// Whether he had a right to free meals at the school when he ate.

@@ -11,30 +11,48 @@ struct ContradictionGroupView: Encodable, Sendable {
         let statement: String?
         let details: [String]
         let isTicked: Bool
+        /// For `ticked-sums.js`: the account's balance, and what the family gets by each choice in their order, in kopecks.
+        let balance: Int64
+        let gains: String
     }
 
     struct Choice: Encodable, Sendable {
         let value: String
         let title: String
-        /// What happens if all rows stay ticked.
+        /// What holds for the choice whichever rows are ticked.
+        let note: String?
+        /// What the ticked rows do to the balances.
         let effect: String
-        /// What the families and their subsidies get back then; below zero what they are charged.
+        /// What the families and their subsidies get back by all rows; below zero what they are charged.
         let toFamilies: Money
         let isChosen: Bool
     }
 
+    /// The sentences of a choice's `effect`, with `{}` where `ticked-sums.js` puts a figure.
+    struct Sentences: Encodable, Sendable {
+        let back: String
+        let charged: String
+        let unchanged: String
+        let debtors: String
+    }
+
     /// A group of up to this many rows shows them unfolded.
     private static let mostOpenRows: Int = 5
+    private static let mostNamedClasses: Int = 6
 
     let id: String
     let title: String
     let summary: String
     let count: Int
+    let countText: String
     let isOpen: Bool
     let areRowsOpen: Bool
     let rows: [Row]
     let choices: [Choice]
     let reason: Field
+    let sentences: Sentences
+    /// Sent back to agree to the debit that the page has named; nil until the form has asked for that.
+    let agreement: String?
 
     /// - Parameter titles: of the school's categories.
     init(
@@ -47,20 +65,25 @@ struct ContradictionGroupView: Encodable, Sendable {
         let offered: [MealChoice] = group.choices
         id = group.id
         title = Self.title(of: group, accounts: accounts, titles: titles, visit)
-        summary = Self.summary(of: group.days, visit)
+        let all: [ContradictionGroup.Row] = group.rows
+        let decided: [ContradictedDay] = all.filter { ticked?.contains($0.id) ?? true }.flatMap(\.days)
+        let holders: String = visit.trn(Set(group.days.map(\.accountID)).count, "%d account", "%d accounts")
+        summary = "\(holders), \(Self.summary(of: group.days, visit))"
         count = group.days.flatMap(\.charges).count
+        countText = visit.trn(count, "%d charge", "%d charges")
         isOpen = sent.reader == nil ? isFirst : form.reader != nil
-        rows = group.rows.compactMap { row -> Row? in
+        rows = all.compactMap { row -> Row? in
             guard let account = accounts[row.days[0].accountID] else { return nil }
             let isHere: Bool = account.schoolID == school && account.isOpen
-            let effects: [String] = offered.filter { $0 != .uneaten }.map { choice in
-                visit.tr("%@: %@ ₽ to the family", Self.title(of: choice, visit), visit.signed(row.days.map { $0.gain(by: choice) }.total))
-            }
+            let gains: [Money] = offered.map { choice in row.days.map { $0.gain(by: choice) }.total }
+            var details: [String] = [Self.summary(of: row.days, visit), Self.meals(of: row.days, visit)]
+            details += zip(offered, gains).map { Self.outcome(of: $0, gain: $1, visit) }
+            if !isHere { details.append(visit.tr("The pupil has left this school.")) }
             return Row(
                 id: row.id, title: account.number.spacedNumber,
-                statement: isHere ? Routes.address("/ledger/children/{child}/statement", account.personID) : nil,
-                details: [Self.summary(of: row.days, visit)] + effects + (isHere ? [] : [visit.tr("The pupil has left this school.")]),
-                isTicked: ticked?.contains(row.id) ?? true)
+                statement: account.schoolID == school ? account.statementAddressForDesk : nil, details: details,
+                isTicked: ticked?.contains(row.id) ?? true, balance: account.balance.kopecks,
+                gains: gains.map { String($0.kopecks) }.joined(separator: " "))
         }.sorted { $0.title < $1.title }
         areRowsOpen = rows.count <= Self.mostOpenRows || form.reader != nil
         // Only a document or a rate says who pays. After an order or days at home the accountant must find out what happened.
@@ -70,10 +93,16 @@ struct ContradictionGroupView: Encodable, Sendable {
         choices = offered.map { choice in
             Choice(
                 value: choice.rawValue, title: Self.title(of: choice, visit),
-                effect: Self.effect(of: choice, group.days, accounts: accounts, visit),
+                note: Self.note(of: choice, group.days, visit), effect: Self.effect(of: choice, decided, accounts: accounts, visit),
                 toFamilies: group.days.map { $0.gain(by: choice) }.total, isChosen: choice == chosen)
         }
         reason = form.field(inputs.reason, id: "reason-\(group.id)")
+        sentences = Sentences(
+            back: visit.tr("Families get back %@.", "{}"), charged: visit.tr("Families are charged %@ more.", "{}"),
+            unchanged: visit.tr("The families' balances stay as they are."),
+            debtors: visit.tr("Accounts that have less than that: %@.", "{}"))
+        let isAsked: Bool = form.reader != nil && sent.errors[inputs.agreement] != nil
+        agreement = isAsked ? chosen.map { MealDecisionForm.agreement(to: $0, rows: ticked ?? []) } : nil
     }
 
     static func title(of choice: MealChoice, _ visit: Visit) -> String {
@@ -90,7 +119,12 @@ struct ContradictionGroupView: Encodable, Sendable {
             let number: String = accounts[group.days[0].accountID]?.number.spacedNumber ?? ""
             return visit.tr("Account %@: by the orders, the pupil was not in this school or grade", number)
         case .home(let period):
-            return visit.tr("Meals were charged for the days at home from %@ to %@", visit.date(period.first), visit.date(period.last))
+            let days: String = visit.tr(
+                "Meals were charged for the days at home from %@ to %@", visit.date(period.first), visit.date(period.last))
+            let names: [ClassName] = Set(group.days.compactMap(\.className)).sorted { ($0.grade, $0.letter) < ($1.grade, $1.letter) }
+            let classes: String =
+                names.count > mostNamedClasses ? visit.tr("classes: %@", names.count) : names.map(\.text).joined(separator: ", ")
+            return [days, classes, period.reason ?? ""].filter { !$0.isEmpty }.joined(separator: " · ")
         case .benefit(let change, let category):
             return "«\(titles[category] ?? visit.tr("Category"))»: \(visit.words(change))"
         }
@@ -107,6 +141,30 @@ struct ContradictionGroupView: Encodable, Sendable {
             visit.money(charges.map(\.parts.amount).total))
     }
 
+    /// Returns how many charges these are, and for which meals.
+    private static func meals(of days: [ContradictedDay], _ visit: Visit) -> String {
+        let charges: [StandingCharge] = days.flatMap(\.charges)
+        let served: Set<String> = Set(charges.flatMap(\.sale.portions).map(\.meal) + charges.flatMap(\.parts).map(\.meal))
+        let names: String = BudgetDay.meals.filter(served.contains).map { ChildCategory.name(ofMeal: $0, visit) }.joined(separator: ", ")
+        return [visit.trn(charges.count, "%d charge", "%d charges"), names].filter { !$0.isEmpty }.joined(separator: ": ")
+    }
+
+    /// Returns what a choice would do to one row's family.
+    private static func outcome(of choice: MealChoice, gain: Money, _ visit: Visit) -> String {
+        let name: String = title(of: choice, visit)
+        if gain > .zero { return visit.tr("If you choose «%@», the family gets back %@.", name, visit.money(gain)) }
+        if gain < .zero { return visit.tr("If you choose «%@», the family is charged %@.", name, visit.money(-gain)) }
+        return visit.tr("If you choose «%@», the balance stays as it is.", name)
+    }
+
+    private static func note(of choice: MealChoice, _ days: [ContradictedDay], _ visit: Visit) -> String? {
+        switch choice {
+        case .uneaten: visit.tr("The supplier returns the whole sum once a second person confirms it. That cannot be undone.")
+        case .budget where days.contains(where: { !$0.isEntitled }): visit.tr("For a child without an entitlement the family pays.")
+        case .budget, .family: nil
+        }
+    }
+
     private static func effect(of choice: MealChoice, _ days: [ContradictedDay], accounts: [UUID: Account], _ visit: Visit) -> String {
         let gains: [(balance: Money, gain: Money)] = ContradictionGroup.byAccount(days).map { own in
             (accounts[own[0].accountID]?.balance ?? .zero, own.map { $0.gain(by: choice) }.total)
@@ -115,10 +173,6 @@ struct ContradictionGroupView: Encodable, Sendable {
         let charged: Money = -gains.map(\.gain).filter { $0 < .zero }.total
         let debtors: Int = gains.count { $0.gain < .zero && $0.balance + $0.gain < .zero }
         var sentences: [String] = []
-        if choice == .uneaten { sentences.append(visit.tr("The supplier returns the whole sum once a second person confirms it.")) }
-        if choice == .budget, days.contains(where: { !$0.isEntitled }) {
-            sentences.append(visit.tr("For a child without an entitlement the family pays."))
-        }
         if back != .zero { sentences.append(visit.tr("Families get back %@.", visit.money(back))) }
         if charged != .zero { sentences.append(visit.tr("Families are charged %@ more.", visit.money(charged))) }
         if back == .zero, charged == .zero { sentences.append(visit.tr("The families' balances stay as they are.")) }

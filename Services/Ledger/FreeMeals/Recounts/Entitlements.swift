@@ -60,7 +60,7 @@ struct Entitlements: Sendable {
     private let stays: [UUID: [ClassStay]]
     /// By child and day, the class in which he began a day at the school before an order moved him.
     private let begun: [UUID: [Day: UUID]]
-    private let grades: [UUID: Int]
+    private let names: [UUID: ClassName]
     private var documents: [UUID: [Document]]
 
     init(of children: [UUID], at school: UUID, in transaction: borrowing Transaction) throws {
@@ -76,7 +76,7 @@ struct Entitlements: Sendable {
         begun = moves.reduce(into: [:]) { $0[$1.pupilID, default: [:]][$1.day] = $1.finishing(at: school)?.place.classID }
         let finished: [UUID] = begun.values.flatMap(\.values)
         let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID) + finished)), in: transaction)
-        grades = Dictionary(classes.map { ($0.id, $0.name.grade) }, uniquingKeysWith: { $1 })
+        names = Dictionary(classes.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
         let held: [(UUID, [Document])] = try transaction.records(
             """
             select id, person_id, category_id, valid_from, valid_until from meal_entitlement
@@ -90,18 +90,28 @@ struct Entitlements: Sendable {
     }
 
     /// False for a child whose classes and documents are erased or have not arrived: no right of his can be told.
-    func knows(_ child: UUID) -> Bool { stays[child]?.allSatisfy { grades[$0.classID] != nil } ?? false }
+    func knows(_ child: UUID) -> Bool { stays[child]?.allSatisfy { names[$0.classID] != nil } ?? false }
 
     /// Nil on a day on which he was in no class of the school.
     ///
     /// The day on which he moved or left counts too: he may have eaten there before the order was entered.
     /// So does the day on which an order that is dated back was entered.
     func grade(of child: UUID, on day: Day) -> Int? {
-        if let home = begun[child]?[day] { return grades[home] }
+        if let home = begun[child]?[day] { return names[home]?.grade }
         let own: [ClassStay] = stays[child] ?? []
         let stay: ClassStay? = own.last { $0.includes(day) } ?? own.last { $0.until == day - 1 }
-        return stay.flatMap { grades[$0.classID] }
+        return stay.flatMap { names[$0.classID]?.grade }
     }
+
+    /// Whether the orders have him at the school on a day, or he was finishing it there.
+    func isEnrolled(_ child: UUID, on day: Day) -> Bool { schoolClass(of: child, on: day) != nil || isFinishing(child, on: day) }
+
+    /// Whether it is his first day away by an order that was entered on that very day, after he had begun it at the school.
+    func isFinishing(_ child: UUID, on day: Day) -> Bool {
+        begun[child]?[day] != nil && schoolClass(of: child, on: day) == nil && (stays[child] ?? []).contains { $0.until == day - 1 }
+    }
+
+    func className(of child: UUID, on day: Day) -> ClassName? { schoolClass(of: child, on: day).flatMap { names[$0] } }
 
     /// Returns the class of his stay at the school on a day.
     func schoolClass(of child: UUID, on day: Day) -> UUID? { stays[child]?.last { $0.includes(day) }?.classID }
@@ -110,7 +120,7 @@ struct Entitlements: Sendable {
     func nearestGrade(of child: UUID, to day: Day) -> Int? {
         let own: [ClassStay] = stays[child] ?? []
         let begun: ClassStay? = own.filter { $0.from ?? day <= day }.max { $0.until ?? day < $1.until ?? day }
-        return (begun ?? own.min { $0.from ?? day < $1.from ?? day }).flatMap { grades[$0.classID] }
+        return (begun ?? own.min { $0.from ?? day < $1.from ?? day }).flatMap { names[$0.classID]?.grade }
     }
 
     /// Counts with a new or corrected document, for a preview.

@@ -13,12 +13,19 @@ struct MealDecisionForm {
         let rows: Input<[String]> = Input<String>.line("row", maximumLength: 36).many
         let choice: Input<MealChoice> = Input<MealChoice>.choice("choice", of: MealChoice.allCases).explained(.tr("Choose one."))
         let reason: Input<String> = CorrectionPreview.inputs.reason
+        /// A decision that debits families first comes back with its sum and this value.
+        let agreement: Input<String> = Input<String>.line("agreement", maximumLength: 36).or("")
     }
 
     static let inputs: Fields = Fields()
 
     let database: Database
     let outbox: Outbox
+
+    /// Returns the value that agrees to one choice for exactly these rows.
+    static func agreement(to choice: MealChoice, rows: Set<String>) -> String {
+        CorrectionPreview.digest(of: [choice.rawValue] + rows.sorted())
+    }
 
     func add(to book: inout RouteBook) {
         let database: Database = database
@@ -59,11 +66,19 @@ struct MealDecisionForm {
             throw FieldErrors(inputs.rows, visit.tr("Nothing was recounted: the differences have changed. Look at them again."))
         }
         guard rows.isEmpty || group?.choices.contains(choice) == true else { throw FieldErrors(inputs.choice, visit.tr("Choose one.")) }
-        for days in ContradictionGroup.byAccount(rows.flatMap(\.days)) {
+        let children: [[ContradictedDay]] = ContradictionGroup.byAccount(rows.flatMap(\.days))
+        let debits: [Money] = children.map { own in own.map { $0.gain(by: choice) }.total }.filter { $0 < .zero }
+        guard debits.isEmpty || reader[inputs.agreement] == Self.agreement(to: choice, rows: wanted) else {
+            let question: String = visit.tr(
+                "Nothing is posted yet. This decision charges families %@ (%@). To agree, press «Apply the decision» again.",
+                visit.money(-debits.total), visit.trn(debits.count, "%d account", "%d accounts"))
+            throw FieldErrors(inputs.agreement, question)
+        }
+        for days in children {
             let decision = DecideMeals(id: id, school: school, seen: days, choice: choice, reason: reason, by: visit.viewer.personID)
             _ = try await database.transaction { [outbox] in try decision.run(in: $0, outbox, at: visit.now) }
         }
-        return .seeOther(RecountPage.address(school, month))
+        return .seeOther(Routes.address("/ledger/schools/{school}/recount", school, query: ["month": month.iso, "decided": id]))
     }
 
     private func decideRefunds(refusal: String?, _ visit: Visit) async throws -> Answer {
@@ -92,6 +107,6 @@ struct MealDecisionForm {
                 try WhenRightsChange.note(.accounts([Account.id(of: child): first]), at: school, today: visit.today, in: tx)
             }
         }
-        return .seeOther("/ledger/refunds")
+        return .seeOther(Routes.address("/ledger/refunds", query: ["decided": id]))
     }
 }

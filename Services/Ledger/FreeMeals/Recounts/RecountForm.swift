@@ -9,6 +9,8 @@ import Web
 /// The routes of the list of contradicted charges, and the form with which a program posts all differences of its `preview` at once.
 struct RecountForm {
     static let month: Input<Month> = Input.month("month").checked(.tr("Choose one.")) { month, _ in month.year >= 2000 }
+    /// The decision that the reader has just made.
+    static let decided: Input<UUID> = Input<UUID>.identifier("decided")
 
     let database: Database
     let outbox: Outbox
@@ -16,7 +18,7 @@ struct RecountForm {
     func add(to book: inout RouteBook) {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
-        book.report("/ledger/schools/{school}/recount", .closeMealMonth, about: school, inputs: Self.month) {
+        book.report("/ledger/schools/{school}/recount", .closeMealMonth, about: school, inputs: Self.month.and(Self.decided)) {
             try await RecountPage(for: $0, database)
         }
         book.form(

@@ -15,6 +15,23 @@ struct RecountPage: Page {
         let sums: String
     }
 
+    struct RefundsWithoutCause: Encodable, Sendable {
+        let heading: String
+        /// One line for each account.
+        let lines: [String]
+
+        init?(_ refunds: [UneatenRefund], _ visit: Visit) {
+            guard !refunds.isEmpty else { return nil }
+            heading = visit.tr(
+                "Refunded because of an order or days at home that no longer hold: %@, for %@",
+                visit.trn(refunds.count, "%d charge", "%d charges"), visit.money(refunds.map(\.amount).total))
+            lines = Dictionary(grouping: refunds, by: \.accountNumber).sorted { $0.key < $1.key }.map { number, own in
+                let days: String = Set(own.map(\.day)).sorted().map { visit.date($0) }.joined(separator: ", ")
+                return "\(number.spacedNumber): \(days) · \(visit.money(own.map(\.amount).total))"
+            }
+        }
+    }
+
     static let template = "month/recount"
     let title: String
     let section = "month"
@@ -22,12 +39,16 @@ struct RecountPage: Page {
     let month: String
     let months: Pager
     let refusal: String?
+    /// What the decision that the reader has just made did.
+    let done: String?
     let groups: [ContradictionGroupView]
     /// Where a group's form goes.
     let decisions: String
     let notes: [String]
     /// Counts the contradicted charges that are left out of the groups while their refunds wait.
     let awaitingRefunds: String?
+    /// The refunds for meals that were not eaten, whose order or period no longer holds.
+    let withoutCause: RefundsWithoutCause?
     /// For programs: the corrections that today's facts call for, with one form for all of them.
     let preview: CorrectionPreview?
     let nothing: StateBlock?
@@ -52,6 +73,7 @@ extension RecountPage {
         let firstOpen: Month?
         let made: [Made]
         let decided: [Made]
+        let withoutCause: [UneatenRefund]
 
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
             name = try Directory.school(school, in: transaction)?.name ?? ""
@@ -66,6 +88,8 @@ extension RecountPage {
             firstOpen = try transaction.first(
                 "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self
             ).map { Month(of: $0).next }
+            withoutCause = try UneatenRefund.withoutCause(
+                at: school, since: month.previous.previous.first, today: visit.today, in: transaction)
             let isOfMonth: SQL = "day between \(month.first) and \(month.next.first - 1)"
             made = try transaction.records(
                 """
@@ -126,7 +150,10 @@ extension RecountPage {
         let fields: MealDecisionForm.Fields = MealDecisionForm.inputs
         refusal =
             form.errors[CorrectionPreview.inputs.seen] ?? form.errors[fields.rows] ?? form.errors[fields.choice]
-            ?? form.errors[fields.group]
+            ?? form.errors[fields.group] ?? form.errors[fields.agreement]
+        let decision: UUID? = errors == nil ? visit.query(RecountForm.decided) : nil
+        done = try await Self.outcome(of: decision, at: school, visit, database)
+        withoutCause = RefundsWithoutCause(read.withoutCause, visit)
         groups = ContradictionGroup.all(in: read.recount).enumerated().map { index, group in
             ContradictionGroupView(group, isFirst: index == 0, at: school, accounts: read.accounts, titles: read.titles, form)
         }
@@ -156,6 +183,31 @@ extension RecountPage {
                 reason: form.field(CorrectionPreview.inputs.reason), button: visit.tr("Recount"))
     }
 
+    /// Returns what a decision has posted or asked for, by the books.
+    private static func outcome(of decision: UUID?, at school: UUID, _ visit: Visit, _ database: Database) async throws -> String? {
+        guard let decision else { return nil }
+        let found: (String, Int, Money)? = try await database.read { tx in
+            try tx.first(
+                """
+                select d.choice, count(distinct d.account_id), coalesce(sum(c.amount), 0)::bigint
+                from meal_decision d left join lateral (
+                    select sum(amount) as amount from correction
+                    where school_id = d.school_id and made_at = d.made_at and subject = 'meal' and account_id = d.account_id and day = d.day
+                ) c on true
+                where d.id = \(decision) and d.school_id = \(school) group by d.choice
+                """, as: String.self, Int.self, Money.self)
+        }
+        guard let (stored, accounts, amount) = found, let choice = MealChoice(rawValue: stored) else {
+            return visit.tr("Nothing was recounted: the differences have changed. Look at them again.")
+        }
+        let saved: String = visit.tr(
+            "The decision «%@» is saved: %@.", ContradictionGroupView.title(of: choice, visit),
+            visit.trn(accounts, "%d account", "%d accounts"))
+        if choice == .uneaten { return saved + " " + visit.tr("The money goes back once a second person confirms it.") }
+        if amount == .zero { return saved }
+        return saved + " " + visit.tr("In all, the families' balances have changed by %@ ₽.", visit.signed(amount))
+    }
+
     private static func row(
         _ differences: [Recount.Difference], at school: UUID, _ read: Reading, _ visit: Visit
     ) -> CorrectionPreview.Row? {
@@ -180,7 +232,7 @@ extension RecountPage {
         if !isHere { details.append(visit.tr("The pupil has left this school.")) }
         return CorrectionPreview.Row(
             account.number.spacedNumber,
-            address: isHere ? Routes.address("/ledger/children/{child}/statement", account.personID) : nil,
+            address: account.schoolID == school ? account.statementAddressForDesk : nil,
             details: details, amount: visit.signed(family))
     }
 

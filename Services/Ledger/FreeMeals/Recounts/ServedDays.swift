@@ -75,16 +75,19 @@ struct ServedDays: Sendable {
         func listed(_ cause: ContradictionCause, _ grade: Int?, _ outcomes: [MealChoice: [Recount.Difference]]) -> ContradictedDay {
             ContradictedDay(
                 accountID: first.accountID, personID: first.personID, day: first.day, cause: cause, charges: meals, grade: grade,
+                className: rights.className(of: first.personID, on: first.day),
                 outcomes: outcomes, isEntitled: !rights.categories(of: first.personID, on: first.day, inGrade: grade).isEmpty,
                 awaitsRefund: charges.contains { awaitingRefund.contains($0.id) })
         }
         var counted: Int? = grade
         var holding: DecidedMealDay?
-        if let absence = absence(at: meals, grade: grade, booked: bookedGrades[key]) {
+        let enrolled: Int? = rights.isEnrolled(first.personID, on: first.day) ? grade : nil
+        if let absence = absence(at: meals, grade: enrolled, booked: bookedGrades[key]) {
             // After an order the family pays what today's facts leave to it. On a day at home it pays the whole price.
-            let ifFamilyPays: Int? = absence == .order ? grade : nil
+            let ifFamilyPays: Int? = absence == .order ? enrolled : nil
             guard let decided = decisions[key]?.last(where: { $0.cause == absence.key }) else {
-                let served: Int? = absence == .order ? bookedGrades[key] ?? rights.nearestGrade(of: first.personID, to: first.day) : grade
+                let nearest: Int? = grade ?? rights.nearestGrade(of: first.personID, to: first.day)
+                let served: Int? = absence == .order ? bookedGrades[key] ?? nearest : grade
                 let outcomes: [MealChoice: [Recount.Difference]] = [
                     .budget: differences(inGrade: served), .family: differences(inGrade: ifFamilyPays),
                 ]

@@ -25,6 +25,8 @@ struct TouchedCharges: Page {
         let deleted: Input<UUID> = Input<UUID>.identifier("deleted")
         /// The first day of the rate that is being removed.
         let removed: Input<Day> = Input<Day>.day("removed")
+        /// The period at home that loses these days.
+        let period: Input<UUID> = Input<UUID>.identifier("period")
     }
 
     static let template: String = "month/touched-charges"
@@ -37,7 +39,15 @@ struct TouchedCharges: Page {
     /// Nil if no charge is touched.
     let words: String?
 
-    private init(_ charges: [StandingCharge], _ visit: Visit) {
+    /// How many charges were refunded as not eaten because of the order or period that is being changed.
+    let refundedCount: Int
+    let refunded: String?
+
+    private init(_ charges: [StandingCharge], refunds: [UneatenRefund] = [], _ visit: Visit) {
+        refundedCount = refunds.count
+        let sum: String = visit.money(refunds.map(\.amount).total)
+        refunded =
+            refunds.isEmpty ? nil : visit.tr("Charges of these days that were refunded as not eaten: %@, for %@.", refunds.count, sum)
         count = charges.count
         amount = charges.map(\.sale.left).total
         words = charges.isEmpty ? nil : visit.tr("Charges for meals that this touches: %@, for %@.", count, visit.money(amount))
@@ -47,11 +57,13 @@ struct TouchedCharges: Page {
         let school: RouteSubject = .school(parameter: "school")
         book.page(
             "/ledger/schools/{school}/touched-charges/order", .keepOrders, about: school, inputs: query.pupils.and(query.day, query.former)
-        ) { visit in try await TouchedCharges(database.read { try byOrder(visit, in: $0) }, visit) }
+        ) { visit in try await database.read { try byOrder(visit, in: $0) } }
         book.page(
             "/ledger/schools/{school}/touched-charges/home", .manageTimetable, about: school,
-            inputs: query.pupils.and(query.classes, query.shift, query.first, query.last)
-        ) { visit in try await TouchedCharges(database.read { try byDaysAtHome(visit, in: $0) }, visit) }
+            inputs: query.pupils.and(query.classes, query.shift, query.first, query.last, query.period)
+        ) { visit in
+            try await database.read { try TouchedCharges(byDaysAtHome(visit, in: $0), refunds: refundsOfPeriod(visit, in: $0), visit) }
+        }
         book.page(
             "/ledger/schools/{school}/touched-charges/document", .giveMealCategories, about: school,
             inputs: query.pupils.and(query.category, query.document, query.first, query.last, query.deleted)
@@ -63,13 +75,31 @@ struct TouchedCharges: Page {
     }
 
     /// The meals since the order's day, or between its two days where the day is corrected.
-    private static func byOrder(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {
-        guard let day = visit.query(query.day) else { return [] }
+    ///
+    /// These are the days on which `Entitlements.isEnrolled` changes for a pupil who leaves.
+    private static func byOrder(_ visit: Visit, in tx: borrowing Transaction) throws -> TouchedCharges {
         let former: Day? = visit.query(query.former)
         // An order that takes effect today leaves today's meals as they are.
-        guard former != nil || day < visit.today else { return [] }
+        guard let day = visit.query(query.day), former != nil || day < visit.today else { return TouchedCharges([], visit) }
+        let school: UUID = try visit.uuid("school")
+        let pupils: [UUID] = visit.query(query.pupils) ?? []
+        let first: Day = min(day, former ?? day)
         let last: Day = former.map { max(day, $0) - 1 } ?? visit.today
-        return try meals(of: visit.query(query.pupils) ?? [], since: min(day, former ?? day), visit, in: tx).filter { $0.day <= last }
+        let rights: Entitlements = try Entitlements(of: pupils, at: school, in: tx)
+        let charges: [StandingCharge] = try meals(of: pupils, since: first, visit, in: tx).filter { charge in
+            rights.isFinishing(charge.personID, on: charge.day) ? day < charge.day : charge.day <= last
+        }
+        let accounts: Set<UUID> = Set(pupils.map { Account.id(of: $0) })
+        let refunds: [UneatenRefund] = try UneatenRefund.all(at: school, from: first, through: last, in: tx)
+            .filter { $0.cause == ContradictionCause.order.key && accounts.contains($0.accountID) }
+        return TouchedCharges(charges, refunds: refunds, visit)
+    }
+
+    private static func refundsOfPeriod(_ visit: Visit, in tx: borrowing Transaction) throws -> [UneatenRefund] {
+        guard let period = visit.query(query.period), let first = visit.query(query.first), let last = visit.query(query.last)
+        else { return [] }
+        return try UneatenRefund.all(at: visit.uuid("school"), from: first, through: last, in: tx)
+            .filter { $0.cause == ContradictionCause.key(ofPeriod: period) }
     }
 
     private static func byDaysAtHome(_ visit: Visit, in tx: borrowing Transaction) throws -> [StandingCharge] {

@@ -45,7 +45,7 @@ struct Purse: Encodable, Sendable, Equatable {
     let spentToday: Money
     let spentTodayText: String
     let limit: Limit?
-    let statementPath: String
+    var statementPath: String
     let limitPath: String
     let balancePath: String
     let topUpPath: String
@@ -101,6 +101,11 @@ extension Account {
         isStaff
             ? Routes.address("/ledger/schools/{school}/staff-accounts/{number}", schoolID, number)
             : Routes.address("/ledger/children/{child}/statement", personID)
+    }
+
+    /// The address of the statement for the accountant of the account's school, which she can open after a pupil has left too.
+    var statementAddressForDesk: String {
+        isOpen || isStaff ? statementAddress : Routes.address("/ledger/schools/{school}/closed-accounts/{number}", schoolID, number)
     }
 }
 

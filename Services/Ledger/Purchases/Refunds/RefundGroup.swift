@@ -44,6 +44,24 @@ struct RefundGroup: Sendable {
 
     var fingerprint: String { CorrectionPreview.digest(of: requests.map(\.id.text)) }
 
+    /// Returns what was decided about a group of one of these schools; nil if nothing was.
+    static func outcome(of id: UUID, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws -> String? {
+        let ends: [(String, Int, Money)] = try tx.rows(
+            """
+            select state, count(*), sum(amount)::bigint from refund_request
+            where account_id = any(array(select account_id from meal_decision where id = \(id) and school_id = any(\(schools))))
+                and group_id = \(id) and state <> 'asked'
+            group by state order by state
+            """, as: String.self, Int.self, Money.self)
+        let sentences: [String] = ends.map { state, count, amount in
+            let charges: String = visit.trn(count, "%d charge", "%d charges")
+            return state == RefundState.confirmed.rawValue
+                ? visit.tr("Refunded: %@, for %@.", charges, visit.money(amount))
+                : visit.tr("The refund is refused: %@, for %@.", charges, visit.money(amount))
+        }
+        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+    }
+
     static func waiting(at schools: [UUID], in tx: borrowing Transaction) throws -> [RefundGroup] {
         guard !schools.isEmpty else { return [] }
         let requests: [Request] = try tx.records(

@@ -69,6 +69,8 @@ struct RefundsPage: Page {
     let done: Decided?
     /// The accountant's requests that are decided together; only staff of the whole school see them.
     let groups: [RefundGroupView]
+    /// What became of the group that the reader has just decided.
+    let groupDone: String?
 
     static let decidedID = Input.identifier("decided").optional
 }
@@ -146,7 +148,13 @@ extension RefundsPage {
             pages: latest.pager(hasMore: latest.offset + sales.count < count, visit) {
                 Routes.address("/ledger/refunds", query: ["code": search.code, "page": $0], fragment: "sales")
             }, done: decided.first { $0.id == visit.query(Self.decidedID) },
-            groups: read.groups.map { RefundGroupView($0, decides: read.decidingSchools.contains($0.schoolID), refusedForm) })
+            groups: read.groups.map { RefundGroupView($0, decides: read.decidingSchools.contains($0.schoolID), refusedForm) },
+            groupDone: try await Self.outcomeOfGroup(at: read.decidingSchools, visit, database))
+    }
+
+    private static func outcomeOfGroup(at schools: Set<UUID>, _ visit: Visit, _ database: Database) async throws -> String? {
+        guard let id = visit.query(decidedID) else { return nil }
+        return try await database.read { try RefundGroup.outcome(of: id, at: Array(schools), visit, in: $0) }
     }
 
     private struct Place {

@@ -55,6 +55,7 @@ import Testing
 
     private struct Touched: Decodable {
         let count: Int
+        let refundedCount: Int?
     }
 
     private func read<Shown: Decodable>(_ type: Shown.Type, _ path: String, _ reader: Browser) async throws -> Shown {
@@ -67,9 +68,11 @@ import Testing
     @discardableResult
     private func decide(_ group: Group, _ choice: String, rows: Int = .max, _ reader: Browser) async throws -> HTTPResponse.Status {
         let action: String = try await read(Listed.self, list, reader).decisions
-        let fields: [(String, String)] =
+        var fields: [(String, String)] =
             [("once", UUID.v7().text), ("group", group.id), ("choice", choice), ("reason", "По приказу")]
             + group.rows.prefix(rows).map { ("row", $0.id) }
+        let ticked: Set<String> = Set(group.rows.prefix(rows).map(\.id))
+        fields.append(("agreement", MealDecisionForm.agreement(to: try #require(MealChoice(rawValue: choice)), rows: ticked)))
         _ = try await reader.post(action, fields: fields)
         return try await reader.post(action, fields: fields).status
     }
@@ -87,6 +90,19 @@ import Testing
         try await books.database.transaction { try WhenPlacesChange.follow(pupils: [masha], at: books.now, in: $0) }
     }
 
+    /// Enters an order by which Masha leaves, after she has begun today at the school.
+    private func leave(since day: Day) async throws {
+        let pupil: PupilChanged = PupilChanged(
+            personID: masha, version: 3, schoolID: books.school, classID: nil, accountNumber: "0270000001", pupilCode: "I44F2EUE1",
+            pastClasses: [PastClass(schoolID: books.school, classID: school.schoolClass, until: day - 1)],
+            begunDays: [BegunDay(day: today, schoolID: books.school, classID: school.schoolClass)], ended: true)
+        try await books.database.transaction { tx in
+            try Directory.apply([Told(pupil)], in: tx)
+            try WhenPupilAppears(pupil: pupil, version: 3).react(in: tx, books.outbox, at: books.now)
+            try WhenPlacesChange.follow(pupils: [masha], at: books.now, in: tx)
+        }
+    }
+
     /// Publishes a calendar with one period at home of the class, or with none.
     private func keepAtHome(
         _ days: ClosedRange<Day>?, kind: HomePeriodKind = .suspended, entered: Date? = nil, version: Int64 = 1
@@ -94,7 +110,7 @@ import Testing
         let period: HomePeriod? = days.map {
             HomePeriod(
                 id: .derived(from: books.school, "home"), kind: kind, first: $0.lowerBound, last: $0.upperBound,
-                classIDs: [school.schoolClass], changedAt: entered ?? books.now)
+                classIDs: [school.schoolClass], reason: "Грипп", changedAt: entered ?? books.now)
         }
         let calendar = SchoolDaysChanged(
             schoolID: books.school, version: version, terms: [TermDays(first: today - 80, last: today + 20)],
@@ -188,6 +204,11 @@ import Testing
             try await expect(accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
             let group: Group = try #require(try await groups(accountant).first)
             expectEqual(group.rows.count, 4)
+            let shown: String = try await accountant.get(list).body
+            let named: [String] = [
+                ClassName(grade: 4, letter: "А").text, "Грипп", "4 списания", "2 счёта", ": обед", "«Ребёнок не ел», семье",
+            ]
+            expectEqual(named.filter { !shown.contains($0) }, [])
             try await decide(group, "uneaten", accountant)
             let waiting: Listed = try await read(Listed.self, list, accountant)
             expect(waiting.groups.isEmpty && waiting.awaitingRefunds != nil)
@@ -211,7 +232,69 @@ import Testing
             expectEqual(months, Array(repeating: books.october.next.first, count: 4))
             try await expect(groups(accountant).isEmpty)
             try await expectEqual(flags(), [0])
+            try await expect(head.get("/ledger/refunds?decided=\(asked.id)").body.contains("Деньги возвращены: 4 списания"))
+            let statement: String = try await accountant.get("/ledger/children/\(masha.text)/statement").body
+            expect(statement.contains("за питание 21") && statement.contains("причина: По приказу"))
+
+            let period: String = "period=\(UUID.derived(from: books.school, "home").text)&first=\(first.iso)&last=\((first + 1).iso)"
+            let withdrawal: String = "/ledger/schools/\(books.school.text)/touched-charges/home?\(period)"
+            try await expectEqual(read(Touched.self, withdrawal, head).refundedCount, 4)
+            try await expect(!accountant.get(list).body.contains("больше не действуют"))
+            try await keepAtHome(first...first, version: 2)
+            try await expect(accountant.get(list).body.contains("больше не действуют: 2 списания"))
+            try await expectEqual(school.paid(by: books.egor), 11_000)
             try await expect(books.firstDifference() == nil)
+        }
+    }
+
+    @Test("SM-3: a leaving order lists what its preview counted", arguments: [0, 2])
+    func previewAndList(daysBack: Int) async throws {
+        try await Cabinet.story(books) { cabinet in
+            try await school.seat()
+            try await school.rate(8_800, of: school.primary)
+            for back in 0...3 { try await school.eat(masha, on: today - back) }
+            let preview: String =
+                "/ledger/schools/\(books.school.text)/touched-charges/order?pupil=\(masha.text)&day=\((today - daysBack).iso)"
+            let counted: Int = try await read(Touched.self, preview, director(cabinet)).count
+            expectEqual(counted, daysBack == 0 ? 0 : 3)
+            try await leave(since: today - daysBack)
+            let listed: [ContradictedDay] = try await school.preview().contradictions
+            expectEqual(listed.map { $0.gain(by: .family) }, Array(repeating: .roubles(-88), count: counted))
+            expect(listed.allSatisfy { $0.gain(by: .budget) == .zero })
+        }
+    }
+
+    @Test("SM-3: a debit is posted once, after its sum for the ticked rows was shown, and the leaver's statement opens for his school")
+    func debitOfLeaver() async throws {
+        try await Cabinet.story(books) { cabinet in
+            try await school.seat()
+            try await school.rate(8_800, of: school.primary)
+            for back in 1...2 { try await school.eat(masha, on: today - back) }
+            try await leave(since: today - 2)
+            let accountant: Browser = try await cabinet.accountant()
+            let listed: Listed = try await read(Listed.self, list, accountant)
+            let group: Group = try #require(listed.groups.first)
+            var form: [String: String] = [
+                "once": UUID.v7().text, "group": group.id, "row": group.rows[0].id, "choice": "family", "reason": "Ел",
+            ]
+            form["agreement"] = MealDecisionForm.agreement(to: .family, rows: Set(group.rows.map(\.id)))
+            let question: Browser.Seen = try await accountant.post(listed.decisions, form)
+            let agreement: String = MealDecisionForm.agreement(to: .family, rows: [group.rows[0].id])
+            expect(question.body.contains("с семей спишется 88") && question.body.contains(agreement))
+            expect(question.body.contains("дополнительно спишется 88"))
+            try await expectEqual(school.paid(by: masha), 4_400)
+            form["agreement"] = agreement
+            for _ in 1...2 { try await expectEqual(accountant.post(listed.decisions, form).status, .seeOther) }
+            try await expectEqual(school.paid(by: masha), 13_200)
+            let decision: UUID = try await books.database.rows("select id from meal_decision", as: UUID.self)[0]
+            try await expect(accountant.get("\(list)&decided=\(decision.text)").body.contains("«Платит семья» сохранено: 1 счёт"))
+
+            let account: Account = try #require(try await books.account(masha))
+            let statement: String = "/ledger/schools/\(books.school.text)/closed-accounts/\(account.number)"
+            try await expect(accountant.get("/ledger/desk?code=\(account.number)").body.contains(statement))
+            let shown: Browser.Seen = try await accountant.get(statement)
+            expect(shown.status == .ok && shown.body.contains("Перерасчёт питания за") && !shown.body.contains("/ledger/children/"))
+            try await expect(cabinet.reader(cabinet.otherAccountant).get(statement).status != .ok)
         }
     }
 
