@@ -16,9 +16,10 @@ struct AccountOutlook: Sendable {
 }
 
 extension Account {
-    /// How long its money lasts, after the dues that it is about to pay; nil where the family pays nothing.
+    /// How long its money lasts, after the dues that it is about to pay; nil where the family pays nothing or the account is closed.
     func forecast(by outlook: AccountOutlook) -> MoneyForecast? {
-        MoneyForecast(free: TopUpUse(of: .zero, on: self, dues: outlook.dues).left, purchases: outlook.purchases, today: today)
+        guard isOpen else { return nil }
+        return MoneyForecast(free: TopUpUse(of: .zero, on: self, dues: outlook.dues).left, purchases: outlook.purchases, today: today)
     }
 }
 

@@ -49,11 +49,15 @@ struct MealHabits: Codable, Sendable {
 
     private let sales: [Sale]
     private let rights: [Right]
+    /// A child who has left buys nothing more, so his balance has no forecast.
+    private let isEnrolled: Bool
 
     /// Returns the expression that reads them as JSON.
     static func json(of child: SQL, upTo day: Day) -> SQL {
         """
-        jsonb_build_object('sales', \(StoredFacts.recentPurchases(of: child, upTo: day)), 'rights', (
+        jsonb_build_object('sales', \(StoredFacts.recentPurchases(of: child, upTo: day)),
+            'isEnrolled', exists (select from \(Directory.pupilsWithZones) enrolled where enrolled.person_id = \(child) offset 0),
+            'rights', (
             select coalesce(jsonb_agg(jsonb_build_object(
                 'categoryID', category.id, 'schoolID', place.school_id, 'classID', pupil.class_id, 'meals', category.meals,
                 'rates', category.rates, 'isByGrade', category.kind = 'grade', 'isWithdrawn', category.ended, 'from', held.valid_from,
@@ -71,7 +75,7 @@ struct MealHabits: Codable, Sendable {
     ///
     /// The calendar is read only if a right is about to change. Where no right is known, a purchase costs what was paid.
     func purchases(after today: Day, in tx: borrowing Transaction) throws -> [MoneyForecast.Purchase] {
-        guard !sales.isEmpty else { return [] }
+        guard isEnrolled, !sales.isEmpty else { return [] }
         var day: Day = today + 1
         let ahead: ClosedRange<Day> = day...(day + MoneyForecast.horizon)
         if let changing = rights.first(where: { right in ahead.contains { right.category(on: $0) != right.category(on: day) } }) {

@@ -131,6 +131,12 @@ import Web
         try await expect(page(school.mother).contains(/<small>хватит на 4\sучебных дня</))
         try await buy(128, .collective, daysAgo: 1)
         try await expect(page(school.mother).contains(/<small>хватит на 1\sучебный день</))
+        // A child who has left has no school days ahead.
+        let left: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
+            pupilCode: "I0", rosterNumber: nil, ended: true)
+        try await school.database.transaction { try Directory.apply([Told(left)], in: $0) }
+        try await expect(!page(school.mother).contains("хватит на"))
     }
 
     @Test("AC-08: the forecast follows a benefit of the next school day before any meal was eaten by it") func benefit() async throws {
