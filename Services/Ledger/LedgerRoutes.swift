@@ -109,7 +109,9 @@ struct LedgerRoutes {
         book.page("/ledger/desk/receipts", .topUpAtDesk, about: .anySchool, inputs: query) {
             try await ReceiptsPage(for: $0, database)
         }
-        book.page("/ledger/schools/{school}/receipts/{receipt}", .topUpAtDesk, about: .school(parameter: "school")) {
+        book.page(
+            "/ledger/schools/{school}/receipts/{receipt}", .topUpAtDesk, about: .school(parameter: "school"), inputs: Input.saved
+        ) {
             try await ReceiptPage(for: $0, database)
         }
         book.form(
@@ -131,7 +133,9 @@ struct LedgerRoutes {
         book.page("/ledger/desk/cards", .topUpAtDesk, about: .anySchool, inputs: CardRefundInputs.account) {
             try await CardDeskPage(for: $0, database)
         }
-        book.page("/ledger/schools/{school}/card-payments/{payment}", .topUpAtDesk, about: .school(parameter: "school")) {
+        book.page(
+            "/ledger/schools/{school}/card-payments/{payment}", .topUpAtDesk, about: .school(parameter: "school"), inputs: Input.saved
+        ) {
             try await CardDeskPaymentPage(for: $0, database, settle)
         }
         let refunds = CardRefundForm(database: database, outbox: outbox, settle: settle)

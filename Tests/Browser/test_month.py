@@ -27,6 +27,21 @@ def total(path, title):
     return [cell for cell in rows[-1] if isinstance(cell, (int, float))]
 
 
+@pytest.mark.provokes("503 in a browser .*/month/steps")
+def test_steps_are_called_missing_only_after_their_request_fails(visitor):
+    page = visitor("accountant", DESK).go("/ledger/desk")
+    page.route("**/month/steps*", lambda route: route.fulfill(status=503, body=""))
+    page.get_by_role("link", name="Месяц", exact=True).first.click()
+    missing = page.get_by_text("Проверка пока не загрузилась")
+    expect(page.locator(".month-steps [aria-busy]")).to_have_count(0)
+    expect(missing).to_be_visible()
+    for step in ("Сверка с учётом", "Компенсация на дому"):
+        expect(page.locator(".month-steps").get_by_role("link", name=step)).to_be_visible()
+    page.locator(".month-steps > [data-fragment]").evaluate("place => place.setAttribute('aria-busy', 'true')")
+    expect(missing).to_be_hidden()
+    expect(page.get_by_text("Идёт проверка")).to_be_visible()
+
+
 def test_from_the_first_of_the_month_to_the_signed_papers(visitor, tmp_path):
     """SM-6, SM-7, SM-12, D-05: she looks, names who signs, closes, and has papers that agree; the director prints them with names."""
     page = visitor("accountant", DESK).go("/ledger/desk")

@@ -67,7 +67,7 @@ def test_cash_is_taken_with_a_receipt(visitor, demo, family):
     """AC-01, AC-06: the desk finds an account by its number, sees no name, and books the sum under its receipt."""
     account = demo.ask(f"select account_number from ledger.directory_pupil where id = '{family[0]['id']}'")[0][0]
     accountant = visitor("accountant")
-    page = accountant.go("/ledger/desk")
+    page = accountant.go("/ledger/desk?part=account")
     page.get_by_label("Счёт или ИДН").fill(account)
     press(page, "Enter")
     assert family[0]["given"] not in page.locator("main").inner_text()
@@ -75,7 +75,7 @@ def test_cash_is_taken_with_a_receipt(visitor, demo, family):
     page.get_by_label("Сумма").fill("123,45")
     page.get_by_label("Номер чека").fill(receipt)
     press(page, "Enter")
-    row = accountant.go("/ledger/desk").get_by_role("row", name=re.compile(receipt))
+    row = accountant.go("/ledger/desk?part=account").get_by_role("row", name=re.compile(receipt))
     expect(row).to_contain_text("123,45")
     statement = visitor("guardian").go(f"/ledger/children/{family[0]['id']}/statement")
     expect(statement.get_by_text(re.compile("123,45")).first).to_be_visible()
@@ -83,7 +83,7 @@ def test_cash_is_taken_with_a_receipt(visitor, demo, family):
 
 def test_a_long_list_shows_its_first_rows(visitor):
     """The desk shows the latest receipts, paper has them all, and «Показать все» leads to the day's pages."""
-    page = visitor("accountant").go("/ledger/desk")
+    page = visitor("accountant").go("/ledger/desk?part=account")
     receipts = page.locator("tr[id^=top-up-]")
     assert receipts.filter(visible=True).count() == 12 < receipts.count()
     page.emulate_media(media="print")

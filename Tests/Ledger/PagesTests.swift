@@ -230,7 +230,7 @@ struct Cabinet: Sendable {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school
             let accountant = try await cabinet.accountant()
-            Self.isWhole(try await accountant.get("/ledger/desk"))
+            for page in ["/ledger/desk", "/ledger/desk?part=account"] { Self.isWhole(try await accountant.get(page)) }
             for code in ["0270000001", "0270%20000%20001", "I44F2EUE1"] {
                 let found = try await accountant.get("/ledger/desk?code=\(code)")
                 Self.isWhole(found)

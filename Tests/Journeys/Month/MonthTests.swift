@@ -228,6 +228,9 @@ import Testing
             // Until Canteen's fragment replaces its placeholder, the step and the question say that the check is missing.
             let unchecked = try await accountant.get(school.ledger("month?month=2026-10")).body
             #expect(unchecked.contains("Проверка пока не загрузилась") && unchecked.contains("Открыть проверку"))
+            for step in ["Сверка с учётом", "Проверка перед закрытием", "Компенсация на дому"] {
+                expect(unchecked.contains("\(step)</a></h3>"), "\(step)")
+            }
             try await expect(refusal(closing, ["month": "2026-10", "kopecks": "100"]).contains("только что изменилась"))
             for _ in 1...2 { try await school.close("2026-10", accountant) }
             day["from"] = "2026-10-07"

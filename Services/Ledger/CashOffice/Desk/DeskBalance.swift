@@ -8,16 +8,18 @@ enum DeskBalance {
     struct Change: Sendable, Equatable, Record {
         let day: Day
         let came: Money
-        /// Paid out or reversed.
         let went: Money
+        /// The receipts that were reversed on the day, whenever they were written.
+        let reversed: Money
         let banked: Money
 
-        var total: Money { came - went - banked }
+        var total: Money { came - went - reversed - banked }
 
         init(row: DatabaseRow) throws {
             day = try row["day"]
             came = try row["came"]
             went = try row["went"]
+            reversed = try row["reversed"]
             banked = try row["banked"]
         }
     }
@@ -29,26 +31,33 @@ enum DeskBalance {
 
     /// The same; nil for a school that has never recorded cash taken to the bank, whose desk would seem to hold all its receipts.
     static func ifKept(after day: Day, at school: UUID, in tx: borrowing Transaction) throws -> Money? {
-        try tx.first(
-            """
-            select \(sum(after: day, at: school))
-            where exists (select from cash_deposit where school_id = \(school) and cancelled_at is null and day <= \(day))
-            """, as: Money.self)
+        try tx.first(selectIfKept(after: day, at: school), as: Money.self)
+    }
+
+    /// Returns the query of ``ifKept(after:at:in:)``, which has one row or none.
+    static func selectIfKept(after day: Day, at school: UUID) -> SQL {
+        """
+        select \(sum(after: day, at: school))
+        where exists (select from cash_deposit where school_id = \(school) and cancelled_at is null and day <= \(day))
+        """
     }
 
     /// Returns the days of a period on which the cash changed, in their order.
     static func changes(from: Day, before: Day, at school: UUID, in tx: borrowing Transaction) throws -> [Change] {
         try tx.records(
             """
-            select day, sum(came)::bigint as came, sum(went)::bigint as went, sum(banked)::bigint as banked from (
+            select day, sum(came)::bigint as came, sum(went)::bigint as went, sum(reversed)::bigint as reversed,
+                sum(banked)::bigint as banked
+            from (
                 select (made_at at time zone \(zone(of: school)))::date as day,
-                    case when kind = 'topUp' then -amount else 0 end as came, case when kind = 'topUp' then 0 else amount end as went,
-                    0 as banked
+                    case when kind = 'topUp' then -amount else 0 end as came,
+                    case when kind in ('topUp', 'return') then 0 else amount end as went,
+                    case when kind = 'return' then amount else 0 end as reversed, 0 as banked
                 from organisation_entry
                 where account_id = \(OrganisationAccount.cashDesk.id(of: school))
                     and made_at >= \(start(of: from, at: school)) and made_at < \(start(of: before, at: school))
                 union all
-                select day, 0, 0, amount from cash_deposit
+                select day, 0, 0, 0, amount from cash_deposit
                 where school_id = \(school) and cancelled_at is null and day >= \(from) and day < \(before)
             ) moved group by day order by day
             """, as: Change.self)

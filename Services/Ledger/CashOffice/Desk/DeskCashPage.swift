@@ -11,6 +11,7 @@ struct DeskCashPage: Page {
         let address: String
         let came: String
         let went: String
+        let reversed: String
         let banked: String
         let balance: Money
         let balanceText: String
@@ -92,8 +93,8 @@ struct DeskCashPage: Page {
             running += change.total
             return Row(
                 day: visit.date(change.day), address: Routes.address("/ledger/desk/day", query: ["day": change.day]),
-                came: visit.plain(change.came), went: visit.plain(change.went), banked: visit.plain(change.banked), balance: running,
-                balanceText: visit.plain(running))
+                came: visit.plain(change.came), went: visit.plain(change.went), reversed: visit.plain(change.reversed),
+                banked: visit.plain(change.banked), balance: running, balanceText: visit.plain(running))
         }
         days = rows.reversed()
         deposits = read.deposits.reversed().map { Self.shown($0, among: read.lines, visit) }

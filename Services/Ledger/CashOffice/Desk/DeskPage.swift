@@ -73,6 +73,10 @@ struct DeskPage: Page {
     let leavers: String?
     /// Where a bank's statement is loaded.
     let loadPath: String?
+    /// The page of the desk's balance and of cash taken to the bank.
+    let cashPath: String?
+    /// The cash in the desk; nil for a reader with several desks, and until the school records cash taken to the bank.
+    let cashText: String?
     /// What waits for the reader; empty while an account is shown.
     var waiting: [WaitingLine] = []
     /// Whether the bank agrees, for each school that loads statements.
@@ -106,7 +110,7 @@ extension DeskPage {
                 school: try account?.schoolID ?? visit.school(among: schools, in: tx),
                 waiting: try account == nil && !isLookup ? queues(tx) : Queues(),
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
-                taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
+                taken: try tx.takenToday(of: Array(schools), visit), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in
                     try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil }
                 })
@@ -129,8 +133,9 @@ extension DeskPage {
             shownText: read.receipts.count == read.taken.count
                 ? nil : visit.tr("Shown are the latest %@ of %@ receipts.", read.receipts.count, read.taken.count),
             allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit),
-            loadPath: read.school.map { ListDoor.registers.address(of: $0) }, waiting: read.waiting.lines,
-            bankVerdicts: read.waiting.bankVerdicts)
+            loadPath: read.school.map { ListDoor.registers.address(of: $0) },
+            cashPath: read.school.map { Routes.address("/ledger/schools/{school}/cash", $0) },
+            cashText: read.taken.inDesk.map { visit.money($0) }, waiting: read.waiting.lines, bankVerdicts: read.waiting.bankVerdicts)
     }
 
     private static func formAddress(of account: Account) -> String? {
@@ -145,7 +150,7 @@ extension DeskPage {
         let waiting: Queues
         let account: Account?
         let receipts: [Receipt]
-        let taken: (sum: Money, count: Int)
+        let taken: (sum: Money, count: Int, inDesk: Money?)
         let left: LeaverTotals
         let done: DeskReceipt?
     }
@@ -162,10 +167,13 @@ extension Transaction {
         """
     }
 
-    fileprivate func takenToday(of schools: [UUID], at now: Date) throws -> (sum: Money, count: Int) {
-        try first(
-            "select coalesce(sum(t.amount) filter (where back.id is null), 0)::bigint, count(*) from \(taken(of: schools, at: now))",
-            as: Money.self, Int.self) ?? (.zero, 0)
+    fileprivate func takenToday(of schools: [UUID], _ visit: Visit) throws -> (sum: Money, count: Int, inDesk: Money?) {
+        let inDesk: SQL = schools.count == 1 ? DeskBalance.selectIfKept(after: visit.today, at: schools[0]) : "select null::bigint"
+        return try first(
+            """
+            select coalesce(sum(t.amount) filter (where back.id is null), 0)::bigint, count(*), (\(inDesk))
+            from \(taken(of: schools, at: visit.now))
+            """, as: Money.self, Int.self, Money?.self) ?? (.zero, 0, nil)
     }
 
     /// The latest of them, newest first.

@@ -51,9 +51,7 @@ extension ReceiptPage {
         amount = receipt.amount
         amountText = visit.money(receipt.amount)
         takenBy = [visit.tr("accountant"), receipt.keeper.map { visit.tr("no. %@", $0) }].compactMap(\.self).joined(separator: " ")
-        reversed = receipt.reversedAt.map {
-            visit.tr("Reversed on %@: the sum has been taken off the account.", visit.fullMoment($0, in: receipt.zone))
-        }
+        reversed = receipt.reversedAt.map { Self.reversal(of: standing, on: visit.fullMoment($0, in: receipt.zone), visit) }
         alarm = errors["form"]
         obstacle = reversed == nil && alarm == nil ? refusal.map { visit.words($0) } : nil
         reverse =
@@ -61,18 +59,32 @@ extension ReceiptPage {
             ? nil
             : Confirmation(
                 id: "reverse", button: visit.tr("Reverse the receipt"), heading: visit.tr("Reverse the receipt?"),
-                sentence: Self.outcome(for: holders, visit),
+                sentence: Self.outcome(for: holders, at: schoolID, visit),
                 action: Routes.address("/ledger/schools/{school}/receipts/{receipt}/reversal", schoolID, id), decision: visit.tr("Reverse"))
     }
 
-    /// Says what a reversal does to each account that has money of the receipt.
-    private static func outcome(for holders: [AllocatePayment.Difference], _ visit: Visit) -> String {
+    /// Says when a receipt was reversed, and names the debited accounts if its money had been moved.
+    private static func reversal(of payment: DirectPayment?, on moment: String, _ visit: Visit) -> String {
+        let moves: [AccountPart] = payment?.changes.filter { $0.refund == nil }.map(\.part) ?? []
+        guard let payment, !moves.isEmpty else { return visit.tr("Reversed on %@: the sum has been taken off the account.", moment) }
+        let debits: [String] = AccountPart.sums(of: [payment.paid] + moves).map {
+            visit.tr("%@ from account %@", visit.money($0.amount), $0.number.spacedNumber)
+        }
+        return visit.tr("Reversed on %@. Taken off: %@.", moment, debits.joined(separator: "; "))
+    }
+
+    /// Says what a reversal does to each account that has money of the receipt. Another school's balance is not disclosed.
+    private static func outcome(for holders: [AllocatePayment.Difference], at school: UUID, _ visit: Visit) -> String {
         var sentences: [String] = []
         for holder in holders {
             sentences.append(
                 visit.tr("%@ leaves account %@, and the family is told.", visit.money(holder.amount), holder.account.number.spacedNumber))
             if holder.account.free < holder.amount {
-                sentences.append(visit.tr("The money is spent already: the account will be in debt."))
+                let debt: Money = holder.amount - holder.account.free
+                sentences.append(
+                    holder.account.schoolID == school
+                        ? visit.tr("The money is spent already: the account will owe %@.", visit.money(debt))
+                        : visit.tr("The money is spent already: the account will be in debt."))
             }
         }
         return (sentences + [visit.tr("Then hand the cash back, or write a new receipt.")]).joined(separator: " ")

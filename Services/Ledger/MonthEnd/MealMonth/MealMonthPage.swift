@@ -60,6 +60,8 @@ struct MealMonthPage: Page {
     /// The URL of Canteen's page of checks; `canteenSteps` is that of its fragment on this page.
     let checks: String
     let canteenSteps: String
+    /// The URL of Canteen's list of compensation, for the step that stands in for the fragment's.
+    let compensationList: String
     /// A sentence on the undecided requests to refund this month's sales.
     let waitingRefunds: String?
     /// The step of recounting; nil for a viewer who may not.
@@ -154,6 +156,7 @@ extension MealMonthPage {
         closed = read.closed.map { visit.tr("Closed on %@. Late sales and refunds stand in the next open month.", visit.date($0.closedOn)) }
         checks = Routes.address("/canteen/schools/{school}/month/checks", id, query: query)
         canteenSteps = Routes.address("/canteen/schools/{school}/month/steps", id, query: query)
+        compensationList = Routes.address("/canteen/schools/{school}/compensation", id, query: query)
         waitingRefunds =
             read.closed != nil || read.waitingRefunds == 0
             ? nil

@@ -8,6 +8,12 @@ import Web
 struct PayoutPage: Page {
     typealias Fact = SupplierPaymentPage.Fact
 
+    /// The income code that a compensation's order gets when it is saved, and the form in which it is chosen.
+    struct IncomeSetting: Encodable, Sendable, Equatable {
+        let code: String
+        let address: String
+    }
+
     static let template = "payout/show"
     let title: String
     let section = "settlement"
@@ -30,6 +36,8 @@ struct PayoutPage: Page {
     let details: String?
     let ordering: String
     let orderFields: [Field]
+    /// Nil for a payout that is no compensation.
+    let incomeSetting: IncomeSetting?
     let isOrderOpen: Bool
     let marking: String
     let kopecks: Int64
@@ -44,6 +52,8 @@ extension PayoutPage {
     private struct Reading: Sendable {
         let payout: Payout
         let payer: SupplyParty?
+        /// Today's setting, which may differ from that of a saved order.
+        let incomeCode: IncomeCode?
         /// Who was paid the child's last compensation.
         let lastPayee: BankParty?
         /// Whether that payee may be a parent who has lost his rights. Ledger knows no names, so the accountant must check.
@@ -59,6 +69,7 @@ extension PayoutPage {
             differing = try found.order == nil ? [] : BankOrder.paidOtherwise(of: school, in: tx).filter { $0.id == id }
             let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
             payer = found.recordedPayer(under: terms) ?? found.payer(under: terms, on: today)
+            incomeCode = found.payer(under: terms, on: today)?.incomeCode
             number = try tx.nextOrderNumber(of: school, on: today)
             let own: [Payout] = try tx.compensations(of: school).filter { $0.child == found.child }
             let last: BankParty? = own.last { $0.order != nil }?.order?.payee
@@ -118,13 +129,16 @@ extension PayoutPage {
         let payer: String = Routes.address(
             "/ledger/schools/{school}/supplier/details", school, query: ["side": "payer"])
         details = !payout.isPaid && read.payer == nil ? payer : nil
+        let code: String = read.incomeCode?.title.text(for: visit) ?? visit.tr("No income code")
+        incomeSetting = payout.month == nil ? nil : IncomeSetting(code: code, address: payer)
         ordering = Routes.address("/ledger/schools/{school}/payouts/{payout}/order", school, id)
         orderFields =
             inputs.payee.fields(form, ofPerson: read.proposed) + [
                 form.field(inputs.number, payout.order?.number ?? read.number),
                 form.field(inputs.day, payout.order?.day ?? visit.today),
             ]
-        isOrderOpen = form.typed != nil || (payout.order == nil && !isMarking)
+        let hasOldCode: Bool = payout.month != nil && read.payer?.incomeCode != read.incomeCode
+        isOrderOpen = form.typed != nil || ((payout.order == nil || hasOldCode) && !isMarking)
         marking = Routes.address("/ledger/schools/{school}/payouts/{payout}/payment", school, id)
         paper = (isMarking ? sent : blank).field(PayoutForm.marking.paper, payout.order.map { "\($0.number)" })
     }
@@ -158,8 +172,7 @@ extension PayoutPage {
         if let order = read.payer.flatMap(payout.paymentOrder(from:)) {
             facts.append(Fact(name: visit.tr("Purpose of the payment"), value: order.purpose))
             if payout.month != nil, order.incomeCode != nil || !payout.isPaid {
-                let code: String =
-                    order.incomeCode?.title.text(for: visit) ?? visit.tr("None. Choose it in the payer's details, then save the order.")
+                let code: String = order.incomeCode?.title.text(for: visit) ?? visit.tr("No income code")
                 facts.append(Fact(name: visit.tr("Income code of compensation (field 20)"), value: code))
             }
         }

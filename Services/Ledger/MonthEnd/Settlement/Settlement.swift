@@ -21,6 +21,23 @@ struct Settlement: Equatable {
 
         /// Whether it is what a supplier or provider gave for the money, not where money came from or went to.
         var isSupplied: Bool { side == OrganisationAccount.supplier.rawValue || provider != nil }
+
+        /// Where the line's money went; nil unless it left the accounts for something else than a purchase.
+        var outflow: Outflow? {
+            guard !isSupplied, amount < .zero else { return nil }
+            if side == OrganisationAccount.municipality.rawValue { return .budget }
+            let isRefund: Bool = kind == Posting.Kind.return.rawValue && side == OrganisationAccount.acquiring.rawValue
+            return isRefund || kind == Posting.Kind.payout.rawValue ? .payers : .corrections
+        }
+    }
+
+    enum Outflow: CaseIterable {
+        /// The budget's part of refunded or recounted meals, and expired subsidies.
+        case budget
+        /// Balances that were paid out, and card payments that were returned.
+        case payers
+        /// Top-ups that were reversed or cancelled, and other corrections.
+        case corrections
     }
 
     let lines: [Line]
@@ -45,9 +62,17 @@ struct Settlement: Equatable {
     var came: Money { sum { !$0.isSupplied && $0.amount > .zero } }
     /// What went back to them.
     var went: Money { -sum { !$0.isSupplied && $0.amount < .zero } }
+    /// What refunds of mistaken charges for meals gave back to the accounts, without the budget's part.
+    var refundedToAccounts: Money {
+        let sides: [String] = [OrganisationAccount.supplier.rawValue, OrganisationAccount.municipality.rawValue]
+        return sum { $0.kind == Posting.Kind.refund.rawValue && sides.contains($0.side) }
+    }
     /// What pupils who changed the school, or their brothers there, brought or took along, and what staff spent
     /// at another school than their account's.
     var moved: Money { closing - opening - ofOtherMonths - lines.reduce(.zero) { $0 + $1.amount } }
+
+    /// Returns one part of `went`.
+    func went(to outflow: Outflow) -> Money { -sum { $0.outflow == outflow } }
 
     private func sum(_ condition: (Line) -> Bool) -> Money { lines.filter(condition).reduce(.zero) { $0 + $1.amount } }
 }

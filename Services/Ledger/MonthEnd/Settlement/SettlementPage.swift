@@ -23,6 +23,14 @@ struct SettlementPage: Page {
         let amountText: String
     }
 
+    /// One part of what left the accounts for something else than a purchase.
+    struct Outflow: Encodable, Sendable, Equatable {
+        let title: String
+        let amount: Money
+        let amountText: String
+        let lines: [Line]
+    }
+
     static let template = "settlement/show"
     let title: String
     let section = "settlement"
@@ -43,6 +51,10 @@ struct SettlementPage: Page {
     let cameText: String
     let wentTotal: Money
     let wentText: String
+    /// The parts of `wentTotal` that are not zero.
+    let outflows: [Outflow]
+    /// What refunds of mistaken charges gave back to the accounts; nil for nothing.
+    let refundedText: String?
     let dueToSupplier: Money
     let dueText: String
     let opening: Money
@@ -135,6 +147,12 @@ extension SettlementPage {
                 Line(title: visit.words($0), count: $0.count, amount: $0.amount, amountText: visit.signed($0.amount))
             }
         }
+        let outflows: [Outflow] = Settlement.Outflow.allCases.compactMap { (way: Settlement.Outflow) -> Outflow? in
+            let sum: Money = settlement.went(to: way)
+            if sum == .zero { return nil }
+            return Outflow(title: visit.title(of: way), amount: sum, amountText: visit.money(sum), lines: lines { $0.outflow == way })
+        }
+        let refunded: String? = settlement.refundedToAccounts > .zero ? visit.money(settlement.refundedToAccounts) : nil
         self.init(
             title: visit.tr("Settlement"), school: read.school, schoolName: read.names[read.school] ?? "",
             schools: read.schools.map { school in
@@ -150,7 +168,8 @@ extension SettlementPage {
             sheetPath: Routes.address("/ledger/settlement.xlsx", query: ["school": read.school, "month": month.iso]),
             came: lines { !$0.isSupplied && $0.amount > .zero }, went: lines { !$0.isSupplied && $0.amount < .zero },
             supplied: lines(\.isSupplied), providers: settlement.dueToProviders.map { .init(name: $0.name, amount: $0.amount, amountText: visit.money($0.amount)) }, cameTotal: settlement.came, cameText: visit.money(settlement.came),
-            wentTotal: settlement.went, wentText: visit.money(settlement.went), dueToSupplier: settlement.dueToSupplier,
+            wentTotal: settlement.went, wentText: visit.money(settlement.went), outflows: outflows, refundedText: refunded,
+            dueToSupplier: settlement.dueToSupplier,
             dueText: visit.money(settlement.dueToSupplier), opening: settlement.opening, openingText: visit.money(settlement.opening),
             closing: settlement.closing, closingText: visit.money(settlement.closing), moved: settlement.moved,
             movedText: settlement.moved == .zero ? nil : visit.signed(settlement.moved), ofOtherMonths: settlement.ofOtherMonths,
@@ -178,7 +197,7 @@ extension SettlementPage {
             sum == .zero ? [] : [TableRow([.text(title), .empty, .empty, .money(sum)])]
         }
         var all = rows(visit.tr("Top-ups and the budget's part"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
-        all += rows(visit.tr("Went back"), page.went)
+        all += page.outflows.flatMap { rows($0.title, $0.lines) }
         all += unlessZero(visit.tr("With pupils and staff of other schools"), page.moved)
         all += unlessZero(visit.tr("Meals booked in another month than their own"), page.ofOtherMonths)
         let providers: [(String, Money)] = page.providers.map { (visit.tr("Due to %@", $0.name), $0.amount) }
@@ -210,6 +229,14 @@ extension SettlementPage {
 }
 
 extension Visit {
+    fileprivate func title(of outflow: Settlement.Outflow) -> String {
+        switch outflow {
+        case .budget: tr("Returned to the budget")
+        case .payers: tr("Paid back to the payers")
+        case .corrections: tr("Reversed top-ups and corrections")
+        }
+    }
+
     /// What a line of a settlement is, from the payers' side.
     func words(_ line: Settlement.Line) -> String {
         switch (line.kind, line.side) {

@@ -9,6 +9,8 @@ struct PartyPage: Page {
     let title: String
     let section = "settlement"
     let back: String
+    /// The URL of the payouts to families, whose orders name the payer too; nil for the supplier.
+    let payouts: String?
     let action: String
     let side: String
     let sides: LinkRow
@@ -51,8 +53,9 @@ extension PartyPage {
         let contracts: String = Routes.address("/ledger/schools/{school}/supplier/contracts", school)
         let isOpen: Bool = edited?.startsOn.map { $0 >= (lastClosed?.next.first ?? $0) } ?? false
         self.isNew = isNew
-        title = isNew ? visit.tr("New contract") : visit.tr("Bank details")
+        title = isNew ? visit.tr("New contract") : chosen == .payer ? visit.tr("The payer's bank details") : visit.tr("Bank details")
         back = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": terms.link(to: named)])
+        payouts = chosen == .payer ? Routes.address("/ledger/schools/{school}/payouts", school) : nil
         action = isNew ? contracts : Routes.address("/ledger/schools/{school}/supplier/details", school)
         contract = edited?.id
         newContract = edited?.supplier == nil ? nil : contracts

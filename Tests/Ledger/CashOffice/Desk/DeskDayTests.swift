@@ -58,7 +58,7 @@ import Web
                 }
                 try await group.waitForAll()
             }
-            let page = try await cabinet.accountant().get("/ledger/desk")
+            let page = try await cabinet.accountant().get("/ledger/desk?part=account")
             #expect(page.body.contains("Принято сегодня: 5100\u{a0}₽</h2>") && page.body.contains("Показаны последние чеки: 500 из 510."))
             // People read the day's receipts by ten, programs by a hundred.
             let (accountant, day) = (try await cabinet.accountant(), "/ledger/desk/receipts?day=\(school.today)")

@@ -36,7 +36,7 @@ import Testing
             ] {
                 #expect(receipt.contains(text), "\(text)")
             }
-            try await expect(accountant.get("/ledger/desk").body.contains(path))
+            try await expect(accountant.get("/ledger/desk?part=account").body.contains(path))
             try await expect(accountant.get("/ledger/desk/receipts?number=%D0%BF%D0%BA%D0%BE-7").body.contains(path))
             try await expect(accountant.get("/ledger/desk/receipts?number=7").body.contains("В кассе нет такого чека."))
             try await expectEqual(cabinet.reader(cabinet.otherAccountant).post("\(path)/reversal", [:]).status, .notFound)
@@ -50,6 +50,10 @@ import Testing
             try await expect(accountant.get("/ledger/desk/day").body.contains("сторнировано в кассе"))
             try await expect(accountant.get("/ledger/desk/day.json").body.contains(#""cash":0"#))
             try await expect(accountant.get("/ledger/settlement").body.contains("Пополнения, сторнированные в кассе"))
+            let settlement: String = try await accountant.get("/ledger/settlement").body
+            expect(settlement.contains("Отменённые пополнения и исправления</dt><dd>500") && !settlement.contains("Возвращено бюджету"))
+            let cash: String = try await accountant.get("/ledger/schools/\(school.school.text)/cash").body
+            expect(cash.contains("Сторнировано: </span>500") && !cash.contains("Выдано: </span>500"))
             let statement = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
             #expect(statement.contains("Ошибочное пополнение отменено в кассе"))
         }
@@ -62,7 +66,7 @@ import Testing
             let accountant = try await cabinet.accountant()
             let path = try await take(at: school.now - 86_400)
             try await school.decide([school.charge(school.masha, 80)])
-            try await expect(accountant.get(path).body.contains("Деньги уже потрачены: на счёте появится долг."))
+            try await expect(accountant.get(path).body.contains("На счёте будет долг 80\u{a0}₽."))
             try await expectEqual(accountant.post("\(path)/reversal", [:]).location, path)
             try await expectEqual(school.account(school.masha)?.balance, .roubles(-80))
             try await expect(school.firstDifference() == nil)

@@ -103,8 +103,10 @@ import Testing
                 try await expectEqual(accountant.post("\(path)/order", Self.order).status, .seeOther)
                 return try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
             }
+            try await expect(accountant.get(path).body.contains("Выбрать код в реквизитах плательщика</a>"))
+            try await expect(accountant.get("\(details)?side=payer").body.contains("<h1>Реквизиты плательщика</h1>"))
             try await expect(!order(after: [:]).contains("КодНазПлатежа"))
-            try await expect(accountant.get(path).body.contains("Выберите его в реквизитах плательщика"))
+            try await expect(accountant.get(path).body.contains("Выбрать код в реквизитах плательщика</a>"))
             try await expect(order(after: ["income-code": "2"]).contains("\nКодНазПлатежа=2\n"))
             try await expect(order(after: [:]).contains("\nКодНазПлатежа=2\n"))
             try await expect(!order(after: ["income-code": "0"]).contains("КодНазПлатежа"))

@@ -47,6 +47,20 @@ import Testing
         #expect(before.opening == .zero && before.came == .roubles(200) && before.dueToSupplier == .roubles(50) && before.closing == .roubles(150))
     }
 
+    @Test("SC-08: the budget's part of refunds, payouts and reversed top-ups are summed apart") func outflows() {
+        func line(_ side: String, _ kind: String, _ roubles: Int64) -> Settlement.Line {
+            Settlement.Line(side: side, kind: kind, purchase: nil, count: 1, amount: .roubles(roubles))
+        }
+        let lines: [Settlement.Line] = [
+            line("supplier", "refund", 130), line("municipality", "refund", -100), line("cashDesk", "return", -500),
+            line("cashDesk", "payout", -7), line("acquiring", "return", -2),
+        ]
+        let settlement: Settlement = Settlement(lines: lines, opening: .zero, closing: .zero)
+        expectEqual(Settlement.Outflow.allCases.map { settlement.went(to: $0) }, [.roubles(100), .roubles(9), .roubles(500)])
+        expectEqual(settlement.went, .roubles(609))
+        expectEqual(settlement.refundedToAccounts, .roubles(30))
+    }
+
     @Test("What is owed at each end of a period is the sum of the lines before it, also for pupils who changed the school")
     func owedAcrossSchools() async throws {
         try await school.open()

@@ -47,6 +47,44 @@ import Testing
         }
     }
 
+    @Test("«Сегодня» asks to close a month that has only cash sales or only compensation", arguments: [true, false])
+    func monthWithoutCharges(isCash: Bool) async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await cabinet.bookkeeper()
+            try await expect(!accountant.get("/ledger/desk").body.contains("Закрыть месяц"))
+            let first: Day = school.october.first
+            let sale: SQL = """
+                insert into cash_movement (sale_id, source, target, school_id, amount, day, month, what, made_at)
+                values (\(UUID.v7()), 'buyers', 'drawer', \(school.school), 100, \(first), \(first), 'Обед', \(school.now))
+                """
+            let rates: [MealRate] = [MealRate(from: first, amount: .roubles(100))]
+            let document: SQL = """
+                with home as (
+                    insert into meal_category (id, school_id, version, title, kind, grade_from, grade_to, meals, budget, rates, ended)
+                    values (\(UUID.v7()), \(school.school), 1, 'На дому', 'home', 1, 11, '{}', 'regional', \(JSON(rates)), false)
+                    returning id
+                )
+                insert into meal_entitlement (id, category_id, school_id, person_id, valid_from, ended, version)
+                select \(UUID.v7()), id, \(school.school), \(school.masha), \(first), false, 1 from home
+                """
+            try await school.database.transaction { _ = try $0.execute(isCash ? sale : document) }
+            try await expect(accountant.get("/ledger/desk").body.contains("Закрыть месяц: октябрь"))
+            try await school.closeOctober()
+            try await expect(!accountant.get("/ledger/desk").body.contains("Закрыть месяц"))
+        }
+    }
+
+    @Test("«Сегодня» has the statement and the desk's sums, and «Лицевой счёт» the search and the receipts") func twoPages() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await cabinet.bookkeeper()
+            try await school.topUp(school.masha, 500, receipt: "ПКО-7")
+            let today: String = try await accountant.get("/ledger/desk").body
+            let lookup: String = try await accountant.get("/ledger/desk?part=account").body
+            for text in ["Загрузить выписку</h2>", "\(root)/cash\""] { expect(today.contains(text) && !lookup.contains(text), "\(text)") }
+            for text in ["ПКО-7", #"name="code""#] { expect(lookup.contains(text) && !today.contains(text), "\(text)") }
+        }
+    }
+
     @Test("Each unpaid month has a link that names the sum of its form") func offers() async throws {
         try await Cabinet.story(school) { cabinet in
             let accountant: Browser = try await cabinet.bookkeeper()

@@ -98,11 +98,14 @@ private struct MovingDesk: Sendable {
             try await expectEqual(desk.browser.post(page + "/allocation", ["off": "yes"]).status, .unprocessableContent)
             try await expectEqual(desk.confirmation(page, [0, 0, 99_999]), nil)
             try await expectEqual(cabinet.reader(cabinet.otherAccountant).get(page + "/allocation").status, .notFound)
-            try await desk.move(page, [0, 30_000, 70_000])
+            let confirmed: [String: String] = try await desk.move(page, [0, 30_000, 70_000])
+            let next: String = try #require(try await desk.browser.post(page + "/allocation", confirmed).location)
+            try await expect(desk.browser.get(next).body.contains("остатки на счетах изменены"))
+            try await expect(!desk.browser.get(page).body.contains("остатки на счетах изменены"))
             try await expectEqual(desk.free(), [-8000, 30_000, 70_000])
             try await expect(desk.browser.get(page).body.contains("Это Агеев"))
             try await expect(desk.browser.get("/ledger/desk/day.json").body.contains(#""cash":100000"#))
-            for list in ["/ledger/desk", "/ledger/desk/receipts?code=0270000001", "/ledger/desk/receipts?code=0270000003"] {
+            for list in ["/ledger/desk?part=account", "/ledger/desk/receipts?code=0270000001", "/ledger/desk/receipts?code=0270000003"] {
                 let seen: String = try await desk.browser.get(list).body
                 expect(seen.contains(page) && seen.contains("сейчас на счетах \("0270000002".spacedNumber), "), "\(list)")
             }
@@ -112,6 +115,9 @@ private struct MovingDesk: Sendable {
             try await school.decide([school.charge(school.egor, 50)])
             for _ in 1...2 { try await expectEqual(desk.browser.post(page + "/reversal", [:]).status, .seeOther) }
             try await expectEqual(desk.free(), [-8000, -5000, 0])
+            let debits: String =
+                "Снято: 300\u{a0}₽ со счёта \("0270000002".spacedNumber); 700\u{a0}₽ со счёта \("0270000003".spacedNumber)."
+            try await expect(desk.browser.get(page).body.contains(debits))
             try await expectEqual(desk.confirmation(page, [100_000, 0, 0]), nil)
             let statement: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
             expect(statement.contains("Взнос наличными перенесён на другой счёт"))

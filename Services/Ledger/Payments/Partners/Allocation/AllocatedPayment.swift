@@ -63,6 +63,12 @@ extension DirectPayment {
             ?? Routes.address("/ledger/schools/{school}/receipts/{receipt}", school, topUp)
     }
 
+    /// The payment's page with the message that it has been moved.
+    var addressAfterMove: String {
+        cardPayment.map { Routes.address("/ledger/schools/{school}/card-payments/{payment}", school, $0, query: ["saved": "1"]) }
+            ?? Routes.address("/ledger/schools/{school}/receipts/{receipt}", school, topUp, query: ["saved": "1"])
+    }
+
     var allocationAddress: String {
         cardPayment.map { Routes.address("/ledger/schools/{school}/card-payments/{payment}/allocation", school, $0) }
             ?? Routes.address("/ledger/schools/{school}/receipts/{receipt}/allocation", school, topUp)

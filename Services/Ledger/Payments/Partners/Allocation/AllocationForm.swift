@@ -55,7 +55,8 @@ struct AllocationForm: Sendable {
             return plan.payment
         }
         guard let done else { return .page(try await AllocationPage(for: visit, database, kind, typed: form.form)) }
-        return .seeOther(done.address)
+        guard case .direct(let payment) = done else { return .seeOther(done.address) }
+        return .seeOther(payment.addressAfterMove)
     }
 
     /// Adds the page and the form of a cash or card payment.

@@ -10,6 +10,8 @@ struct PaymentWhereabouts: Encodable, Sendable, Equatable {
     let moves: [String]
     /// The form that moves or divides it; nil while that cannot be done.
     let movePath: String?
+    /// The message that follows a move; nil on any other visit.
+    let justMoved: String?
 
     /// Says in a list where a payment lies now; nil while no other account than the paid one has any of it.
     static func words(holders: [String], paid: String, _ visit: Visit) -> String? {
@@ -27,6 +29,7 @@ struct PaymentWhereabouts: Encodable, Sendable, Equatable {
             let sums: [String] = changes.map { "\($0.part.number.spacedNumber) \(visit.format.signed($0.part.amount))" }
             return "\(visit.date(changes[0].day)): \(sums.joined(separator: ", ")). \(changes[0].reason)"
         }
+        justMoved = visit.isAsked(.saved) && !moves.isEmpty ? visit.tr("The payment has been moved, and the balances have changed.") : nil
         movePath = payment.canBeMoved ? payment.allocationAddress : nil
     }
 }
