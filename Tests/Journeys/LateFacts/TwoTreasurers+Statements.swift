@@ -72,10 +72,10 @@ extension TwoTreasurers {
         for payment in bank.payments where payment.kind == .order {
             let order: String = "Order no. \(payment.number) of \(TwoCanteens.day(payment.day).dotted)"
             let ordered: Int64 = mistake?.number == payment.number ? mistake?.ordered ?? 0 : payment.kopecks
-            // The other school's order is awaited once it is marked as paid: by hand, or by the first school's statements.
-            let isAwaited: Bool = payment.payee == owner && (!history.isLate || school == 1)
             if forgotten?.contains(payment.day) == true {
-                if payment.payer == owner || isAwaited { sentences.append("\(order) for \(sum(ordered)) is in no statement.") }
+                if [payment.payer, payment.payee].contains(owner) {
+                    sentences.append("\(order) for \(sum(ordered)) is in no statement.")
+                }
             } else if payment.payer == owner, ordered != payment.kopecks {
                 sentences.append("\(order) is for \(sum(ordered)), but the bank has paid \(sum(payment.kopecks)).")
             }

@@ -136,7 +136,9 @@ struct TwoTreasurers: Sendable {
             for _ in 1...2 { try await post(orders, at: school, Self.details(payee), form) }
             for made in try await ledger.read({ try HolderOrder.all(of: id, in: $0) }) where made.number == number {
                 try await carryOut("/ledger/schools/\(id.text)/\(orders)/\(made.id.text)", at: school)
-                if !history.isLate { try await post("\(orders)/\(made.id.text)/payment", at: school) }
+                // A school's last orders are left for its statements to mark. Other holders load none.
+                let isLast: Bool = dayNumber == MealHistory.lastDay && bank.payments.last?.payer == Self.party(ofSchool: school)
+                if !isLast { try await post("\(orders)/\(made.id.text)/payment", at: school) }
             }
         }
     }

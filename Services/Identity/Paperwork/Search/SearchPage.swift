@@ -72,6 +72,8 @@ struct SearchPage: Page {
     }
 
     private static func results(for text: String, _ scope: SearchScope, in tx: borrowing Transaction) throws -> SearchResults? {
+        // The digits of an identifier that is pasted from an address name no class or telephone.
+        guard UUID(uuidString: text) == nil else { return nil }
         let readings: [SearchQuery] = SearchQuery.readings(of: text, classes: scope.classes)
         let candidates: SearchCandidates = try SearchCandidates(text, readings, scope, in: tx)
         guard let found = SearchFindings.best(of: readings, among: candidates.all, scope) else { return nil }
