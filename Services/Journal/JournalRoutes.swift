@@ -111,7 +111,7 @@ struct JournalRoutes {
         LeaverRoutes(database: database).add(to: &book)
         ArchiveRoutes.add(to: &book, database, pages)
         AbsenceRoutes.add(to: &book, database, outbox, pages)
-        AttendanceRoutes.add(to: &book, database, outbox)
+        AttendanceRoutes.add(to: &book, database, outbox, pages)
         SchoolTodayRoutes.add(to: &book, database)
         RemindTeachers.add(to: &book, database, outbox)
         StatisticsRoutes.add(to: &book, database, pages)

@@ -77,6 +77,8 @@ struct ClassMealsPage: Page {
     let isLedLater: Bool
     /// The requests of the classes that the reader will lead.
     let comingClasses: [ComingClass]
+    /// Nil for a reader who may not record the class's absences, and on a day on which the class does not learn.
+    let absences: ClassAbsences?
 }
 
 extension ClassMealsPage {
@@ -84,6 +86,9 @@ extension ClassMealsPage {
         let day = CanteenInputs.day
         /// Whether what was just saved holds for all days that follow.
         let savedForAll = Input.choice("saved", among: [("day", false, nil), ("all", true, nil)])
+        /// What Journal's form of absences has just done, and the note that it changed last.
+        let absence = Input.choice("absence", of: ClassAbsences.Done.allCases)
+        let note = Input.identifier("note")
     }
 
     static let query = Query()
@@ -95,6 +100,7 @@ extension ClassMealsPage {
         let schoolClass = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
         let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
+        let hasFollowed: Bool = try await ClassAbsences.awaitNote(of: schoolClass, visit, database)
         let read = try await database.read { tx in try Reading(schoolClass, asked, isComing, visit, in: tx) }
         let places = read.places
         let name: String = read.record.name.text
@@ -141,6 +147,10 @@ extension ClassMealsPage {
             $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
         }
         alarm = errors.line
+        let isCooked: Bool = !places.all.isEmpty && ofClass?.atDeadline != .forNobody
+        absences =
+            read.recordsAbsences
+            ? ClassAbsences(of: schoolClass, on: read.day, isOpen: isCooked ? isOpen : nil, hasFollowed: hasFollowed, visit) : nil
     }
 
     private static func rows(_ read: Reading, _ ofClass: StayingHome?, isOpen: Bool, _ visit: Visit) -> [Row] {
@@ -219,6 +229,12 @@ extension ClassMealsPage {
         let isOfOthers: Bool
         /// The classes that the reader will lead, but for the one shown.
         let led: [ClassRecord]
+
+        /// Whether the reader may record who is absent on the day.
+        var recordsAbsences: Bool {
+            !isAhead && links.powers.may(.giveReasons, at: record.schoolID, inClass: record.id)
+                && places.calendar.schoolDays.learningDay(day, of: record.id).hasLessons
+        }
 
         init(
             _ schoolClass: UUID, _ asked: Day?, _ isComing: Bool, _ visit: Visit, in tx: borrowing Transaction

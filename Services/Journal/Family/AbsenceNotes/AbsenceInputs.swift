@@ -7,6 +7,8 @@ import Web
 package struct AbsenceInputs: Inputs {
     /// How long an absence may last, in days.
     package static let longest = 90
+    /// When an absence may begin, in days from today.
+    package static let firstDays: ClosedRange<Int> = -30...180
     /// The note that is being corrected.
     static let note = Input.identifier("note").optional
     /// The only field of the form once the absence has begun.
@@ -19,7 +21,7 @@ package struct AbsenceInputs: Inputs {
     let reason = Input.choice("reason", of: AbsenceNoteReason.allCases).optional
     /// The days of the absence. They may begin up to a month ago or half a year ahead.
     let days = PeriodInput(
-        Input.day("from", .tr("Day")).within(days: -30...180), .day("until", .tr("Until (if several days)")), maximumDays: longest,
+        Input.day("from", .tr("Day")).within(days: firstDays), .day("until", .tr("Until (if several days)")), maximumDays: longest,
         mayBeOneDay: true, error: .tr("The last day: not before the first, and at most three months later."))
     let firstLesson: Input<LessonPick?> = AbsenceInputs.lesson("first", .tr("Misses from"))
     let lastLesson: Input<LessonPick?> = AbsenceInputs.lesson("last", .tr("Misses until"))

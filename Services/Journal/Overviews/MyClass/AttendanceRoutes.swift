@@ -6,7 +6,7 @@ import Web
 
 /// The routes of a class teacher's pages and forms about attendance.
 enum AttendanceRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
         let forms = ClassForms(database: database, outbox: outbox)
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
         book.get("/journal/my-class", .seeClassPage, about: .anySchool) { try await MyClassPage.answer($0, database) }
@@ -34,5 +34,15 @@ enum AttendanceRoutes {
             "/journal/classes/{class}/reasons", .giveReasons, about: schoolClass, inputs: ClassForms.inputs,
             again: { visit, errors in try await ClassTodayPage(for: visit, database, errors: errors) }
         ) { try await forms.giveReason($0) }
+        let days = DayAbsenceForms(database: database, outbox: outbox)
+        book.get("/journal/classes/{class}/day-absences", .giveReasons, about: schoolClass, inputs: DayAbsences.query) {
+            try await DayAbsences.answer($0, database, pages)
+        }
+        book.post("/journal/classes/{class}/day-absences", .giveReasons, about: schoolClass, inputs: DayAbsenceForms.inputs) {
+            try await days.record($0)
+        }
+        book.post("/journal/classes/{class}/day-absences/{note}/withdrawal", .giveReasons, about: schoolClass) {
+            try await days.withdraw($0)
+        }
     }
 }

@@ -93,7 +93,7 @@ package struct AbsenceNote: Sendable, Equatable {
     /// What a teacher has written or recorded never lapses. A restriction voids the rest of a note, even if it ends earlier.
     func limited(by rights: GiverRights) -> AbsenceNote {
         func held(until last: Day?) -> Day { min(term.until, last.map { max($0, recordedUntil ?? $0) } ?? term.until) }
-        let isOwn: Bool = confirmedBy == writtenBy
+        let isOwn: Bool = isByTeacher
         let restriction: DayRange? = rights.restrictedDays(of: writtenBy, about: personID).ranges
             .first { $0.overlaps(DayRange(from: term.from, until: term.until)) }
         let entitled: Day = held(until: isOwn ? nil : rights.lastDay(of: writtenBy, about: personID))
@@ -366,7 +366,9 @@ extension AbsenceNote {
         try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)
     }
 
-    func withdraw(by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    package func withdraw(
+        by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
+    ) throws {
         guard !isWithdrawn else { return }
         var changed = self
         (changed.writtenBy, changed.writtenAt, changed.isWithdrawn) = (by, now, true)

@@ -50,7 +50,7 @@ package enum AbsenceWords {
     static func reason(of note: AbsenceNote, _ visit: Visit) -> String { note.trip ?? reason(note.reason, visit) }
 
     /// The reason with a capital letter.
-    static func title(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
+    package static func title(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
         let words = Self.reason(reason, visit)
         return words.prefix(1).uppercased() + words.dropFirst()
     }
