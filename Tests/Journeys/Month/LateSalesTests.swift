@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import HTTPTypes
@@ -181,7 +182,7 @@ import Testing
         }
     }
 
-    @Test("SM-12: the check names the days with meals for which the register has no lessons")
+    @Test("SM-12, BS-2: the check names the days with meals for which the register has no lessons, if the school keeps one")
     func unchecked() async throws {
         struct Checks: Decodable {
             struct Unchecked: Decodable {
@@ -219,6 +220,18 @@ import Testing
             try await expect(
                 readers.accountant.get(school.canteen("month/steps?month=2026-10")).body.contains(
                     "Не удалось проверить"))
+            func keepMarks(_ isHere: Bool, version: Int64) async throws {
+                let modules: [String] = isHere ? [] : [SchoolRecord.withoutGradebook]
+                try await school.site.hear(
+                    SchoolChanged(
+                        schoolID: school.id, version: version, name: "Школа", timeZone: "Europe/Moscow", modules: modules, contacts: [],
+                        ended: false))
+            }
+            try await keepMarks(false, version: 100)
+            let outside: Checks = try await readers.accountant.monthPage(address, as: Checks.self)
+            expect(outside.unchecked.isEmpty && outside.passed.first?.contains("кроме") == false)
+            try await keepMarks(true, version: 101)
+            try await expectEqual(readers.accountant.monthPage(address, as: Checks.self).unchecked.count, 1)
             try await teach(on: School.october(2))
             let whole: Checks = try await readers.accountant.monthPage(address, as: Checks.self)
             expect(whole.unchecked.isEmpty && whole.passed.first?.contains("кроме") == false)

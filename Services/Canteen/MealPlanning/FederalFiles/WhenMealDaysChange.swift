@@ -46,6 +46,6 @@ enum WhenMealDaysChange {
 extension StateBlock {
     /// Returns the notice shown on a day off in place of the menu, the meal order or the portions.
     static func dayOff(_ visit: Visit) -> StateBlock {
-        .empty(visit.tr("No meals on this day"), visit.tr("There are no lessons, or the kitchen is closed. Nothing is cooked or charged."))
+        .empty(visit.tr("No meals on this day"), visit.tr("It is no school day, or the kitchen is closed. Nothing is cooked or charged."))
     }
 }

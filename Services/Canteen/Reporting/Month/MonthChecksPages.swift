@@ -217,7 +217,9 @@ private struct CheckedMonth: Sendable {
         findings =
             booked.isClosed ? [] : try MonthChecks(of: booked, days: days, naming.roster, today: visit.today, in: transaction).findings
         let fed: [FedDay.Key] = days.map(\.key).filter { booked.month.contains($0.day) }
-        unchecked = try MissedDays.unchecked(fed, in: booked.month, naming.roster, transaction)
+        // Where marks are kept elsewhere, notes and class teachers' records of whole days are the attendance (BS-4).
+        let hasRegister: Bool = try fed.isEmpty || Directory.school(booked.school, in: transaction)?.keepsMarks != false
+        unchecked = hasRegister ? try MissedDays.unchecked(fed, in: booked.month, naming.roster, transaction) : [:]
     }
 }
 
@@ -239,7 +241,7 @@ extension MonthChecks.Kind {
         switch self {
         case .absent:
             visit.tr(
-                "By the register, a note or the school's order the child was away. Ask the class teacher, whose sheet has the names. If he did not eat, dispute the charge."
+                "By a teacher's record, a note or the school's order the child was away. Ask the class teacher, whose sheet has the names. If he did not eat, dispute the charge."
             ) + " " + visit.tr("The accountant decides the charges of late orders and days at home together, in «Recount of meals».")
         case .overclaimed:
             visit.tr("A document or a rate was changed after these meals. If the change is right, the accountant recounts them.")

@@ -79,7 +79,7 @@ import Testing
         try await expect(canteen.places(saturday).isEmpty)
         try await expectEqual(canteen.places(saturday, of: canteen.otherClass).map(\.isOrdered), [true])
         try await Counter.story(canteen) { counter in
-            try await expect(counter.mother().get("/canteen/meals?day=\(saturday)").body.contains("В этот день у класса нет уроков."))
+            try await expect(counter.mother().get("/canteen/meals?day=\(saturday)").body.contains("В этот день класс не учится."))
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             try await expectEqual(
                 cook.post("/canteen/kitchen/federal/breaks", ["from": saturday.iso, "until": saturday.iso]).status, .seeOther)
