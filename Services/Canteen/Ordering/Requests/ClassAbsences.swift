@@ -68,6 +68,7 @@ struct ClassAbsences: Encodable, Sendable, Equatable {
         again =
             hasFollowed
             ? nil
-            : Routes.address("/canteen/classes/{class}/meals", schoolClass, query: ["day": day, "absence": outcome?.rawValue, "note": note])
+            : Routes.address(
+                "/canteen/classes/{class}/meals", schoolClass, query: ["day": day, "absence": outcome?.rawValue, "note": note])
     }
 }

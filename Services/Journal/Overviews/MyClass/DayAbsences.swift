@@ -27,6 +27,8 @@ struct DayAbsences: Encodable, Sendable {
 
     let address: String
     let day: String
+    /// The day in words. The order's page opens on the next day with a menu, which may not be today.
+    let date: String
     let absent: [Absent]
     /// The pupils who can be ticked; empty on a day that takes no record.
     let pupils: [Pupil]
@@ -45,6 +47,7 @@ struct DayAbsences: Encodable, Sendable {
     private init(_ roll: AbsenceRoll, _ visit: Visit) {
         address = Routes.address("/journal/classes/{class}/day-absences", roll.record.id)
         day = roll.day.iso
+        date = visit.format.longDate(roll.day)
         absent = roll.pupils.flatMap { pupil in
             roll.notes.filter { $0.personID == pupil.id }.map { note in
                 Absent(
