@@ -61,7 +61,7 @@ struct ClassCalendar: Sendable {
             let areHolidays: Bool = parts.contains { $0.name == nil }
             if areHolidays, eve.map({ $0 < today }) ?? true, first <= today {
                 if let back, back == resumed, learningDay(back).homePeriod == nil, today < back, back <= today + 2 * WhatComes.reach {
-                    found.append(.firstDayBack(day: back, begins: hours(back)?.begins))
+                    found.append(.firstDayBack(day: back, begins: hours(back)?.begins ?? learningDay(back).routine?.start))
                 }
             } else if let eve, today < end || today < first, first <= last || eve <= today {
                 let names: [String] = parts.compactMap(\.name).filter { !$0.isEmpty }.withoutRepeats

@@ -48,6 +48,8 @@ struct LessonMaterial: Sendable {
     private let groups: [UUID: [UUID: String]]
     /// By child, his class on that day.
     private let homes: [UUID: UUID]
+    /// By child, his school on that day; empty unless the day is past.
+    private let pastSchools: [UUID: UUID]
     /// By child, the day after which a lesson must lie for its homework to be still due.
     private let homeworkSince: [UUID: Day]
 
@@ -58,10 +60,10 @@ struct LessonMaterial: Sendable {
         in tx: borrowing Transaction
     ) throws {
         let ids: [UUID] = Array(Set(children.map(\.id)))
+        let stays = try isPast ? Directory.stays(ofPupils: ids, in: tx).filter { $0.includes(day) } : []
+        pastSchools = Dictionary(stays.map { ($0.personID, $0.schoolID) }) { $1 }
         let places: [(UUID, UUID)] =
-            try isPast
-            ? Directory.stays(ofPupils: ids, in: tx).filter { $0.includes(day) }.map { ($0.personID, $0.classID) }
-            : children.compactMap { child in child.classID.map { (child.id, $0) } }
+            isPast ? stays.map { ($0.personID, $0.classID) } : children.compactMap { child in child.classID.map { (child.id, $0) } }
         homes = Dictionary(places) { $1 }
         let classes: [UUID] = Array(Set(places.map(\.1)))
         self.day = day
@@ -272,8 +274,21 @@ struct LessonMaterial: Sendable {
 
     func nextSchoolDay(of child: ChildRecord) -> Day? {
         let own: [ClassDay] = published.ownGroups(of: child.id).flatMap { published.days[$0] ?? [] }
-        return (days(of: child) + own).map(\.day).sorted().first { $0 > day && classLessons(of: child, on: $0).contains { !$0.isClub } }
+        let planned: Day? = (days(of: child) + own).map(\.day).sorted().first {
+            $0 > day && classLessons(of: child, on: $0).contains { !$0.isClub }
+        }
+        let earlier: Range<Int> = 1..<(planned.map { day.days(until: $0) } ?? WhatComes.longestBreak + 1)
+        return earlier.map { day + $0 }.first { routine(of: child, on: $0) != nil } ?? planned
     }
+
+    /// Returns the routine of a child's class if a day is a school day for which it has no timetable (BS-3).
+    func routine(of child: ChildRecord, on day: Day) -> ClassRoutine? {
+        guard let learning = learningDay(day, of: child), learning.routine != nil else { return nil }
+        return learning.routine(beside: classLessons(of: child, on: day))
+    }
+
+    /// The school that a child attends on the day, which for a past day may be one that he has left.
+    func school(of child: ChildRecord) -> UUID { pastSchools[child.id] ?? itinerary(of: child).school(of: child, on: day) }
 
     /// What a child writes in the next seven days.
     func works(of child: ChildRecord) -> [(day: Day, lesson: LessonSlot)] {
@@ -334,7 +349,8 @@ struct LessonMaterial: Sendable {
 
     /// Whether the parents' notes cover all of a child's lessons of a coming day.
     func isExcused(_ child: ChildRecord, on day: Day) -> Bool {
-        lessons(of: child, on: day).allSatisfy { lesson in
+        if routine(of: child, on: day) != nil { return notes(about: child).contains { $0.coversWholeDay(day) } }
+        return lessons(of: child, on: day).allSatisfy { lesson in
             published.notes[child.id]?.contains { $0.covers(lesson.number, lesson: lesson.lessonID, on: day) } ?? false
         }
     }

@@ -9,8 +9,9 @@ struct WhatComes: Sendable {
     struct SchoolDay: Sendable {
         let day: Day
         /// When the first lesson begins and the last one ends; clubs do not count.
-        let begins: TimeOfDay
-        let ends: TimeOfDay
+        /// A class without a timetable has no end, and a beginning only if the school has entered its usual start.
+        let begins: TimeOfDay?
+        let ends: TimeOfDay?
         /// The lessons and clubs that are held, in the order in which they begin.
         let timetable: [LessonSlot]
         /// The lessons with a control work.
@@ -56,6 +57,7 @@ struct WhatComes: Sendable {
     /// The day from which it is seen.
     let today: Day
     /// Nil while Journal has published no later lesson: it publishes seven days ahead, and the first day after holidays.
+    /// For a class without a timetable it is the calendar's next school day within ``longestBreak``.
     let nextDay: SchoolDay?
     /// The changed lessons after today and through the next school day, so of a day that is cancelled whole too.
     let changes: [Change]
@@ -73,7 +75,7 @@ struct WhatComes: Sendable {
 extension WhatComes {
     init(_ child: ChildRecord, for sharing: Sharing, _ modules: ConnectedModules, from material: LessonMaterial) {
         let today: Day = material.day
-        var next: SchoolDay? = material.nextSchoolDay(of: child).flatMap { Self.schoolDay($0, of: child, sharing, material) }
+        var next: SchoolDay? = material.nextSchoolDay(of: child).flatMap { Self.schoolDay($0, of: child, sharing, modules, material) }
         if let day = next, sharing.meals, modules.has(.canteen), !day.isExcused, day.homeKind == nil {
             next?.menu = material.menu(for: child, on: day.day)
         }
@@ -94,19 +96,22 @@ extension WhatComes {
     }
 
     private static func schoolDay(
-        _ day: Day, of child: ChildRecord, _ sharing: Sharing, _ material: LessonMaterial
+        _ day: Day, of child: ChildRecord, _ sharing: Sharing, _ modules: ConnectedModules, _ material: LessonMaterial
     ) -> SchoolDay? {
         let lessons: [LessonSlot] = material.classLessons(of: child, on: day)
         let common: [LessonSlot] = lessons.filter { !$0.isClub }
-        guard let begins = common.first?.startsAt, let ends = common.map(\.endsAt).max() else { return nil }
+        let routine: ClassRoutine? = material.routine(of: child, on: day)
+        guard routine != nil || !common.isEmpty else { return nil }
         let attended: [LessonSlot] = material.lessons(of: child, on: day)
         let clubs: [LessonSlot] = sharing.diary ? material.clubs(of: child, on: day) : []
         var next = SchoolDay(
-            day: day, begins: begins, ends: ends,
+            day: day, begins: routine == nil ? common.first?.startsAt : routine?.start,
+            ends: routine == nil ? common.map(\.endsAt).max() : nil,
             timetable: (attended + clubs).sorted { $0.startsAt < $1.startsAt })
         next.homeKind = material.learningDay(day, of: child)?.homeKind
-        next.isExcused = !attended.isEmpty && sharing.attendance && !sharing.isPupil && material.isExcused(child, on: day)
-        guard sharing.diary else { return next }
+        let isExpected: Bool = routine != nil || !attended.isEmpty
+        next.isExcused = isExpected && sharing.attendance && !sharing.isPupil && material.isExcused(child, on: day)
+        guard sharing.diary, modules.has(.gradebook) else { return next }
         next.works = attended.filter { $0.work != nil }
         let due: [LessonMaterial.Task] = material.tasks(of: child, on: day)
         let taughtToday: Set<String> = material.subjectsTaughtToday(inClassOf: child, on: day)

@@ -15,16 +15,22 @@ extension Words {
         let clubs: [String] = next.timetable.filter(\.isClub).map { "\($0.subject) \($0.startsAt.text)–\($0.endsAt.text)" }
         // The lessons of a pupil at home lie hours apart, so each is named.
         let own: [String] = next.timetable.filter { !$0.isClub }.map { "\(subjectInSentence($0.subject)) \($0.startsAt.text)" }
-        let span: String = "\(next.begins.text)–\(next.ends.text)"
+        guard let begins = next.begins, let ends = next.ends else {
+            return ([next.homeKind.map(status(atHome:)) ?? schoolDay(from: next.begins)] + own + clubs).joined(separator: "; ")
+        }
+        let span: String = "\(begins.text)–\(ends.text)"
         let lessons: String =
             switch next.homeKind {
             case .remote?: tr("remote lessons, %@", span)
             case .mayStayHome?: tr("staying at home is allowed; for those who come, lessons are at %@", span)
             case .taughtAtHome?: own.isEmpty ? status(atHome: .taughtAtHome) : own.joined(separator: ", ")
-            default: tr("lessons from %@ to %@", next.begins.text, next.ends.text)
+            default: tr("lessons from %@ to %@", begins.text, ends.text)
             }
         return ([lessons] + clubs).joined(separator: "; ")
     }
+
+    /// «уроки с 8:30» for a class without a timetable, or «учебный день» if the school has not entered its usual start.
+    func schoolDay(from start: TimeOfDay?) -> String { start.map { tr("lessons from %@", $0.text) } ?? tr("a school day") }
 
     /// A line for each changed lesson; one of another day than the next school day begins with its date.
     func changes(in comes: WhatComes) -> [String] {

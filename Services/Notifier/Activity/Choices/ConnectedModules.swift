@@ -6,6 +6,8 @@ import Postgres
 struct ConnectedModules: Sendable, Equatable {
     enum Module: String, Sendable {
         case entrance, canteen, wallet, library
+        /// Marks, homework, lesson topics and class tests. A school has them until it says that it keeps its marks elsewhere (BS-2).
+        case gradebook
     }
 
     /// Empty when the school has named none; then all count as connected.
@@ -19,7 +21,13 @@ struct ConnectedModules: Sendable, Equatable {
         return Dictionary(known, uniquingKeysWith: { first, _ in first })
     }
 
-    func has(_ module: Module) -> Bool { names.isEmpty || names.contains(module.rawValue) }
+    func has(_ module: Module) -> Bool {
+        if module == .gradebook { return !names.contains(SchoolRecord.withoutGradebook) }
+        return names.allSatisfy { $0 == SchoolRecord.withoutGradebook } || names.contains(module.rawValue)
+    }
+
+    /// Whether a notice comes from a gradebook, so that only the school which keeps that gradebook decides whether it is told.
+    static func isOfGradebook(_ notice: Notice) -> Bool { module(of: notice) == .gradebook }
 
     func tells(_ notice: Notice) -> Bool { Self.module(of: notice).map(has) ?? true }
 
@@ -31,9 +39,10 @@ struct ConnectedModules: Sendable, Equatable {
         case .purchase, .refusal, .complaintAnswer, .mealsCancelled, .documentEnds, .mealChangedByPupil: .canteen
         case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library
-        case .mark, .attendance, .discrepancy, .withdrawnAlert, .remark, .comment, .lesson, .transfer, .course: nil
-        case .parentRights, .pickup, .pickupList, .returnedWork, .lateHomework: nil
-        case .termRisk, .unusualDay, .homeDays, .classChange, .studyCertificateReady, .newYear: nil
+        case .mark, .termRisk, .returnedWork, .lateHomework: .gradebook
+        case .attendance, .discrepancy, .withdrawnAlert, .remark, .comment, .lesson, .transfer, .course: nil
+        case .parentRights, .pickup, .pickupList: nil
+        case .unusualDay, .homeDays, .classChange, .studyCertificateReady, .newYear: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate, .seatsLost: nil
         }
     }
@@ -44,7 +53,8 @@ struct ConnectedModules: Sendable, Equatable {
         case .meals: .canteen
         case .money, .confirmations: .wallet
         case .books: .library
-        case .absences, .lessons, .homework, .marks, .remarks, .contracts, .messages, .announcements: nil
+        case .homework, .marks: .gradebook
+        case .absences, .lessons, .remarks, .contracts, .messages, .announcements: nil
         }
     }
 }

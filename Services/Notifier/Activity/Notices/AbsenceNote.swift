@@ -11,6 +11,8 @@ struct AbsenceNote: Sendable, Codable {
         from <= day && day <= until && lessons.contains(number, lesson: lesson)
     }
 
+    func coversWholeDay(_ day: Day) -> Bool { from <= day && day <= until && lessons.isWholeDay }
+
     /// Whether it explains that the child has not come to school on a day.
     func coversFirstLesson(on day: Day) -> Bool { from <= day && day <= until && lessons.containsFirst }
 }

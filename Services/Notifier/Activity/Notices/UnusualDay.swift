@@ -5,6 +5,7 @@ import Web
 /// A day on which a family cannot go by its habit.
 enum UnusualDay: Sendable, Equatable {
     /// Other bells ring. `name` is the school's for them; nil calls off the bells or day off that were announced.
+    /// `begins` equals `ends` where a day off is called off for a class without a timetable, whose hours are unknown.
     case bells(day: Day, name: String?, begins: TimeOfDay, ends: TimeOfDay)
     /// Holidays, or days off with their name. `eve` is the last school day before them; `back` is nil while the school
     /// has entered no later term.
@@ -26,12 +27,16 @@ enum UnusualDay: Sendable, Equatable {
 }
 
 extension Words {
+    /// Words the hours of `UnusualDay.bells`.
+    func hours(from begins: TimeOfDay, to ends: TimeOfDay) -> String {
+        begins == ends ? tr("a school day") : tr("lessons from %@ to %@", begins.text, ends.text)
+    }
+
     /// With dates and never «tomorrow»: it may be read on another day.
     func line(_ unusual: UnusualDay) -> String {
         switch unusual {
         case .bells(let day, let name, let begins, let ends):
-            let hours: String = tr("lessons from %@ to %@", begins.text, ends.text)
-            return "\(format.longDate(day)): \(hours) (\(name.map(subjectInSentence) ?? tr("back to normal")))"
+            return "\(format.longDate(day)): \(hours(from: begins, to: ends)) (\(name.map(subjectInSentence) ?? tr("back to normal")))"
         case .holidays(let first, let last, let name, _, let back):
             let days: String = first == last ? format.date(first) : format.days(first, last)
             guard let name else {

@@ -62,6 +62,7 @@ enum WhenAbsenceIsTold {
         var first: Int? { note.first }
         /// The last lesson that is missed; nil to the end of the day.
         var last: Int? { note.last }
+        var isWholeDay: Bool { first == nil && last == nil }
 
         /// - Parameter lesson: its ID. Without one, the note must cover both classes' lessons of that number on a day with two classes.
         func contains(_ number: Int, lesson: UUID?) -> Bool {

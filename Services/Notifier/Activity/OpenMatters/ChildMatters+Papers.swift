@@ -56,7 +56,9 @@ extension ChildMatters {
             let link: Matter.Link = Matter.Link(title: words.tr("Who has access"), path: "/identity/family")
             return matter(.familyChange, words.subjectInSentence(words.headline(news)), words.detail(news), link: link, from: [notice])
         case .seatsLost:
-            return matter(.lostSeats, words.tr("places in clubs or courses were not kept"), line(notice), link: diary, from: [notice])
+            let link: Matter.Link =
+                modules.has(.gradebook) ? diary : Matter.Link(title: words.tr("Choose a programme"), path: "/journal/programmes")
+            return matter(.lostSeats, words.tr("places in clubs or courses were not kept"), line(notice), link: link, from: [notice])
         case .loanReminder(.overdue, _, _):
             let link: Matter.Link = Matter.Link(title: words.tr("Borrowed books"), path: "/access/library")
             return matter(.overdueBook, words.subjectInSentence(line(notice)), nil, link: link, from: [notice])

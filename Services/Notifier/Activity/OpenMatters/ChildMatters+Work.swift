@@ -5,7 +5,7 @@ import Web
 
 /// Work that is to be handed in, for the pupil and for the readers of his diary.
 extension ChildMatters {
-    var work: [OpenMatter] { reader.sharing.diary && !child.hasLeft ? returnedWork + dueWork : [] }
+    var work: [OpenMatter] { reader.sharing.diary && modules.has(.gradebook) && !child.hasLeft ? returnedWork + dueWork : [] }
 
     private var returnedWork: [OpenMatter] {
         causes.compactMap { notice in

@@ -94,7 +94,7 @@ extension Words {
     func headline(_ unusual: UnusualDay) -> String {
         switch unusual {
         case .bells(let day, _, let begins, let ends):
-            "\(format.date(day)) " + tr("lessons from %@ to %@", begins.text, ends.text)
+            "\(format.date(day)) " + hours(from: begins, to: ends)
         case .holidays(let first, _, nil, _, _): tr("holidays from %@", format.date(first))
         case .holidays(let first, let last, _, _, _):
             tr("no lessons on %@", first == last ? format.date(first) : format.days(first, last))

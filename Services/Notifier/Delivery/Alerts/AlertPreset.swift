@@ -24,8 +24,9 @@ enum AlertPreset: String, Sendable, CaseIterable {
 
     /// Says which of the kinds that the reader is offered it brings.
     func explanation(of kinds: [AlertKind], by channels: [AlertChannel], _ visit: Visit) -> String {
-        func names(_ kinds: [AlertKind]) -> String {
-            kinds.map { ($0 == .messages ? visit.tr("Who has written to you") : visit.name(of: $0)).lowercased() }.joined(separator: "; ")
+        func names(_ named: [AlertKind]) -> String {
+            named.map { ($0 == .messages ? visit.tr("Who has written to you") : visit.name(of: $0, among: kinds)).lowercased() }
+                .joined(separator: "; ")
         }
         let calendar: String = visit.tr(
             "Bell changes and holidays are announced the day before, from 17:00, or in the evening e-mail if still due."

@@ -31,6 +31,8 @@ struct DueAlerts: Sendable {
     private let represented: [UUID: Set<UUID>]
     /// By notice, the school at which its child began that day, where an order has moved him to another since.
     private let formerSchools: [UUID: UUID]
+    /// The notices from the gradebooks of schools that keep their marks elsewhere now (BS-2).
+    private let hidden: Set<UUID>
 
     init(
         _ alerts: [(person: UUID, notice: UUID, kind: String)], by channel: AlertChannel, at now: Date, in tx: borrowing Transaction
@@ -55,6 +57,7 @@ struct DueAlerts: Sendable {
             among: stored, readers: alerts.compactMap { alert in childOf[alert.notice].map { (person: alert.person, child: $0) } }, in: tx)
         trips = try TripStory.all(behind: channel == .email ? stored : [], in: tx)
         formerSchools = try Self.formerSchools(of: notices, children, in: tx)
+        hidden = try Self.hidden(among: stored, children, in: tx)
         let today = SchoolZone.moscow.day(of: now)
         grants = Dictionary(grouping: try Directory.grants(of: people, on: today, in: tx), by: \.guardianID)
             .mapValues { Dictionary($0.map { ($0.childID, $0.topics) }, uniquingKeysWith: { $1 }) }
@@ -94,6 +97,15 @@ struct DueAlerts: Sendable {
                 where p.is_finishing and p.school_id = n.school_id offset 0)
             """, as: UUID.self, UUID.self)
         return Dictionary(rows) { $1 }
+    }
+
+    private static func hidden(among notices: [Notice], _ children: [UUID: ChildRecord], in tx: borrowing Transaction) throws -> Set<UUID> {
+        let placed: [(notice: UUID, school: UUID)] = notices.filter(ConnectedModules.isOfGradebook).compactMap { notice in
+            (notice.schoolID ?? children[notice.childID]?.schoolID).map { (notice: notice.id, school: $0) }
+        }
+        guard !placed.isEmpty else { return [] }
+        let modules: [UUID: ConnectedModules] = try ConnectedModules.of(placed.map(\.school), in: tx)
+        return Set(placed.filter { modules[$0.school]?.has(.gradebook) == false }.map(\.notice))
     }
 
     /// The school whose alert a notice is.
@@ -208,7 +220,7 @@ struct DueAlerts: Sendable {
 
     /// Whether the notice is still valid and recent, and the person may and can still be told of it.
     private func isWanted(_ notice: Notice, _ kind: AlertKind?, by person: UUID, at now: Date) -> Bool {
-        guard let kind, AlertKind(notice) == kind, !notice.isEnded, now < kind.expiry(of: notice),
+        guard let kind, AlertKind(notice) == kind, !notice.isEnded, now < kind.expiry(of: notice), !hidden.contains(notice.id),
             reach.gets(person, from: school(of: notice)),
             !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)

@@ -120,7 +120,7 @@ extension SubscriptionPage {
             Part(
                 id: "part-\(id.text)", title: title, accent: accent, channels: offered.all.map(name),
                 rows: kinds.map { kind in
-                    let what = visit.name(of: kind, for: sharings[id])
+                    let what = visit.name(of: kind, among: kinds, for: sharings[id])
                     return Row(
                         title: what,
                         boxes: offered.all.map { channel in
@@ -249,9 +249,14 @@ extension SubscriptionPage.Devices {
 
 extension Visit {
     /// Returns the kind's name, narrowed to remarks or comments if the user may see only one of the two.
-    fileprivate func name(of kind: AlertKind, for sharing: Sharing?) -> String {
-        guard kind == .remarks, let sharing, sharing.remarks != sharing.diary else { return name(of: kind) }
+    fileprivate func name(of kind: AlertKind, among offered: [AlertKind], for sharing: Sharing?) -> String {
+        guard kind == .remarks, let sharing, sharing.remarks != sharing.diary else { return name(of: kind, among: offered) }
         return sharing.remarks ? tr("Remarks") : tr("Comments")
+    }
+
+    /// Returns the kind's name, which mentions nothing of a gradebook unless marks are offered too (BS-2).
+    func name(of kind: AlertKind, among offered: [AlertKind]) -> String {
+        kind == .lessons && !offered.contains(.marks) ? tr("Changed lessons, bells and holidays, days at home") : name(of: kind)
     }
 
     func name(of kind: AlertKind) -> String {

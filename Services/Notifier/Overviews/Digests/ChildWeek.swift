@@ -20,6 +20,10 @@ struct ChildWeek: Sendable {
         let left: Date?
         let isLate: Bool
         var lessons: [Lesson]
+        /// Nil for a free day, and in a week that is told by its lessons.
+        var presence: Presence?
+        /// Whether it is a school day for which the class has no timetable.
+        var hasRoutine: Bool = false
     }
 
     /// The marks of a subject, with Journal's average.
@@ -51,7 +55,11 @@ struct ChildWeek: Sendable {
     let notices: [Notice]
     /// The week's days; empty without access to attendance. A weekend day appears only if the child had school.
     let days: [OneDay]
-    /// The days with lessons or clubs.
+    /// Whether some of its school days have no timetable or no gradebook here, so that days are counted in place of lessons.
+    let isToldInDays: Bool
+    /// Whether the child's present school keeps its marks here.
+    let keepsMarks: Bool
+    /// The days with lessons or clubs, and the school days of a class without a timetable.
     let schoolDays: Set<Day>
     let subjects: [Subject]
     /// The week's lessons; empty without the diary.
@@ -88,7 +96,7 @@ struct ChildWeek: Sendable {
     init(
         _ child: LetterMaterial.Child, _ notices: [Notice], for reader: UUID, _ modules: ConnectedModules, at now: Date,
         in zone: SchoolZone,
-        from material: WeekMaterial
+        from material: WeekMaterial, schoolsWithoutMarks: Set<UUID> = []
     ) {
         let record = child.record
         let sharing = child.sharing
@@ -102,11 +110,13 @@ struct ChildWeek: Sendable {
         let records = material.records(of: record)
         // What his class was taught before he came to it was not his; what it was set for the days ahead is.
         let attended = material.attended(by: record, among: records)
-        taught = sharing.diary ? attended.filter { $0.topic != nil || $0.homework != nil } : []
+        func hasGradebook(on day: Day) -> Bool { !schoolsWithoutMarks.contains(material.school(of: record, on: day)) }
+        keepsMarks = modules.has(.gradebook)
+        taught = sharing.diary ? attended.filter { ($0.topic != nil || $0.homework != nil) && hasGradebook(on: $0.day) } : []
         let notes: [AbsenceNote] = sharing.attendance ? material.notes(of: record) : []
         self.notes = notes
         let gateGap: Date? = modules.has(.entrance) ? material.gateGap(of: record, at: now) : nil
-        let days = week.map { day -> OneDay in
+        var days = week.map { day -> OneDay in
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
             // Two shifts or schools number their lessons alike, so each is counted by itself.
             let entered: [LessonSlot] = material.lessonsAtNewSchool(of: record, on: day).filter { (slot: LessonSlot) -> Bool in
@@ -126,17 +136,35 @@ struct ChildWeek: Sendable {
             if !later.isEmpty { whole.lessons += shift(isLater: true).lessons }
             return whole
         }
-        schoolDays = Set(days.filter { !$0.lessons.isEmpty }.map(\.day))
-        self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
+        isToldInDays = week.contains { !hasGradebook(on: $0) || material.hasRoutine(record, on: $0) }
+        if isToldInDays { days = Self.withPresence(days, of: record, standing, gateGap: gateGap, in: zone, material) }
+        let schoolDays: Set<Day> = Set(days.filter { !$0.lessons.isEmpty || $0.hasRoutine }.map(\.day))
+        self.schoolDays = schoolDays
+        self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || schoolDays.contains($0.day) || $0.entered != nil } : []
         subjects = Self.subjects(standing, own.averages, week: week)
-        coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
-        withoutTask = sharing.diary ? Self.withoutTask(of: record, beside: coming, material) : nil
+        coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material).filter { hasGradebook(on: $0.day) } : []
+        let unset: (day: Day, subjects: [SubjectHomework])? = sharing.diary ? Self.withoutTask(of: record, beside: coming, material) : nil
+        withoutTask = unset.flatMap { hasGradebook(on: $0.day) ? $0 : nil }
         cancelled = sharing.diary ? material.ahead.flatMap { day in material.cancelled(of: record, on: day).map { (day, $0) } } : []
         unusual = material.unusualDays(of: record)
         homeDays = material.homeDays(of: record)
         account = sharing.money && modules.has(.wallet) ? own.standing.account : nil
         isRepresentative = own.representatives.contains(reader)
         outings = material.outings(of: record).told(to: sharing, reader: reader, isRepresentative: isRepresentative, at: now)
+    }
+
+    private static func withPresence(
+        _ days: [OneDay], of child: ChildRecord, _ notices: [Notice], gateGap: Date?, in zone: SchoolZone, _ material: WeekMaterial
+    ) -> [OneDay] {
+        // Without a passage in the whole week, his building may have no gate.
+        let hasGate: Bool = notices.contains { $0.kind == .entered || $0.kind == .left }
+        return days.map { plain in
+            var one: OneDay = plain
+            one.hasRoutine = material.hasRoutine(child, on: one.day)
+            one.presence = material.presence(
+                of: child, on: one.day, notices, gatesUntil: hasGate ? gateGap ?? .distantFuture : nil, in: zone)
+            return one
+        }
     }
 
     /// Builds one day from the timetable and from recorded lessons, since imported days may have no timetable.

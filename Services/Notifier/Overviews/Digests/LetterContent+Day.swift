@@ -56,6 +56,7 @@ extension LetterContent.Draft {
             groups: report.groups(today: today, words),
             homeworkTitle: story.homework.isEmpty ? nil : due,
             homework: story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". "), files: files)
+        kid.keepsMarks = story.modules.has(.gradebook)
         kid.topUpPath = background.topUp?.path
         kid.isRunningLow = report.matters.contains { $0.weight == .lowMoney }
         let tasks: [LetterWeek.Item] = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
@@ -89,7 +90,7 @@ extension LetterContent.Draft {
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
         case .inside(let since) where story.gateGap != nil: return words.tr("entered at %@", words.format.time(since))
-        case .unknown where lessons > 0 && !story.isExcused && story.trip == nil && story.homeKind == nil:
+        case .unknown where lessons > 0 && story.routine == nil && !story.isExcused && story.trip == nil && story.homeKind == nil:
             let missed: Int = story.notices.filter { !$0.isEnded }.compactMap(\.attendance).count { $0.state != .late }
             return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : words.trn(lessons, "%d lesson", "%d lessons")
         default: break

@@ -80,6 +80,8 @@ struct LetterContent: Sendable, Codable {
         var isRunningLow: Bool?
         /// The position of each of its actions among all open matters of the reader.
         var actionPositions: [Int]?
+        /// False if the child's school kept its marks elsewhere, and then there is no link to the diary. Nil in older letters.
+        var keepsMarks: Bool?
     }
 
     /// A file of the homework, by the name that its teacher gave it.
@@ -148,7 +150,9 @@ struct LetterContent: Sendable, Codable {
                 drafts.append(draft)
                 hasNews = hasNews || changed.contains { !$0.isConfirmation(beside: story.trips) } || draft.kid.told?.topics.isEmpty == false
             case .week(let days):
-                let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
+                let week = ChildWeek(
+                    child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days,
+                    schoolsWithoutMarks: material.schoolsWithoutMarks)
                 guard !week.isEmpty || !asked.isEmpty else { continue }
                 hasNews = hasNews || !week.isEmpty
                 let trips: [TripStory.Told] = (week.isRepresentative ? days.trips(of: child.record) : []).told(
@@ -235,6 +239,7 @@ extension LetterContent.Kid {
         (childID, sharing, accent) = (story.child.id, story.sharing, story.child.accent)
         (childName, className) = (story.child.name?.given ?? story.child.accountNumber, story.child.className?.text)
         status = worded.status
+        keepsMarks = story.keepsMarks
         (balance, balanceNote, isAlarm) = (week.purse?.balance, week.purse?.outlook ?? "", week.purse?.isAlarm ?? false)
         groups = report.groups(today: day, words)
         let given = story.coming.filter { !$0.isWork }

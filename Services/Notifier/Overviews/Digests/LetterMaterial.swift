@@ -75,8 +75,9 @@ struct LetterMaterial: Sendable {
         announcements = try LetterAnnouncements(
             for: grants.filter { $0.topics.contains(.messages) }.compactMap { grant in known[grant.childID].map { (grant.guardianID, $0) } },
             staffRoles, after: since, upTo: until, on: day, at: max(now, until), in: tx)
+        let attended: [UUID] = if case .week(let material) = days { children.flatMap(material.schools(of:)) } else { [] }
         schools = Dictionary(
-            try Directory.schools(Array(Set(children.map(\.schoolID) + staffSchools)), in: tx).map { ($0.id, $0) },
+            try Directory.schools(Array(Set(children.map(\.schoolID) + attended + staffSchools)), in: tx).map { ($0.id, $0) },
             uniquingKeysWith: { first, _ in first })
     }
 
@@ -90,6 +91,9 @@ struct LetterMaterial: Sendable {
 
     func modules(of child: Child) -> ConnectedModules { ConnectedModules(schools[child.record.schoolID]?.modules ?? []) }
 
+    /// Those of the children's schools that keep their marks elsewhere (BS-2).
+    var schoolsWithoutMarks: Set<UUID> { Set(schools.values.filter { !$0.keepsMarks }.map(\.id)) }
+
     func zone(of child: Child) -> SchoolZone { schools[child.record.schoolID]?.zone ?? .moscow }
 
     /// What changed about a child since a letter, oldest first, as far as its reader may know it. A week is told whole, whenever
@@ -97,7 +101,12 @@ struct LetterMaterial: Sendable {
     func changed(of child: Child, for reader: UUID, since: Date, week: ClosedRange<Day>?) -> [Notice] {
         let modules = modules(of: child)
         func tells(_ notice: Notice) -> Bool {
-            if case .day(let material) = days { material.tells(notice, of: child.record) } else { modules.tells(notice) }
+            switch days {
+            case .day(let material): material.tells(notice, of: child.record)
+            case .week(let material) where ConnectedModules.isOfGradebook(notice):
+                schools[notice.schoolID ?? material.school(of: child.record, on: notice.day)]?.keepsMarks ?? true
+            default: modules.tells(notice)
+            }
         }
         return (changes[child.record.id] ?? []).filter { notice, changedAt in
             changedAt > since || !notice.isEnded && week?.contains(notice.day) == true

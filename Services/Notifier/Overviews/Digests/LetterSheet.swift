@@ -201,7 +201,7 @@ extension LetterSheet.Kid {
             let looks = column.bars.map { ["there", "club"].contains($0) ? "z-\($0)-\(kid.accent.rawValue)" : "z-\($0)" }
             return LetterSheet.Column(column: column, looks: looks)
         }
-        diaryPath = kid.sharing.diary ? Routes.address("/journal/diary", query: ["child": kid.childID]) : nil
+        diaryPath = kid.sharing.diary && kid.keepsMarks != false ? Routes.address("/journal/diary", query: ["child": kid.childID]) : nil
     }
 }
 

@@ -25,6 +25,8 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let left: String?
         /// The column described in words, for the plain-text e-mail.
         let text: String
+        /// What stands in place of the bars on a school day without a timetable.
+        var caption: String?
     }
 
     struct Mark: Sendable, Codable, Equatable {

@@ -101,9 +101,21 @@ struct Spending {
         }
     }
 
+    /// Returns «5 завтраков» and «1 обед» for the set meals that were not refunded.
+    static func mealCounts(in notices: [Notice], _ words: Words) -> [String] {
+        let eaten: [String] = net(notices).compactMap { notice, _ -> String? in
+            guard case .purchase(_, let kind, let meal) = notice.facts else { return nil }
+            return meals.first { $0 == meal } ?? (kind == .collective ? "" : nil)
+        }
+        return (meals + [""]).filter(eaten.contains).map { meal in numbered(eaten.count { $0 == meal }, of: meal, words) }
+    }
+
     private static func count(_ count: Int, of meal: String, _ words: Words) -> String {
-        guard count > 1 else { return words.meal(meal) }
-        return switch meal {
+        count > 1 ? numbered(count, of: meal, words) : words.meal(meal)
+    }
+
+    private static func numbered(_ count: Int, of meal: String, _ words: Words) -> String {
+        switch meal {
         case "breakfast": words.trn(count, "%d breakfast", "%d breakfasts")
         case "secondBreakfast": words.trn(count, "%d second breakfast", "%d second breakfasts")
         case "lunch": words.trn(count, "%d lunch", "%d lunches")

@@ -247,6 +247,25 @@ struct WeekMaterial: Sendable {
 
     func itinerary(of child: ChildRecord) -> Itinerary { published.itinerary(of: child.id) }
 
+    /// Returns the school that a child attends on a day of the week or after it.
+    func school(of child: ChildRecord, on day: Day) -> UUID {
+        former.place(of: child.id, on: day)?.schoolID ?? itinerary(of: child).school(of: child, on: day)
+    }
+
+    /// Returns every school that a child attends in the week or after it.
+    func schools(of child: ChildRecord) -> [UUID] { week.map { school(of: child, on: $0) } + itinerary(of: child).others.map(\.schoolID) }
+
+    /// Returns what a day is for a child, by the class that he had on it; nil if he had none.
+    func learningDay(_ day: Day, of child: ChildRecord) -> LearningDay? {
+        if let place = former.place(of: child.id, on: day) { return published.learningDay(day, of: child, at: place) }
+        return (former.moves[child.id] ?? day) <= day ? published.learningDay(day, of: child, in: child.classID) : nil
+    }
+
+    /// Whether a day is a school day for which a child's class has no timetable (BS-3).
+    func hasRoutine(_ child: ChildRecord, on day: Day) -> Bool {
+        learningDay(day, of: child)?.routine(beside: lessons(of: child, on: day)) != nil
+    }
+
     func notes(of child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }
 
     /// Changed bells, holidays and the first day back, of the days ahead.

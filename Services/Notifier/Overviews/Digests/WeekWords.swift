@@ -44,9 +44,11 @@ struct WeekWords {
 
     /// «была на 31 уроке из 33». While a lesson is unaccounted for, only the missed ones are counted.
     var status: String {
+        let days: [String] = week.dayCounts(words)
+        guard days.isEmpty else { return words.list(days) }
         let there: Int = count(.there)
         let missed: Int = count(.missed)
-        let isKnown: Bool = there > 0 && count(.unknown) == 0
+        let isKnown: Bool = there > 0 && count(.unknown) == 0 && !week.days.contains(where: \.hasRoutine)
         guard isKnown, week.child.gender != nil else {
             return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : isKnown ? words.tr("no lesson missed") : ""
         }
@@ -68,15 +70,16 @@ struct WeekWords {
             let left = one.left.map(format.time)
             let all = one.lessons.count { $0 != .club }
             let missed = one.lessons.count { $0 == .missed }
-            let parts = [
-                all > 0 ? words.trn(all, "%d lesson", "%d lessons") : words.tr("no lessons"),
+            let caption: String? = one.hasRoutine ? one.presence?.text(words) : nil
+            let parts: [String?] = [
+                all > 0 ? words.trn(all, "%d lesson", "%d lessons") : caption ?? words.tr("no lessons"),
                 missed > 0 ? words.tr("%@ of them missed", missed) : nil,
                 one.lessons.contains(.club) ? words.tr("a club") : nil,
                 entered.map { words.tr("in at %@", $0) }, left.map { words.tr("out at %@", $0) },
             ]
             return LetterWeek.Column(
                 name: words.shortDay(one.day), entered: entered, isLate: one.isLate, bars: one.lessons.map { "\($0)" }, left: left,
-                text: parts.compactMap(\.self).joined(separator: ", "))
+                text: parts.compactMap(\.self).joined(separator: ", "), caption: caption)
         }
     }
 
@@ -88,6 +91,7 @@ struct WeekWords {
             count(.club) > 0 ? words.tr("a light one is a club") : nil, count(.ahead) > 0 ? words.tr("a grey one is still to come") : nil,
         ]
         let doors = week.days.contains { $0.entered != nil || $0.left != nil } ? words.tr("Entry above, exit below.") + " " : ""
+        guard week.days.contains(where: { !$0.lessons.isEmpty }) else { return String(doors.dropLast()) }
         return doors + bars.compactMap(\.self).joined(separator: ", ") + "."
     }
 

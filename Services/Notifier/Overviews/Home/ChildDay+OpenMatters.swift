@@ -35,7 +35,8 @@ extension ChildDay {
     /// The next day with class meals: this day while it has lessons ahead and no paid meal, else the next school day.
     private var nextDayOfMeals: Day? {
         let hasEaten = notices.contains { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
-        if next?.day == day, !hasEaten, !isExcused, homeKind == nil { return day }
+        let goesOn: Bool = routine == nil ? next?.day == day : !hasGoneHome
+        if goesOn, !hasEaten, !isExcused, homeKind == nil { return day }
         return comes.nextDay?.homeKind == nil ? nextSchoolDay : nil
     }
 

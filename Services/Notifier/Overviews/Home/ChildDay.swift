@@ -20,6 +20,10 @@ struct ChildDay: Sendable {
     let itinerary: Itinerary
     /// The kind of the period that keeps him at home on this day, or lets him stay there.
     let homeKind: HomePeriodKind?
+    /// Set on a school day for which his class has no timetable (BS-3).
+    let routine: ClassRoutine?
+    /// Whether the reader has the diary, and the school of this day keeps its marks here (BS-2).
+    let showsGradebook: Bool
     /// Whether the reader may be told that no entry was seen. A building other than the main one may have no gate.
     let awaitsEntry: Bool
     /// Nil if the gates' data cover the whole day, if Access does not say, and for a reader who is not told of passages.
@@ -75,7 +79,9 @@ struct ChildDay: Sendable {
     var isWoman: Bool { child.gender == .female }
     var name: String { child.name?.given ?? child.accountNumber }
     /// Whether the journal can say how the term goes (JR-19).
-    var hasStatistics: Bool { isToday && sharing.diary && child.classID != nil }
+    var hasStatistics: Bool { isToday && showsGradebook && child.classID != nil }
+    /// Whether he has anything at his school on this day, with or without a timetable.
+    var hasSchool: Bool { routine != nil || !lessons.isEmpty }
 
     init(_ child: ChildRecord, on day: Day, for sharing: Sharing, at now: Date, in tx: borrowing Transaction) throws {
         let isPast = try day < Directory.zone(of: child.schoolID, in: tx).day(of: now)
@@ -93,6 +99,9 @@ struct ChildDay: Sendable {
         self.modules = modules
         itinerary = material.lessons.itinerary(of: child)
         homeKind = material.lessons.learningDay(day, of: child)?.homeKind
+        routine = material.lessons.routine(of: child, on: day)
+        let showsGradebook: Bool = sharing.diary && material.modules(of: material.lessons.school(of: child)).has(.gradebook)
+        self.showsGradebook = showsGradebook
         awaitsEntry = sharing.attendance && modules.has(.entrance) && child.classID.map { material.classesApart.contains($0) } != true
         horizon = sharing.attendance && modules.has(.entrance) ? material.horizon(of: child, at: now) : nil
         notices = material.notices(of: child.id)
@@ -103,7 +112,7 @@ struct ChildDay: Sendable {
         comingAbsence = sharing.attendance && !sharing.isPupil ? material.comingAbsence(of: child.id) : nil
         notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
         let written = material.lessons.taught(to: child)
-        taught = sharing.diary ? written : []
+        taught = showsGradebook ? written : []
         writtenLessons = written.filter { $0.day == day && $0.wasHeld }
         let days = material.lessons.days(of: child)
         let today = days.first { $0.day == day }
@@ -125,7 +134,9 @@ struct ChildDay: Sendable {
         unusualDays = isOver ? comes.unusual : material.lessons.unusualDays(of: child)
         allOutings = material.lessons.outings(of: child)
         trips = material.lessons.trips(of: child)
-        works = sharing.diary ? material.lessons.works(of: child) : []
+        works = (sharing.diary ? material.lessons.works(of: child) : []).filter { work in
+            material.modules(of: material.lessons.itinerary(of: child).school(of: child, on: work.day)).has(.gradebook)
+        }
         if let rest {
             next = Coming(day: day, lesson: rest, homework: nil)
         } else if let later = comes.nextDay, let first = later.timetable.first(where: { !$0.isClub }) {
@@ -153,6 +164,9 @@ struct ChildDay: Sendable {
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
     }
 
+    /// Until when he may have something at school; nil on a free day.
+    var latestEnd: Date? { (routine == nil ? lessons.last?.endsAt : ClassRoutine.latestEnd).map { zone.date(day, $0) } }
+
     /// Since when the gates' data are missing, if the child may have come or left unseen since then.
     var gateGap: Date? {
         guard let horizon, horizon.isOverdue else { return nil }
@@ -160,12 +174,17 @@ struct ChildDay: Sendable {
         case .out(let left):
             // He may have come back while he still had lessons.
             let unseen: Date = max(left, horizon.completeUntil)
-            return lessons.last.map { unseen < zone.date(day, $0.endsAt) } == true ? unseen : nil
+            return latestEnd.map { unseen < $0 } == true ? unseen : nil
         case .inside(let since): return max(since, horizon.completeUntil)
         case .unknown:
-            guard awaitsEntry, !isExcused, homeKind == nil, let last = lessons.last else { return nil }
-            return horizon.completeUntil < zone.date(day, last.endsAt) ? horizon.completeUntil : nil
+            guard awaitsEntry, !isExcused, homeKind == nil, let latestEnd else { return nil }
+            return horizon.completeUntil < latestEnd ? horizon.completeUntil : nil
         }
+    }
+
+    /// Whether a day without a timetable is over for him: he has left the school, or it is evening.
+    var hasGoneHome: Bool {
+        if case .out = presence { true } else { zone.date(day, WhatComes.evening) <= now }
     }
 
     /// Whether a gate or a till has seen the child on this day.
@@ -194,7 +213,8 @@ struct ChildDay: Sendable {
 
     /// Whether notes cover all his lessons of the day, and the gate has not seen him.
     var isExcused: Bool {
-        presence == .unknown && !lessons.isEmpty
+        if routine != nil { return presence == .unknown && absences.contains(where: \.isWholeDay) }
+        return presence == .unknown && !lessons.isEmpty
             && lessons.allSatisfy { lesson in absences.contains { $0.contains(lesson.number, lesson: lesson.lessonID) } }
     }
 
@@ -204,7 +224,8 @@ struct ChildDay: Sendable {
 
     /// Whether the day's last lesson has ended; false on a day without lessons.
     var areLessonsOver: Bool {
-        (lessons.last { !$0.isClub } ?? lessons.last).map { zone.date(day, $0.endsAt) <= now } ?? false
+        if routine != nil { return zone.date(day, ClassRoutine.latestEnd) <= now }
+        return (lessons.last { !$0.isClub } ?? lessons.last).map { zone.date(day, $0.endsAt) <= now } ?? false
     }
 
     /// Whether the reader is told of something on this day that a parent would ask the child about.

@@ -48,7 +48,8 @@ struct DayMaterial: Sendable {
         let attended: [UUID] = children.map { lessons.itinerary(of: $0).school(of: $0, on: day) }
         let places: [UUID: UUID] = Dictionary(zip(children.map(\.id), attended)) { first, _ in first }
         standings = try Self.standings(of: places, on: day, readers: readers, in: tx)
-        schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended)), in: tx)
+        let others: [UUID] = children.flatMap { [lessons.school(of: $0)] + lessons.itinerary(of: $0).others.map(\.schoolID) }
+        schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended + others)), in: tx)
         classesApart = Set(schools.flatMap(\.buildings).flatMap(\.classIDs))
         zones = Dictionary(schools.map { ($0.id, $0.zone) }, uniquingKeysWith: { first, _ in first })
         modules = Dictionary(schools.map { ($0.id, ConnectedModules($0.modules)) }, uniquingKeysWith: { first, _ in first })
@@ -105,13 +106,15 @@ struct DayMaterial: Sendable {
     }
 
     func whatComes(to child: ChildRecord, for sharing: Sharing) -> WhatComes {
-        WhatComes(child, for: sharing, modules(of: child.schoolID), from: lessons)
+        let school: UUID = lessons.itinerary(of: child).school(of: child, on: lessons.nextSchoolDay(of: child) ?? day)
+        return WhatComes(child, for: sharing, modules(of: school), from: lessons)
     }
 
     func standing(of child: UUID) -> ChildStanding { standings[child]?.state ?? ChildStanding(day: day) }
     /// Whether a notice's module is connected at the child's school, or at the one where he began the day.
     func tells(_ notice: Notice, of child: ChildRecord) -> Bool {
-        [child.schoolID, lessons.itinerary(of: child).school(of: child, on: day)].contains { modules(of: $0).tells(notice) }
+        if ConnectedModules.isOfGradebook(notice) { return modules(of: notice.schoolID ?? lessons.school(of: child)).tells(notice) }
+        return [child.schoolID, lessons.itinerary(of: child).school(of: child, on: day)].contains { modules(of: $0).tells(notice) }
     }
     func zone(of school: UUID) -> SchoolZone { zones[school] ?? .moscow }
     func modules(of school: UUID) -> ConnectedModules { modules[school] ?? ConnectedModules([]) }

@@ -17,6 +17,7 @@ extension Words {
     func status(of day: ChildDay) -> String {
         if let kind = day.homeKind, day.presence == .unknown, day.trip == nil { return status(atHome: kind) }
         // Who is not told of passages is not told that there was none.
+        if !day.sharing.attendance, let routine = day.routine { return schoolDay(from: routine.start) }
         if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
         if let trip = day.trip { return whereabouts(on: trip, day) }
         if let limited = statusUpToHorizon(of: day) { return limited }
@@ -24,6 +25,7 @@ extension Words {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
         case .unknown where day.isExcused: tr("absent with a note")
+        case .unknown where day.routine != nil: day.awaitsEntry ? tr("entry not recorded") : schoolDay(from: day.routine?.start)
         case .unknown where day.lessons.isEmpty: tr("no lessons today")
         case .unknown where day.areLessonsOver: day.awaitsEntry ? tr("no entry was recorded") : tr("lessons are over")
         case .unknown where day.awaitsEntry && day.wasSeenAtSchool: tr("no entry was recorded")
@@ -35,6 +37,9 @@ extension Words {
     func sentence(of day: ChildDay) -> String {
         if let trip = day.trip { return "\(day.name): \(whereabouts(on: trip, day))." }
         if let kind = day.homeKind, day.presence == .unknown { return "\(day.name): \(status(atHome: kind))." }
+        if day.routine != nil, day.presence == .unknown, !day.isExcused {
+            return day.sharing.isPupil ? "\(status(of: day).asSentence)." : "\(day.name): \(status(of: day))."
+        }
         let isAwaited: Bool = day.gateGap != nil || day.lessons.first.map { hasBegun($0, day) } == true
         if isAwaited, let limited = statusUpToHorizon(of: day) {
             return day.sharing.isPupil ? "\(limited.asSentence)." : "\(day.name): \(limited)."
@@ -54,9 +59,10 @@ extension Words {
             return "\(tr("entered at %@", format.time(since))), \(missing)"
         }
         guard let until = day.horizon?.completeUntil, zone.day(of: until) == day.day, day.awaitsEntry, !day.wasSeenAtSchool,
-            !day.isExcused, !day.lessons.isEmpty, !day.areLessonsOver
+            !day.isExcused, day.hasSchool, !day.areLessonsOver
         else { return nil }
-        return tr("no entry recorded before %@", format.time(until))
+        let time: String = format.time(until)
+        return day.routine == nil ? tr("no entry recorded before %@", time) : tr("entry not recorded before %@", time)
     }
 
     /// What the school has planned: no gate sees a child on a trip.
@@ -75,8 +81,8 @@ extension Words {
             if lesson.isClub { return tr("%@ is at a club: %@.", name, lesson.subject) }
             return tr("%@ is %@, %@.", name, inLesson(lesson.number), subjectInSentence(lesson.subject))
         case .unknown:
-            guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
             if day.isExcused { return tr("%@ is absent with a note.", name) }
+            guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
             if day.areLessonsOver || day.wasSeenAtSchool { return "\(name): \(status(of: day))." }
             let isAwaited = day.awaitsEntry && hasBegun(first, day)
             return isAwaited ? tr("%@ has not arrived today.", name) : tr("%@: lessons from %@.", name, first.startsAt.text)

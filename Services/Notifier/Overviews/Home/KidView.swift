@@ -137,25 +137,26 @@ struct KidView: Encodable, Sendable {
         newsInShort = day.newsInShort(report, words)
         log = Self.log(of: report.matters, on: day, words)
         isQuiet = log.isEmpty
-        quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
+        quiet = day.timetable.isEmpty && !day.hasSchool ? words.tr("A free day: nothing is expected.")
             : day.gateGap != nil ? words.tr("Nothing has been recorded yet.")
             : day.areLessonsOver ? words.tr("Nothing was recorded on this day.")
-            : day.awaitsEntry && !isAway && !day.lessons.isEmpty
+            : day.awaitsEntry && !isAway && day.hasSchool
             ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
-        showsDiary = day.sharing.diary
+        showsDiary = day.showsGradebook
         let tasks: Int = day.homeworkSubjects.count { $0.state.task != nil }
-        more = tasks == 0 ? words.tr("The whole day and homework")
+        more = !day.modules.has(.gradebook) ? words.tr("The whole day") : tasks == 0 ? words.tr("The whole day and homework")
             : words.trn(tasks, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
         diaryPath = Routes.address("/journal/children/{child}/diary", day.child.id)
         dayInDiary = Routes.address("/journal/children/{child}/diary", day.child.id, query: ["week": day.day], fragment: "today")
         absencePath = day.sharing.tellsAbsence == true && !day.child.hasLeft
             ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
-        note = day.absences.isEmpty || day.lessons.isEmpty ? nil
+        note = day.absences.isEmpty || !day.hasSchool ? nil
             : Note(
                 path: Routes.address("/journal/children/{child}/absence", day.child.id, fragment: "notes"),
                 fragment: Routes.address("/journal/children/{child}/absence-in-short", day.child.id, query: ["day": day.day]))
-        remarksPath = day.sharing.remarks && !day.sharing.diary ? Routes.address("/journal/children/{child}/results/remarks", day.child.id) : nil
+        remarksPath =
+            day.sharing.remarks && !day.showsGradebook ? Routes.address("/journal/children/{child}/results/remarks", day.child.id) : nil
         livePath = Routes.address("/notifier/children/{child}/live", day.child.id)
         statisticsPath =
             day.hasStatistics ? Routes.address("/journal/children/{child}/statistics/short", day.child.id) : nil
@@ -252,6 +253,10 @@ extension HomePage {
         var places: [ComingPlace] = []
     }
 
+    private static func hasOfflineDay(_ days: [ChildDay], _ menu: Set<String>) -> Bool {
+        menu.isSuperset(of: ["diary", "attendance", "meals"]) && (days.isEmpty || days.contains { $0.modules.has(.gradebook) })
+    }
+
     /// Returns the children who learn somewhere, and those who began today at school before an order withdrew them.
     private static func attending(of family: [ChildRecord], _ visit: Visit, in tx: borrowing Transaction) throws -> [ChildRecord] {
         var gone: Set<UUID> = []
@@ -317,14 +322,15 @@ extension HomePage {
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty, leavers: read.leavers,
-            hasOfflineDay: menu.isSuperset(of: ["diary", "attendance", "meals"]), hasOfflineNote: menu.contains("absence"),
+            hasOfflineDay: Self.hasOfflineDay(days, menu), hasOfflineNote: menu.contains("absence"),
             missing: read.missing,
             waits: waits, diets: visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil, news: read.news,
             isAwaited: !(read.missing.isEmpty && waits.isEmpty && read.news.isEmpty),
             awaited: Awaited(waits: waits, missing: read.missing, news: read.news, rows: 4, visit),
             addressOffer: read.unreached.addressOffer(visit, couldBeMailed: sendsMail && !kids.isEmpty),
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
-            showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
+            showsDiaries: kids.contains { $0.showsDiary || $0.brief.homework != nil },
+            showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),
             nextDayTitle: NextDayView.heading(of: zip(days, kids), words), leadsWithToday: days.contains(where: \.wasUnusual),
             drawnAt: Int(visit.now.timeIntervalSince1970), livePath: LivePage.address(of: kids, version: version),

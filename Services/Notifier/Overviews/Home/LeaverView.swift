@@ -23,9 +23,13 @@ struct LeaverView: Encodable, Sendable {
         try family.filter { $0.hasLeft && $0.classID != nil }.map { child in
             let powers = try Directory.powers(of: visit.viewer, about: [child.id], at: visit.now, on: visit.today, in: tx)
             let id = child.id
-            let hasWallet = try Directory.school(child.schoolID, in: tx)?.has(module: "wallet") ?? true
+            let modules: ConnectedModules = ConnectedModules(try Directory.school(child.schoolID, in: tx)?.modules ?? [])
+            let hasWallet: Bool = modules.has(.wallet)
             let pages: [(isOpen: Bool, title: String, address: String)] = [
-                (powers.may(.seeMarks, id), visit.tr("Marks"), Routes.address("/journal/children/{child}/results", id)),
+                (
+                    modules.has(.gradebook) && powers.may(.seeMarks, id), visit.tr("Marks"),
+                    Routes.address("/journal/children/{child}/results", id)
+                ),
                 (
                     powers.may(.seeMarks, id), visit.tr("Documents for the new school"),
                     Routes.address("/journal/children/{child}/leaving", id)

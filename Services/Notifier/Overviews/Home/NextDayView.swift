@@ -32,7 +32,8 @@ struct NextDayView: Encodable, Sendable {
         let time: TimeOfDay = day.zone.timeOfDay(of: day.now)
         let lessons: [LessonSlot] = day.lessons.filter { !$0.isClub }
         guard day.isToday, let next = day.comes.nextDay, lessons.allSatisfy({ $0.endsAt <= time }),
-            time >= WhatComes.evening || day.sharing.isPupil || day.timetable.isEmpty
+            time >= WhatComes.evening
+                || (day.routine == nil ? day.sharing.isPupil || day.timetable.isEmpty : day.sharing.isPupil && day.hasGoneHome)
         else { return nil }
         let told: String = words.hours(of: next)
         name = day.sharing.isPupil ? nil : day.name

@@ -36,7 +36,7 @@ enum WaitsAtWork {
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let roles = try Directory.roles(of: visit.viewer.personID, in: tx)
         guard !roles.isEmpty else { return [] }
-        let own: [WaitsForReader] = try reviews(visit, in: tx) + books(visit, catalogue, in: tx)
+        let own: [WaitsForReader] = try reviews(visit, roles, in: tx) + books(visit, catalogue, in: tx)
         let schools: [SchoolRecord] = visit.severalWorkplaces
         guard !schools.isEmpty else { return try ofRoles(roles, around: own, visit, catalogue, in: tx) }
         var here: [WaitsForReader] = []
@@ -69,18 +69,26 @@ enum WaitsAtWork {
     }
 
     /// Returns the line that counts the handed-in work which waits for the user's review, if any (HW-8).
-    private static func reviews(_ visit: Visit, in tx: borrowing Transaction) throws -> [WaitsForReader] {
-        let tasks: [(id: UUID, count: Int)] = try tx.rows(
+    private static func reviews(_ visit: Visit, _ roles: [RoleHeld], in tx: borrowing Transaction) throws -> [WaitsForReader] {
+        var works: [(task: UUID, child: UUID?)] = try tx.rows(
             """
-            select task_id, count(*) from open_submission
-            where stage = 'handedIn' and reviewer_ids @> \([visit.viewer.personID])::uuid[] group by task_id
-            """, as: UUID.self, Int.self)
-        guard let first = tasks.first else { return [] }
-        let count: Int = tasks.map(\.count).reduce(0, +)
+            select task_id, child_id from open_submission
+            where stage = 'handedIn' and reviewer_ids @> \([visit.viewer.personID])::uuid[]
+            """, as: UUID.self, UUID?.self)
+        guard !works.isEmpty else { return [] }
+        let withoutMarks: [UUID] = try Directory.schools(roles.map(\.schoolID).withoutRepeats, in: tx).filter { !$0.keepsMarks }.map(\.id)
+        if !withoutMarks.isEmpty {
+            let children: [ChildRecord] = try Directory.children(works.compactMap(\.child).withoutRepeats, in: tx)
+            let shown: Set<UUID?> = Set(children.filter { !withoutMarks.contains($0.schoolID) }.map(\.id))
+            works.removeAll { !shown.contains($0.child) }
+        }
+        guard let first = works.first else { return [] }
+        let count: Int = works.count
         return [
             WaitsForReader(
                 text: visit.trn(count, "%d work waits for your review", "%d works wait for your review"), action: visit.tr("Review"),
-                address: tasks.count == 1 ? Routes.address("/journal/reviews/{assignment}", first.id) : "/journal/reviews")
+                address: works.allSatisfy { $0.task == first.task }
+                    ? Routes.address("/journal/reviews/{assignment}", first.task) : "/journal/reviews")
         ]
     }
 

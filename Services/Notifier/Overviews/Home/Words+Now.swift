@@ -61,6 +61,7 @@ extension Words {
         if let lesson = day.timetable.first(where: { $0.startsAt > time }) {
             return tr("next at %@: %@", lesson.startsAt.text, title(lesson))
         }
+        if day.routine != nil, !day.areLessonsOver { return "" }
         return last.isClub ? tr("classes are over") : tr("lessons are over")
     }
 }

@@ -10,7 +10,7 @@ import Support
 
 /// Plays Маша's days in ``SchoolOfTests`` through the consumers, and collects what her mother is mailed with the default settings.
 struct FamilyMail: Sendable {
-    let school = SchoolOfTests()
+    var school: SchoolOfTests = SchoolOfTests()
     private static let subjects = ["Алгебра", "Биология", "Физика", "История", "Музыка"]
 
     func at(_ day: Day, _ hour: Int, _ minute: Int = 0) -> Date { SchoolZone.moscow.start(of: day) + Double(hour * 3600 + minute * 60) }

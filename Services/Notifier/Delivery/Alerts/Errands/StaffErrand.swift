@@ -26,6 +26,8 @@ struct StaffErrand: Sendable, Equatable {
         case exitAlarm
         /// The gates' data are missing, so nobody knows whether some pupils have come: for the class teacher.
         case attendanceCheck
+
+        var isOfGradebook: Bool { [.gradebookReminder, .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined].contains(self) }
     }
 
     let id: UUID
@@ -73,13 +75,18 @@ struct StaffErrand: Sendable, Equatable {
     private static let columns: SQL =
         "select id, kind, school_id, class_id, child_id, day, until, person_id, about, group_id, counts from staff_errand"
 
+    /// Reads errands, without those about the gradebooks of a school that keeps its marks elsewhere now (BS-2).
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [StaffErrand] {
-        try transaction.records(sql) { row -> StaffErrand? in
+        let all: [StaffErrand] = try transaction.records(sql) { row -> StaffErrand? in
             guard let kind = Kind(rawValue: try row["kind"]) else { return nil }
             return try StaffErrand(
                 id: row["id"], kind: kind, schoolID: row["school_id"], classID: row["class_id"], childID: row["child_id"], day: row["day"],
                 until: row["until"], personID: row["person_id"], about: row["about"], groupID: row["group_id"], counts: row["counts"])
         }.compactMap(\.self)
+        let schools: [UUID] = all.filter(\.kind.isOfGradebook).map(\.schoolID)
+        guard !schools.isEmpty else { return all }
+        let modules: [UUID: ConnectedModules] = try ConnectedModules.of(schools, in: transaction)
+        return all.filter { !$0.kind.isOfGradebook || modules[$0.schoolID]?.has(.gradebook) != false }
     }
 
     /// The key by which tasks are grouped into one line, such as the unpaid meals of a class on one day.

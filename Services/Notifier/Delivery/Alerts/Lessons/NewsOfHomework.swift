@@ -101,7 +101,7 @@ struct NewsOfHomework {
                     outdated += earlier.filter { $0.childID == child.id && !$0.isEnded && $0.lateHomework?.subject == subject }
                     guard let line, line != .notWritten else { continue }
                     let homework: LateHomework = LateHomework(
-                        subject: subject, text: line.task, due: next.day, staleAt: school.zone.date(next.day, next.begins))
+                        subject: subject, text: line.task, due: next.day, staleAt: school.zone.date(next.day, next.begins ?? .midnight))
                     news.append(notice(of: homework, for: child, on: today, causedBy: own))
                 }
             }

@@ -56,13 +56,17 @@ struct NewsOfUnusualDays {
 
     /// Whether today is as it was told: what has begun no longer lies ahead, and is not called off by that.
     private func hasHappened(_ told: UnusualDay) -> Bool {
-        told.bellsDay == nil && told.isFirstDayBack == (material.hours(of: child, on: today) != nil)
+        let isSchoolDay: Bool = material.hours(of: child, on: today) != nil || material.routine(of: child, on: today) != nil
+        return told.bellsDay == nil && told.isFirstDayBack == isSchoolDay
     }
 
     /// What holds instead of something that was told: lessons as usual, or another first day.
     private func correction(of told: UnusualDay, among standing: [UnusualDay]) -> UnusualDay? {
         if told.isFirstDayBack { return standing.first(where: \.isFirstDayBack) }
         guard material.learningDay(told.day, of: child)?.homePeriod == nil else { return nil }
+        if material.routine(of: child, on: told.day) != nil {
+            return .bells(day: told.day, name: nil, begins: ClassRoutine.latestEnd, ends: ClassRoutine.latestEnd)
+        }
         return material.hours(of: child, on: told.day).map { .bells(day: told.day, name: nil, begins: $0.begins, ends: $0.ends) }
     }
 }

@@ -7,7 +7,7 @@ import Web
 extension ChildOpening {
     /// Says that the child stayed at home with a note, unless the register's entries say so already.
     mutating func addAbsence(of story: ChildDay) {
-        let isRecorded: Bool = story.lessons.allSatisfy { $0.isClub || story.isMarkedAbsent(from: $0) }
+        let isRecorded: Bool = story.routine == nil && story.lessons.allSatisfy { $0.isClub || story.isMarkedAbsent(from: $0) }
         guard story.isExcused, !isRecorded || !clauses.contains(where: { $0.weight == .excusedAbsence }) else { return }
         clauses.removeAll { $0.weight == .excusedAbsence }
         add(
@@ -54,10 +54,13 @@ extension ChildOpening {
         let lessons: [ChildWeek.OneDay.Lesson] = week.days.flatMap(\.lessons)
         let missed: Int = lessons.count { $0 == .missed }
         var found: [Clause] = []
+        if let tally = week.tally(words) {
+            found.append(maker.event(.passage, words.tr("%@ this week", tally)) { words.tr("%@ had %@ this week", $0, tally) })
+        }
         if !clauses.contains(where: { [.unexplainedAbsence, .excusedAbsence, .mismatch].contains($0.weight) }) {
             if missed > 0 {
                 found.append(maker.possession(.passage, words.trn(missed, "%d lesson missed", "%d lessons missed")))
-            } else if lessons.contains(.there), !lessons.contains(.unknown), clauses.allSatisfy({ $0.common != nil }) {
+            } else if !week.isToldInDays, lessons.contains(.there), !lessons.contains(.unknown), clauses.allSatisfy({ $0.common != nil }) {
                 // Full attendance stands beside the child's name, so the opening has it only for want of other news.
                 found.append(maker.event(.passage, words.tr("no lessons were missed")) { words.tr("%@ missed no lessons", $0) })
             }

@@ -1,0 +1,123 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+@Suite("A school without marks or a timetable", .database(NotifierService.migrations)) struct WithoutGradebookTests {
+    private let week: WeekOfTests = WeekOfTests(school: SchoolOfTests())
+    private var school: SchoolOfTests { week.school }
+
+    private static let gradebookWords: [String] = ["оценк", "задано", "домашн", "дневник", "контрольн", "двойк", "средний балл", "№ 240"]
+
+    private func keepMarks(_ keepsMarks: Bool, version: Int64) async throws {
+        let modules: [String] = ["entrance", "canteen", "wallet"] + (keepsMarks ? [] : [SchoolRecord.withoutGradebook])
+        let changed: SchoolChanged = SchoolChanged(
+            schoolID: school.school, version: version, name: "Набережная", timeZone: "Europe/Moscow", modules: modules, contacts: [])
+        try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
+    }
+
+    private func dropTimetable(weekdays: [Int] = [1, 2, 3, 4, 5], start: TimeOfDay? = nil, version: Int64 = 1) async throws {
+        let calendar: SchoolDaysChanged = SchoolDaysChanged(
+            schoolID: school.school, version: version, terms: [],
+            routines: [ClassRoutine(classID: school.schoolClass, weekdays: weekdays, start: start)])
+        try await school.database.transaction { tx in
+            try tx.script("delete from class_day; delete from lesson_record; delete from homework_task")
+            try Directory.apply([Told(calendar)], in: tx)
+        }
+    }
+
+    /// Returns the words of a page's main part.
+    private func page(_ path: String = "/notifier/home", at now: Date, for reader: UUID? = nil) async throws -> String {
+        let html: String = try await school.withClient(at: now) { [school] in try await school.get($0, path, reader ?? school.mother).1 }
+        let main: Substring = try #require(html.firstMatch(of: /(?s)<main.*<\/main>/)).output
+        return String(main.replacing(/<[^>]*>/, with: " ")).unbound
+    }
+
+    private func gradebookWords(in text: String) -> [String] { Self.gradebookWords.filter { text.lowercased().contains($0) } }
+
+    @Test("BS-2, BS-5: pages and digests lose marks and homework, keep remarks, and get everything back") func hidden() async throws {
+        try await week.tell(isImported: false)
+        try await week.play()
+        try await keepMarks(false, version: 2)
+        var texts: [String] = [
+            try await page(at: school.at(12)), try await page(at: school.at(19)),
+            try await page("/notifier/subscription", at: school.at(19)),
+        ]
+        texts += try #require(try await week.letter(.daily, to: school.mother)).forms
+        let weekly: [String] = try #require(try await week.letter(.weekly, to: school.mother)).forms
+        for text in texts + weekly { #expect(gradebookWords(in: text).isEmpty, "\(text)") }
+        for text in weekly { #expect(text.contains("Забыл сменную обувь") && text.contains("5 дней в школе"), "\(text)") }
+
+        try await keepMarks(true, version: 3)
+        let again: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
+        #expect(again.contains("Оценки и темы") && again.contains("№ 240"), "\(again)")
+    }
+
+    @Test("BS-2: a mark is not alerted to a parent who had chosen marks") func alerts() async throws {
+        let mail: FamilyMail = FamilyMail(school: school)
+        try await mail.open([school.day])
+        try await school.database.transaction { [school] in
+            try AlertChoices.choose([(child: school.masha, kind: .marks, channel: .email, isOn: true)], for: school.mother, in: $0)
+        }
+        for (index, keepsMarks) in [false, true].enumerated() {
+            try await keepMarks(keepsMarks, version: Int64(index + 2))
+            let now: Date = school.at(10 + index)
+            let mark: MarkChanged = school.mark("5")
+            try await school.database.transaction { tx in
+                try NotifierHearings.tell([Received(mark)], at: now, in: tx) {
+                    WhenSomethingHappens.notice(of: $0.event, version: $0.version)
+                }
+            }
+            expectEqual(try await mail.alerts(at: now + 1800).count, keepsMarks ? 1 : 0)
+        }
+    }
+
+    @Test("BS-3: a class without a timetable is expected on its weekdays") func expected() async throws {
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        try await dropTimetable()
+        for reader in [school.mother, school.masha] {
+            let text: String = try await page(at: week.at(1, 10), for: reader)
+            #expect(text.contains("вход не отмечен") && !text.contains("нет уроков"), "\(text)")
+        }
+        let evening: String = try await page(at: week.at(1, 19))
+        #expect(evening.contains("Завтра") && evening.contains("Учебный день"), "\(evening)")
+        let saturday: String = try await page(at: week.at(5, 10))
+        #expect(!saturday.contains("вход не отмечен"), "\(saturday)")
+
+        try await dropTimetable(weekdays: [1, 2, 3, 4, 5, 6], start: TimeOfDay("08:30"), version: 2)
+        let sixthDay: String = try await page(at: week.at(5, 10))
+        #expect(sixthDay.contains("вход не отмечен"), "\(sixthDay)")
+        let friday: String = try await page(at: week.at(4, 19))
+        #expect(friday.contains("Завтра") && friday.contains("Уроки с 8:30"), "\(friday)")
+    }
+
+    @Test("BS-2, BS-3: the weekly letter counts days and lunches, as far as its reader may know them") func tally() async throws {
+        try await week.tell(isImported: false)
+        try await week.play()
+        try await school.database.execute("delete from notice where kind not in ('entered', 'left', 'purchase')")
+        try await school.database.execute("update child_account set balance_kopecks = 500000")
+        try await dropTimetable()
+        try await keepMarks(false, version: 2)
+        for text in try #require(try await week.letter(.weekly, to: school.mother)).forms {
+            #expect(text.contains("5 дней в школе и 5 обедов"), "\(text)")
+            #expect(text.contains("4 дня в школе и 1 день отсутствия по записке"), "\(text)")
+            #expect(!text.contains("нет уроков") && !text.contains("Полоска"), "\(text)")
+        }
+        let ofAunt: String = try #require(try await week.letter(.weekly, to: school.aunt)).text.unbound
+        #expect(ofAunt.contains("5 дней в школе") && !ofAunt.contains("обед"), "\(ofAunt)")
+        let tuesday: String = try await page(at: week.at(1, 10))
+        #expect(tuesday.contains("отсутствует по записке"), "\(tuesday)")
+
+        // Lunches alone do not say on how many days a child came.
+        try await school.database.execute("delete from notice where kind <> 'purchase' or day = \(school.day)")
+        let withoutGates: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
+        #expect(withoutGates.contains("4 обеда") && !withoutGates.contains("дня в школе"), "\(withoutGates)")
+    }
+}
