@@ -15,6 +15,7 @@ extension JournalService {
             "homework.csv": "homework_task homework_task_pupil",
             "timetable.csv": "timetable_line class_shift",
             "class-hours.csv": "shift_change class_hours",
+            "class-days.csv": "class_routine",
             "club-hours.csv": "club_hours",
             "bells.csv": "bell special_bell",
             "calendar.csv": "term unusual_day",

@@ -94,6 +94,7 @@ PAGES = {
         "/journal/timetable", "/journal/substitutions", "/journal/schools/{school}/substitutions?class={class}",
         "/journal/schools/{school}/substitution-hours", "/journal/schools/{school}/timetable-files", "/journal/schools/{school}/school-year",
         "/journal/schools/{school}/mark-lists", "/journal/schools/{school}/school-year/class-hours",
+        "/journal/schools/{school}/school-year/class-days",
         *(f"/journal/schools/{{school}}/planning/{page}"
           for page in ("curriculum", "curriculum/class?class={class}", "curriculum/item", "curriculum-lists", "load", "wishes", "draft")),
         "/journal/schools/{school}/home-periods", "/journal/schools/{school}/home-periods/new",

@@ -94,6 +94,13 @@ package enum TimetableRoutes {
         book.form(hours + "/end", .manageTimetable, about: school, inputs: SchoolYearForms.endedHours, again: hoursAgain) {
             try await forms.endClassHours($0)
         }
+        let days: String = year + "/class-days"
+        book.page(days, .manageTimetable, about: school, inputs: Input.saved) { try await ClassRoutinesPage(for: $0, database) }
+        book.form(
+            days, .manageTimetable, about: school, inputs: SchoolYearForms.routine,
+            again: { try await ClassRoutinesPage(for: $0, database, errors: $1) }
+        ) { try await forms.saveRoutines($0) }
+        book.post(days + "/{day}/end", .manageTimetable, about: school) { try await forms.endPlannedRoutines($0) }
     }
 
     private static func addLines(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

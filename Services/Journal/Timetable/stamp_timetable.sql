@@ -1,4 +1,4 @@
--- revision 8
+-- revision 9
 -- Gives a school's timetable a new stamp whenever a table that `TimetableSnapshot` reads changes, in the transaction of the change.
 --
 -- A stamp is random, so neither a rollback nor a restore brings an old one back with other data. Writers never wait for each other here:
@@ -37,6 +37,8 @@ create or replace trigger stamps_timetable after insert or update or delete on s
 create or replace trigger stamps_timetable after insert or update or delete on class_shift for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on shift_change for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on class_hours for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on class_routine
+    for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on term for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on subject_setting
     for each row execute function stamp_timetable();

@@ -14,6 +14,8 @@ public struct SchoolNeeds: Page {
         case people, year, bells, timetable, groups, invitations, cards, gate, menu, till, payments, secondStep, dataPolicy
         /// The list of what is still unready for a new school year.
         case yearChange, newTerms, newTeachers, newTimetable, newGroups, clashes, clubs
+        /// Stands for the timetable in a school that keeps its marks elsewhere.
+        case classDays
 
         fileprivate func title(_ visit: Visit) -> String {
             switch self {
@@ -21,6 +23,7 @@ public struct SchoolNeeds: Page {
             case .year, .newTerms: visit.tr("School year and holidays")
             case .bells: visit.tr("Bells")
             case .timetable, .newTimetable: visit.tr("Timetable")
+            case .classDays: visit.tr("School days of classes")
             case .groups, .newGroups: visit.tr("Groups")
             case .invitations: visit.tr("Invitations")
             case .cards: visit.tr("Cards")
@@ -125,7 +128,7 @@ public struct SchoolNeeds: Page {
             }
         }
         return Line(
-            key: kind.rawValue, place: Kind.allCases.firstIndex(of: kind) ?? 0, title: kind.title(visit),
+            key: kind.rawValue, place: Kind.allCases.firstIndex(of: kind == .classDays ? .timetable : kind) ?? 0, title: kind.title(visit),
             isDone: gap == nil, missing: gap?.sentence, whose: whose, address: address)
     }
 }

@@ -71,6 +71,7 @@ import Testing
             "insert into class_shift values (\(schoolClass), \(id), 2)",
             "insert into shift_change values (\(id), \(schoolClass), '2026-11-16', 1)",
             "insert into class_hours values (\(variant), \(id), 1, \([schoolClass]), '{5}', '2026-11-16', null, 2, '[]')",
+            "insert into class_routine values (\(id), \(schoolClass), '2026-11-16', '{1,2}', '8:30')",
             "insert into bell_variant values (\(variant), \(id), 'Короткие')",
             "insert into variant_bell values (\(variant), 1, 2, '9:00', '9:30')",
             "insert into short_day values (\(id), '2026-11-25', \(variant))",

@@ -23,7 +23,7 @@ struct OwnTables {
     /// Writes the tables and a README into the ZIP, calling `progress` with the completed fraction, up to 1.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws {
         let archived = withMarks ? YearTable.allCases : [.absences]
-        let own = [lessons, homework, timetable, clubHours, bells, classHours, calendar, homePeriods, curricula]
+        let own = [lessons, homework, timetable, clubHours, bells, classHours, classDays, calendar, homePeriods, curricula]
         for (done, table) in archived.enumerated() {
             try YearTables.write(year: year.year, of: year.school.id, to: zip, tables: [table], only: year.ownPupils, in: tx)
             progress(Double(done + 1) / Double(archived.count + 1))
@@ -174,6 +174,20 @@ struct OwnTables {
                 ) as g
                 where g.from_on <= \(year.days.upperBound) and (g.until_on is null or g.until_on >= \(year.days.lowerBound))
                 order by g.position, g.from_on, 1
+                """)
+    }
+
+    private var classDays: OwnTable {
+        OwnTable(
+            name: "class-days.csv", about: "учебные дни классов без расписания; строка действует до следующей строки того же класса.",
+            columns: ["Класс", "Действует с", "Дни недели", "Обычное начало"],
+            rows: """
+                select array[
+                    \(Self.classes), \(Self.text("g.from_on")), array_to_string(g.weekdays, ', '),
+                    coalesce(to_char(g.starts_at, 'HH24:MI'), '')]
+                from (select array[class_id] as class_ids, from_on, weekdays, starts_at from class_routine where school_id = \(school)) as g
+                where g.from_on <= \(year.days.upperBound)
+                order by g.from_on, 1
                 """)
     }
 

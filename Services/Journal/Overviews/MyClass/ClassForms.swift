@@ -24,7 +24,7 @@ struct ClassForms {
 
     /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
-        case confirmed, reason, nothing, settled
+        case confirmed, reason, nothing, settled, recorded
 
         static let input = Input.choice("done", of: allCases)
 
@@ -33,6 +33,7 @@ struct ClassForms {
             case .confirmed: "Confirmed; the parents see it."
             case .reason: "The reason stands in the register."
             case .nothing: "Nothing was missed in these days."
+            case .recorded: "The absence is recorded."
             case .settled: "It is set right."
             }
         }
@@ -63,24 +64,27 @@ struct ClassForms {
 
     /// Sets the reason for a pupil's absences within a range of days (AB-1). For a valid reason that reaches today or
     /// later it also creates a confirmed note, whose event informs the other services.
+    /// So it does for past days without a timetable, which have no register.
     func giveReason(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let (pupil, reason, days) = try await visit.formReader().read(Self.inputs.pupil, Self.inputs.reason, Self.inputs.days)
         let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound)
-        let isChanged = try await database.transaction { [outbox] tx in
+        let done: Done = try await database.transaction { [outbox] tx -> Done in
             guard let record = try Directory.schoolClass(schoolClass, in: tx),
                 try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil })
             else { throw Problem.notFound }
             let count = try GiveReason(person: pupil, term: term, reason: reason, replaces: true).run(in: tx, outbox: outbox)
-            guard term.until >= visit.today, reason != .notValid else { return count > 0 }
+            let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
+            let isUnlisted: Bool = days.contains { timetable.hasUnlistedLessons(schoolClass, on: $0) }
+            guard term.until >= visit.today || isUnlisted, reason != .notValid else { return count > 0 ? .reason : .nothing }
             let note = SendAbsenceNote(
                 id: .v7(at: visit.now), child: pupil, schoolClass: schoolClass,
                 text: AbsenceText(term: term, reason: reason == .illness ? .illness : .other, words: nil), by: visit.viewer.personID,
                 isConfirmed: true)
-            let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            return try note.run(timetable, at: visit.now, in: tx, outbox: outbox) || count > 0
+            let isChanged: Bool = try note.run(timetable, at: visit.now, in: tx, outbox: outbox) || count > 0
+            return isUnlisted ? .recorded : isChanged ? .reason : .nothing
         }
-        return Self.back(schoolClass, isChanged ? .reason : .nothing)
+        return Self.back(schoolClass, done)
     }
 
     /// BY-08: resolves a discrepancy between gate, register and notes with one press.

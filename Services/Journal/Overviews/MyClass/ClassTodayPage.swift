@@ -155,9 +155,12 @@ extension ClassTodayPage {
         absent = AbsenceWords.count(today, visit)
         elsewhere = here == nil ? [] : isFree ? [] : Self.elsewhere(places, visit)
         atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
+        let hasRegister: Bool = today.timetable.schoolDays.routine(of: schoolClass, on: visit.today) == nil
         reason =
             read.mayReason
-            ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
+            ? ReasonFields(
+                address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form, hasRegister: hasRegister)
+            : nil
         links = .ofClass(schoolClass, current: "today", sight: sight, visit)
         achievements = Self.waitingAchievements(read.achievements, visit)
     }
@@ -330,14 +333,15 @@ struct ReasonFields: Encodable, Sendable, Equatable {
     let until: Field
     let isOpen: Bool
 
-    init(address: String, _ pupils: [ChildRecord], _ form: FormRenderer) {
+    /// - Parameter hasRegister: false for a class without a timetable. Its absences are notes, and a note has a valid reason.
+    init(address: String, _ pupils: [ChildRecord], _ form: FormRenderer, hasRegister: Bool = true) {
         let inputs = ClassForms.inputs
         let visit = form.visit
         self.address = address
         let asked = visit.query(inputs.pupil)
         pupil = form.field(inputs.pupil, asked, among: pupils.map { ($0.id, $0.listedName) }, blank: visit.tr("Choose"))
         let chosen = form.reader?[inputs.reason] ?? .illness
-        reasons = AbsenceReason.allCases.map { reason in
+        reasons = AbsenceReason.allCases.filter { hasRegister || $0 != .notValid }.map { reason in
             AbsenceFields.Pick(value: reason.rawValue, title: Self.title(reason, visit), isChosen: reason == chosen)
         }
         wrongReason = form.errors[inputs.reason]

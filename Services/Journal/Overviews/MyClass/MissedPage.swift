@@ -37,6 +37,10 @@ struct MissedPage: Page {
     let rows: [Row]
     let total: Row
     let isEmpty: Bool
+    /// Whether the class had no timetable on some of these days, which count by confirmed notes (BS-3).
+    let countsNotes: Bool
+    /// Whether the table has the columns of lessons; false if all its figures come from notes.
+    let showsLessons: Bool
 }
 
 extension MissedPage {
@@ -59,7 +63,7 @@ extension MissedPage {
         let today = visit.today
         let span = visit.query(Span.input) ?? .term
         let viewer = visit.viewer
-        let (record, roll, pupils, missed, from, mayReason, sight, word, pages) = try await database.read { tx in
+        let (record, roll, pupils, missed, from, mayReason, sight, timetable, pages) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
             let begin: Day =
@@ -72,20 +76,26 @@ extension MissedPage {
             // Before the change of year the class had other pupils.
             let from = min(max(begin, timetable.calendar.lastTurn ?? begin), max(begin, today))
             let roll = try Roll(ofClass: schoolClass, in: tx)
-            let missed = from <= today ? try AbsenceCount.byPupil(in: record, days: from...today, in: tx) : [:]
+            var missed: [UUID: AbsenceCount] = [:]
+            if from <= today {
+                missed = try AbsenceCount.byPupil(in: record, days: from...today, in: tx)
+                missed.merge(try NotedDays.byPupil(in: record, roll, days: from...today, timetable, in: tx), uniquingKeysWith: +)
+            }
             // The whole class is read, because namesakes are told apart within the list.
             let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today).union(missed.keys)), in: tx)
             let pages: StaffLinks = try StaffLinks(visit, pupils: pupils.map(\.id), in: tx)
             return (
                 record, roll, pupils, missed, from,
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed,
-                try ClassSight(of: visit, at: schoolClass, in: tx), timetable.calendar.periodWord(on: today, grade: record.name.grade),
-                pages
+                try ClassSight(of: visit, at: schoolClass, in: tx), timetable, pages
             )
         }
         func address(_ span: Span) -> String {
             Routes.address("/journal/classes/{class}/missed", schoolClass, query: ["span": span.rawValue])
         }
+        let word: PeriodWord = timetable.calendar.periodWord(on: today, grade: record.name.grade)
+        countsNotes = from <= today && (from...today).contains { timetable.hasUnlistedLessons(schoolClass, on: $0) }
+        showsLessons = !countsNotes || missed.values.contains { $0.lessons + $0.late > 0 }
         title = visit.tr("Missed lessons")
         className = record.name.description
         classPage = pages.schoolClass(record)

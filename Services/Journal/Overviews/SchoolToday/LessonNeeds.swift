@@ -6,6 +6,8 @@ import Postgres
 import Web
 
 /// Journal's lines of what a school still needs: year, bells, timetable and groups.
+///
+/// A school that keeps its marks elsewhere needs its classes' weekdays instead, and the rest only for a timetable that it has.
 struct LessonNeeds {
     private let timetable: SchoolTimetable
     /// The classes that have pupils.
@@ -27,13 +29,32 @@ struct LessonNeeds {
                     exists (select from study_group where school_id = \(school.id) and kind = 'supplementary')
                 """, as: [UUID].self, Bool.self)
             guard let (classes, hasProgrammes) = found, !classes.isEmpty || !hasProgrammes else { return [] }
-            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.id, in: tx)
-            let needs = LessonNeeds(timetable: timetable, classes: classes, visit: visit)
+            let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school.id, in: tx)
+            let needs = LessonNeeds(timetable: snapshot.timetable(), classes: classes, visit: visit)
+            guard school.keepsMarks else { return try needs.withoutGradebook(entered: snapshot.days.enteredRoutines, in: tx) }
             return [
                 (.year, needs.year), (.bells, needs.bells), (.timetable, try needs.week ?? needs.teachers(in: tx)),
                 (.groups, try needs.groups(in: tx)),
             ]
         }
+    }
+
+    private func withoutGradebook(
+        entered: [EnteredRoutine], in tx: borrowing Transaction
+    ) throws -> [(kind: SchoolNeeds.Kind, gap: SchoolNeeds.Gap?)] {
+        guard withoutWeek.count < classes.count else { return [(.year, year), (.classDays, days(entered))] }
+        return [
+            (.year, year), (.bells, bells), (.classDays, days(entered)), (.timetable, try teachers(in: tx)), (.groups, try groups(in: tx)),
+        ]
+    }
+
+    private func days(_ entered: [EnteredRoutine]) -> SchoolNeeds.Gap? {
+        guard !classes.isEmpty else { return .init(visit.tr("After the list of pupils.")) }
+        let count: Int = Set(withoutWeek).subtracting(entered.map(\.classID)).count
+        guard count > 0 else { return nil }
+        return .init(
+            visit.tr("Classes whose weekdays are not entered: %@.", count), at: ClassRoutinesPage.address(school),
+            needing: .manageTimetable)
     }
 
     private var year: SchoolNeeds.Gap? {

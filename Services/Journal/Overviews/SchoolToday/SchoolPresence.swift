@@ -50,7 +50,7 @@ struct ClassPresence: Sendable {
         self.record = record
         self.isDayOver = isDayOver
         gateDataMissingSince = pupils.compactMap { $0.day.gateDataMissingSince(at: time) }.min()
-        isTaught = pupils.contains { !$0.day.lessons.isEmpty }
+        isTaught = pupils.contains { $0.day.isTaught }
         for (child, day) in pupils {
             let place: PupilDay.Place = day.place(at: time)
             let countsAsCome: Bool = isDayOver && day.hasCome(by: time)
@@ -87,10 +87,10 @@ struct ClassPresence: Sendable {
     static func of(_ classes: [ClassRecord], _ days: [ClassToday], _ visit: Visit) -> [ClassPresence] {
         let time = visit.zone.timeOfDay(of: visit.now)
         let byClass: [UUID: ClassToday] = Dictionary(days.map { ($0.classID, $0) }) { $1 }
-        let isDayOver = days.allSatisfy { $0.pupils.allSatisfy { $0.day.lessons.allSatisfy { $0.ends <= time } } }
+        let isDayOver = days.allSatisfy { Self.hours(of: $0).allSatisfy { $0.ends <= time } }
         func shift(of today: ClassToday) -> Int { today.timetable.schoolDays.shift(of: today.classID, on: visit.today) }
         let hours: [Int: (starts: TimeOfDay, ends: TimeOfDay)] = Dictionary(grouping: days, by: shift).compactMapValues { classes in
-            let lessons: [PupilDay.Lesson] = classes.flatMap(\.pupils).flatMap(\.day.lessons)
+            let lessons: [SchoolTimetable.Bell] = classes.flatMap(Self.hours)
             guard let starts = lessons.map(\.starts).min(), let ends = lessons.map(\.ends).max() else { return nil }
             return (starts, ends)
         }
@@ -105,6 +105,13 @@ struct ClassPresence: Sendable {
             presence.shift = shift(of: today)
             presence.isSentHome = isSentHome(record.id, on: visit.today, today.timetable.schoolDays)
             return presence.isTaught || !presence.atHome.isEmpty ? presence : nil
+        }
+    }
+
+    /// Returns the times of a class's lessons; without a timetable, those of its whole day, if the bells say.
+    private static func hours(of today: ClassToday) -> [SchoolTimetable.Bell] {
+        today.pupils.flatMap { _, day in
+            day.unlistedHours.map { [$0] } ?? day.lessons.map { SchoolTimetable.Bell(starts: $0.starts, ends: $0.ends) }
         }
     }
 

@@ -50,11 +50,11 @@ struct SchoolTodayPage: Page {
     let matrix: GradebookMatrix?
     /// The page of the matrix, which is linked instead of it except in a period's last two weeks.
     let matrixPage: String?
-    /// The lists and forms that a head often needs; nil in a school without a timetable.
+    /// The lists and forms that a head often needs; nil if the reader has none.
     let shortcuts: LinkRow?
     let periods: String
     let reports: String
-    /// Stands in place of the gradebooks in a school without a timetable.
+    /// Stands in place of the gradebooks in a school that keeps marks and has no timetable.
     let empty: StateBlock?
 }
 
@@ -109,7 +109,10 @@ extension SchoolTodayPage {
             // A club may meet before the next school day.
             let covers: [DayCover] = days.dropFirst().map { DayCover($0, absences) }
             nextCover = covers.first { !$0.open.isEmpty } ?? covers.last
-            let taught = days[0].meetings.allSatisfy(\.isOfClub) ? [] : classes
+            let hasRoutines: Bool = classes.contains {
+                timetable.schoolDays.routine(of: $0.id, on: day) != nil && timetable.schoolDays.isSchoolDay(day, for: $0.id)
+            }
+            let taught = days[0].meetings.allSatisfy(\.isOfClub) && !hasRoutines ? [] : classes
             presence = ClassPresence.of(taught, try ClassToday.of(taught, on: day, visit.zone, in: tx), visit)
             gradebooks = try SchoolGradebooks(timetable, classes, today: day, in: tx)
             teachers = try Directory.people(gradebooks.teacherIDs.union(timetable.teacherIDs).sorted(), in: tx)
@@ -125,12 +128,13 @@ extension SchoolTodayPage {
         guard let school = read.schools.first(where: { $0.id == id }) else { throw Problem.notFound }
         title = visit.tr("The school today")
         day = visit.format.longDate(visit.today)
-        matrix = GradebookMatrix(read.gradebooks, of: id, visit)
+        matrix = school.keepsMarks ? GradebookMatrix(read.gradebooks, of: id, visit) : nil
         let daysLeft: Int = visit.today.days(until: read.gradebooks.period.lastDay)
         matrixPage = matrix == nil || (0..<Self.daysWithMatrix).contains(daysLeft) ? nil : GradebooksPage.address(id)
-        shortcuts = matrix == nil ? nil : Self.shortcuts(id, matrixPage: matrixPage, managesTimetable: read.managesTimetable, visit)
-        marks = Self.marks(read.gradebooks, read.teachers, of: id, visit)
-        now = [Self.hour(read.today, visit), marks == nil ? nil : ResultWindow.deadline(read.gradebooks.period, read.rules, visit)]
+        shortcuts = matrix == nil && school.keepsMarks ? nil : Self.shortcuts(school, read, matrixPage: matrixPage, visit)
+        marks = school.keepsMarks ? Self.marks(read.gradebooks, read.teachers, of: id, visit) : nil
+        let hour: String = Self.hour(read.today, read.classes, visit)
+        now = [hour, marks == nil ? nil : ResultWindow.deadline(read.gradebooks.period, read.rules, visit)]
             .compactMap(\.self).joined(separator: " ")
         let links = read.schools.map { LinkRow.Link($0.name, Self.address($0.id), isCurrent: $0.id == id) }
         schools = links.count < 2 ? nil : LinkRow(visit.tr("Schools"), links)
@@ -146,7 +150,7 @@ extension SchoolTodayPage {
         decisions = [
             HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit), HeadDecision.teachers(read.unstaffed, of: id, visit),
             HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),
-            HeadDecision.quota(read.quotaPercent, of: id, visit),
+            HeadDecision.quota(school.keepsMarks ? read.quotaPercent : nil, of: id, visit),
         ].compactMap(\.self).prefix(HeadDecision.maximumShown).map(\.self)
         otherDecisions = Part(
             title: visit.tr("Questions, visitors and transfers"),
@@ -166,25 +170,32 @@ extension SchoolTodayPage {
         periods = Routes.address("/journal/periods", query: ["school": id])
         reports = ReportAddress(school: id, level: .school).hub
         empty =
-            matrix != nil
+            matrix != nil || !school.keepsMarks
             ? nil
             : .empty(
-                visit.tr("There is no timetable yet"), visit.tr("Attendance, substitutions and gradebooks appear here with it."),
+                visit.tr("There is no timetable yet"), visit.tr("Substitutions and gradebooks appear here with it."),
                 link: read.classes.isEmpty ? nil : Routes.address("/journal/schools/{school}/timetable-files", id),
                 linkTitle: visit.tr("Bring in a timetable"))
     }
 
-    private static func shortcuts(_ school: UUID, matrixPage: String?, managesTimetable: Bool, _ visit: Visit) -> LinkRow {
-        var links: [LinkRow.Link] = [LinkRow.Link(visit.tr("Likely failures"), FailingPupilsPage.address(school))]
+    private static func shortcuts(_ record: SchoolRecord, _ read: Reading, matrixPage: String?, _ visit: Visit) -> LinkRow? {
+        let school: UUID = record.id
+        var links: [LinkRow.Link] = []
+        if record.keepsMarks { links.append(LinkRow.Link(visit.tr("Likely failures"), FailingPupilsPage.address(school))) }
         if let matrixPage { links.append(LinkRow.Link(visit.tr("All gradebooks"), matrixPage)) }
-        if managesTimetable {
+        if read.managesTimetable, !record.keepsMarks, !read.timetable.hasWeek(nil, on: visit.today) {
+            links += [
+                LinkRow.Link(visit.tr("School days of classes"), ClassRoutinesPage.address(school)),
+                LinkRow.Link(visit.tr("Quarantine and days at home"), HomePeriodsPage.address(school)),
+            ]
+        } else if read.managesTimetable {
             let bells: String = Routes.address(
                 "/journal/schools/{school}/school-year", school, query: ["part": SchoolYearPart.shortDays.rawValue], fragment: "short-days")
             links += [
                 LinkRow.Link(visit.tr("Free rooms"), FreeRoomsPage.address(school)), LinkRow.Link(visit.tr("Bells of a short day"), bells),
             ]
         }
-        return LinkRow(visit.tr("Often needed"), links)
+        return links.isEmpty ? nil : LinkRow(visit.tr("Often needed"), links)
     }
 
     private static func marks(_ gradebooks: SchoolGradebooks, _ people: [UUID: PersonRecord], of school: UUID, _ visit: Visit) -> Marks? {
@@ -197,10 +208,12 @@ extension SchoolTodayPage {
     }
 
     /// Returns the time and what the school is doing now, such as «10:04, идёт 2-й урок.»
-    private static func hour(_ day: SchoolDay, _ visit: Visit) -> String {
+    private static func hour(_ day: SchoolDay, _ classes: [ClassRecord], _ visit: Visit) -> String {
         let time = visit.zone.timeOfDay(of: visit.now)
         let held = day.meetings.filter { $0.slot.isHeld && !$0.isOfClub }
+        let hasUnlisted: Bool = classes.contains { day.timetable.hasUnlistedLessons($0.id, on: day.day) }
         guard !held.isEmpty else {
+            if hasUnlisted { return visit.tr("%@, a school day.", time.text) }
             let holidays = day.timetable.calendar.holidayWords(on: day.day, visit)
             return holidays.map { $0 + "." } ?? visit.tr("There are no lessons today.")
         }

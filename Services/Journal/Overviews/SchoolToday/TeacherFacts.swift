@@ -21,7 +21,7 @@ struct TeacherFacts: Sendable {
     /// Her absences that are not over, within ``daysAhead``.
     private(set) var absences: [AbsentTeacher] = []
     private(set) var hours: SubstitutionHours?
-    /// What she has left to write in the period; nil also if she has no gradebook.
+    /// What she has left to write in the period; nil also if she has no gradebook, or the school keeps its marks elsewhere.
     private(set) var due: JournalKeeping.Due?
 
     private static let daysAhead: Int = 31
@@ -63,7 +63,7 @@ struct TeacherFacts: Sendable {
             hours = try SubstitutionMonth.Count(month, timetable, visit, in: tx).hours
         }
         let writesOwn: Bool = id == visit.viewer.personID && roles.contains { Permission.enterLessons.roles[$0.role] != nil }
-        if isHead || writesOwn {
+        if isHead || writesOwn, try Directory.school(school, in: tx)?.keepsMarks ?? true {
             due = try JournalKeeping.of([id], in: period, timetable, today: today, in: tx)?.teachers[id]?.due
         }
     }

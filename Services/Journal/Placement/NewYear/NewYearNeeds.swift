@@ -24,7 +24,8 @@ struct NewYearNeeds {
             ]
             guard let gaps else { return first }
             let clubs: Int = try ClubsOfNewYear.unanswered(at: school.id, today: visit.today, in: tx)
-            return first + needs.lines(gaps) + [(.clubs, needs.clubs(unanswered: clubs))]
+            // A school that keeps its marks elsewhere needs no timetable.
+            return first + (school.keepsMarks || gaps.isAnyTaught ? needs.lines(gaps) : []) + [(.clubs, needs.clubs(unanswered: clubs))]
         }
     }
 

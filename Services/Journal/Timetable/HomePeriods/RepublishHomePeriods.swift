@@ -4,9 +4,11 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Publishes a school's days again when Identity changes whom its periods at home concern.
+/// Publishes a school's days again when Identity changes its classes, or whom its periods at home concern.
 package enum RepublishHomePeriods {
-    /// Follows classes that were made, renamed or ended, since a period of a grade concerns the classes that the grade has.
+    /// Follows classes that were made, renamed or ended.
+    ///
+    /// A period of a grade concerns the classes that the grade has, and a new class has no timetable.
     package static func react(toClasses classes: [UUID], at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard !classes.isEmpty else { return }
         let asked: [UUID] = try Directory.classes(classes, in: tx).map(\.schoolID)
@@ -14,6 +16,7 @@ package enum RepublishHomePeriods {
             """
             select school_id from home_period where school_id = any(\(asked)) and pupil_id is null and not is_withdrawn
             union select school_id from term where school_id = any(\(asked)) and grades <> '{}'
+            union select school_id from school_days where school_id = any(\(asked))
             order by 1
             """, as: UUID.self)
         for school in schools { try publish(school, at: now, in: tx, outbox) }

@@ -79,6 +79,8 @@ struct TimetablePage: Page {
     let isEmpty: Bool
     /// Why a week has no lessons, each reason once.
     let whyEmpty: String
+    /// When the class learns, if it does in this week and has no timetable (BS-3).
+    private(set) var usualWeek: String?
     let holidays: [Holiday]
     let hasHolidays: Bool
     /// The links to the pages that edit the timetable; nil for a user who may not.
@@ -156,10 +158,20 @@ extension TimetablePage {
         hasHolidays = !holidays.isEmpty
         tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
         unstaffed = read.unstaffed
+        usualWeek = Self.usualWeek(read, from: monday, visit)
         if case .teacher(let id) = choice {
             teacherPage = read.mayManage ? read.school.map { TeacherPageAddress.of(id, at: $0) } : read.page(ofTeacher: id, links)
         }
         classPage = read.classes.first { choice == .schoolClass($0.id) }.flatMap { links?.schoolClass($0) }
+    }
+
+    private static func usualWeek(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String? {
+        let weeks: [String] = (monday...(monday + 6)).compactMap { day -> String? in
+            guard let id = read.schoolClass(on: day), let timetable = read.timetable(on: day), timetable.hasUnlistedLessons(id, on: day)
+            else { return nil }
+            return timetable.schoolDays.routine(of: id, on: day)?.words(visit)
+        }
+        return weeks.last.map { visit.tr("School days: %@.", $0) }
     }
 
     private static func whyEmpty(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String {
@@ -257,6 +269,7 @@ extension TimetablePage {
                 .init(visit.tr("Hand over a load"), HandoverPage.address(school, teacher: teacher)),
                 .init(visit.tr("Quarantine and days at home"), HomePeriodsPage.address(school)),
                 .init(visit.tr("Bring in a timetable"), Routes.address("/journal/schools/{school}/timetable-files", school)),
+                .init(visit.tr("School days of classes"), ClassRoutinesPage.address(school)),
                 .init(visit.tr("Terms and bells"), Routes.address("/journal/schools/{school}/school-year", school)),
             ])
     }

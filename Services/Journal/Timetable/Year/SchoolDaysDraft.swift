@@ -8,7 +8,7 @@ import Postgres
 ///
 /// Monday to Friday of a term are school days for every class, however little of its timetable has been entered.
 /// A Saturday or Sunday is one for the classes whose timetable has lessons on it. Clubs, courses and changes of single
-/// lessons neither make a school day nor end one.
+/// lessons neither make a school day nor end one. A class without a timetable learns on the weekdays that the school has entered.
 struct SchoolDaysDraft: Sendable {
     let school: UUID
     let calendar: SchoolCalendar
@@ -20,6 +20,10 @@ struct SchoolDaysDraft: Sendable {
     var entered: [EnteredPeriod]
     /// The subjects that pupils take apart from their classes.
     let ownSubjects: [OwnSubject]
+    /// The weekdays and usual starts that the school has entered, in the order of their first days.
+    let enteredRoutines: [EnteredRoutine]
+    /// The weeks of the classes on their days without a timetable.
+    private var routines: [ClassRoutine] = []
     /// The holidays that follow from the terms of single grades.
     private(set) var termHolidays: [HomePeriod] = []
     private(set) var shifts: [ShiftOfClasses] = []
@@ -42,10 +46,13 @@ struct SchoolDaysDraft: Sendable {
         grades = Dictionary(classes.map { ($0.id, $0.name.grade) }) { $1 }
         entered = try EnteredPeriod.standing(at: timetable.school, in: transaction)
         ownSubjects = try Curricula.read(school: timetable.school, in: transaction)
+        enteredRoutines = try EnteredRoutine.read(school: timetable.school, in: transaction)
         for line in lines where ended.contains(line.group) {
             if let last = line.until { lastDays[line.group] = max(last, lastDays[line.group] ?? last) }
         }
-        weekendDays = try Self.weekendDays(timetable, lines: lines, in: transaction)
+        let compulsory: [TimetableLine] = try Self.compulsory(among: lines, timetable, in: transaction)
+        routines = Self.routines(of: present.map(\.id), entered: enteredRoutines, besides: compulsory, timetable)
+        weekendDays = Self.weekendDays(timetable, lines: compulsory, routines: routines)
         shifts = timetable.ringing.publishedShifts(by: timetable.calendar)
         termHolidays = calendar.ownHolidays(at: school, grades: grades, weekendDays: weekendDays)
         cancelledDays = timetable.daysWithAllLessonsCancelled
@@ -53,7 +60,7 @@ struct SchoolDaysDraft: Sendable {
 
     /// An estimate of the memory that it takes, with the ``SchoolDays`` that a timetable makes of it.
     var bytes: Int {
-        let records: Int = classes.count + entered.count + ownSubjects.count + termHolidays.count
+        let records: Int = classes.count + entered.count + ownSubjects.count + termHolidays.count + enteredRoutines.count + routines.count
         let days: Int = weekendDays.heapBytes(with: \.heapBytes) + cancelledDays.heapBytes(with: \.heapBytes)
         return 512 * records + 2 * days + calendar.unusual.heapBytes
     }
@@ -97,12 +104,13 @@ struct SchoolDaysDraft: Sendable {
         let daysOff: [Day] = holidays.union(calendar.unusual.keys).subtracting(working).sorted()
         let periods: [HomePeriod] = homePeriods.filter { (first ?? $0.last) <= $0.last }
         let own: [OwnSubject] = ownSubjects.filter { (first ?? $0.last) <= $0.last }
+        let weeks: [ClassRoutine] = routines.filter { routine in routine.last.map { (first ?? $0) <= $0 } ?? true }
         func made(classDays: [DaysOfClasses], cancelled: [DaysOfClasses]) -> SchoolDaysChanged {
             SchoolDaysChanged(
                 schoolID: school, version: version, terms: calendar.general.map { TermDays(first: $0.starts, last: $0.ends) },
                 daysOff: daysOff, workingDays: working.sorted(), classDays: classDays, homePeriods: periods.isEmpty ? nil : periods,
                 cancelledDays: cancelled.isEmpty ? nil : cancelled, shifts: shifts.isEmpty ? nil : shifts,
-                ownSubjects: own.isEmpty ? nil : own, at: now)
+                ownSubjects: own.isEmpty ? nil : own, routines: weeks.isEmpty ? nil : weeks, at: now)
         }
         let days: SchoolDays = SchoolDays(made(classDays: Self.grouped(weekendDays, since: first), cancelled: []))
         func onSchoolDays(_ daysByClass: [UUID: [Day]]) -> [DaysOfClasses] {
@@ -121,24 +129,46 @@ struct SchoolDaysDraft: Sendable {
             .sorted { $0.classIDs.lexicographicallyPrecedes($1.classIDs) }
     }
 
-    /// The days on which each class follows the timetable of a Saturday or Sunday.
-    private static func weekendDays(
-        _ timetable: SchoolTimetable, lines: [TimetableLine], in transaction: borrowing Transaction
-    ) throws -> [UUID: [Day]] {
+    /// Returns the lines of classes and their subgroups, without those of voluntary groups.
+    private static func compulsory(
+        among lines: [TimetableLine], _ timetable: SchoolTimetable, in transaction: borrowing Transaction
+    ) throws -> [TimetableLine] {
+        guard !timetable.parts.isEmpty else { return lines }
+        let voluntary: [UUID] = try transaction.rows(
+            "select id from study_group where id = any(\(timetable.parts.keys.sorted())) and kind not in ('subgroup', 'merged')",
+            as: UUID.self)
+        return voluntary.isEmpty ? lines : lines.filter { !voluntary.contains($0.group) }
+    }
+
+    /// Returns the weeks of the present classes, and of ended ones with entries, whose past Saturdays stay school days.
+    private static func routines(
+        of present: [UUID], entered: [EnteredRoutine], besides lines: [TimetableLine], _ timetable: SchoolTimetable
+    ) -> [ClassRoutine] {
+        let entries: [UUID: [EnteredRoutine]] = Dictionary(grouping: entered, by: \.classID)
+        var own: [UUID: [TimetableLine]] = [:]
+        for line in lines {
+            for schoolClass in timetable.classes(of: line.group) { own[schoolClass, default: []].append(line) }
+        }
+        return Set(present).union(entries.keys).sorted().flatMap {
+            EnteredRoutine.routines(of: $0, entries: entries[$0] ?? [], besides: own[$0] ?? [])
+        }
+    }
+
+    /// The days on which each class follows the timetable or the routine of a Saturday or Sunday.
+    private static func weekendDays(_ timetable: SchoolTimetable, lines: [TimetableLine], routines: [ClassRoutine]) -> [UUID: [Day]] {
         let calendar: SchoolCalendar = timetable.calendar
         let weekend: [TimetableLine] = lines.filter { $0.weekday > 5 }
-        guard !weekend.isEmpty else { return [:] }
-        let voluntary: [UUID] = try transaction.rows(
-            "select id from study_group where id = any(\(weekend.map(\.group))) and kind not in ('wholeClass', 'subgroup', 'merged')",
-            as: UUID.self)
-        let compulsory: [TimetableLine] = weekend.filter { !voluntary.contains($0.group) }
+        let longWeeks: [ClassRoutine] = routines.filter { $0.weekdays.contains { $0 > 5 } }
+        guard !weekend.isEmpty || !longWeeks.isEmpty else { return [:] }
         let inTerms: [Day] = calendar.general.filter { $0.starts <= $0.ends }.flatMap { $0.starts...$0.ends }
         var daysByClass: [UUID: [Day]] = [:]
         for day in Set(inTerms).union(calendar.unusual.keys).sorted() {
             guard let weekday = calendar.weekday(followedOn: day), weekday > 5 else { continue }
             let week: Int = calendar.cycleWeek(of: day)
-            let held: [TimetableLine] = compulsory.filter { $0.weekday == weekday && $0.holds(on: day) && $0.weeks.holds(inWeek: week) }
-            for schoolClass in Set(held.flatMap { timetable.classes(of: $0.group) }) { daysByClass[schoolClass, default: []].append(day) }
+            let held: [TimetableLine] = weekend.filter { $0.weekday == weekday && $0.holds(on: day) && $0.weeks.holds(inWeek: week) }
+            let unlisted: [UUID] = longWeeks.filter { $0.weekdays.contains(weekday) && $0.holds(on: day) }.map(\.classID)
+            let learning: Set<UUID> = Set(held.flatMap { timetable.classes(of: $0.group) } + unlisted)
+            for schoolClass in learning { daysByClass[schoolClass, default: []].append(day) }
         }
         return daysByClass
     }

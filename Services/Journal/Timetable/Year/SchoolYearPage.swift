@@ -78,6 +78,8 @@ struct SchoolYearPage: Page {
     let plannedShifts: [SpecialDay]
     /// The address of the page with the shifts and bells of single classes.
     let classHours: String
+    /// The address of the form for the weekdays of classes without a timetable.
+    let classDays: String
     /// The classes that have a shift or bells of their own today or later; nil if none has.
     let ownHours: String?
     /// Names the classes whose own records outrank their ticks; nil if there are none.
@@ -168,6 +170,7 @@ extension SchoolYearPage {
         shiftsFrom = shiftForm.field(SchoolYearForms.shift.from, visit.today)
         plannedShifts = Self.plannedShifts(read, school: school, visit)
         classHours = ClassHoursPage.address(school)
+        classDays = ClassRoutinesPage.address(school)
         let coming: [ClassHours] = ringing.classHours.filter { visit.today <= $0.last ?? visit.today }
         let own: [String] = read.classes.filter { one in coming.contains { $0.classIDs.contains(one.id) } }.map(\.name.text)
         ownHours =

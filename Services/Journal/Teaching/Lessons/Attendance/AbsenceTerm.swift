@@ -21,7 +21,7 @@ package struct AbsenceTerm: Sendable, Hashable {
 
     var isWholeDays: Bool { firstLesson == nil && lastLesson == nil }
 
-    func takesIn(_ day: Day) -> Bool { from <= day && day <= until }
+    package func takesIn(_ day: Day) -> Bool { from <= day && day <= until }
 
     func takesIn(_ number: Int, on day: Day) -> Bool {
         takesIn(day) && ExcusedHours(first: firstLesson, last: lastLesson).covers(number)

@@ -27,7 +27,9 @@ package struct ClassToday: Sendable {
 
     /// Whether nobody has a lesson. A class whose last pupils finish the day in it is free only by its timetable.
     package func isFree(on day: Day) -> Bool {
-        pupils.allSatisfy(\.day.lessons.isEmpty) && (!members.isEmpty || pupils.isEmpty || timetable.slots(of: classID, on: day).isEmpty)
+        guard !timetable.hasUnlistedLessons(classID, on: day) else { return false }
+        return pupils.allSatisfy(\.day.lessons.isEmpty)
+            && (!members.isEmpty || pupils.isEmpty || timetable.slots(of: classID, on: day).isEmpty)
     }
 
     /// Returns since when the data of the building's gates are missing; nil if they are not, or nobody's day depends on them.
@@ -191,6 +193,8 @@ package struct ClassToday: Sendable {
                     (slot: slot, bell: $0, id: slot.key(in: schoolClass, on: day).lessonID)
                 }
             }
+            let isUnlisted: Bool = timetable.hasUnlistedLessons(schoolClass, on: day)
+            let classBells: [Int: SchoolTimetable.Bell] = isUnlisted ? timetable.bells(of: schoolClass, on: day) : [:]
             let ofGroups = GroupRecords(
                 school: timetable.school, day: day, meetings: meetings[timetable.school] ?? [], groups: groups, register: register)
             let pupils = children.compactMap { child -> (child: ChildRecord, day: PupilDay)? in
@@ -240,7 +244,7 @@ package struct ClassToday: Sendable {
                     trips: going.compactMap { $0.hours(on: day) },
                     learning: (isHere ? timetable : left?.timetable ?? timetable).schoolDays.learningDay(day, of: home, pupil: child.id),
                     coverage: coverage, hasCard: gates.hasCard(child.id), seenAt: register.sightings[timetable.school]?[child.id],
-                    otherBells: otherBells)
+                    otherBells: otherBells, classBells: classBells)
                 let whole: PupilDay = ofGroups.add(to: own, of: child.id, moves[child.id])
                 // Who began the day at another school is not expected here until he has been seen.
                 let isElsewhere: Bool = !began.isEmpty && began.allSatisfy { $0.schoolID != timetable.school }

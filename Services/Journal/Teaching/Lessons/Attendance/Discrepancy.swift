@@ -36,7 +36,7 @@ extension PupilDay {
     /// | inside during a lesson | absent from it, no confirmed note for that part of the day | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
-    /// | nobody came in with his card | nothing else has seen him, no note, the first lesson runs | `absentWithoutReason` |
+    /// | nobody came in with his card | nothing else has seen him, no note, the first lesson or the usual start has come | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? { finding(at: time)?.found }
 
     /// Returns the lessons that his discrepancy at a time concerns, in time order. On the day of a move its numbers do not identify them.
@@ -64,8 +64,12 @@ extension PupilDay {
         }
         let open = begun.filter { $0.isMissed == true && !isExplained($0) }
         if !open.isEmpty { return Finding(.absentWithoutReason, open) }
-        guard passages.isEmpty, seenAt == nil, !isSeenOutsideLessons(from: .midnight, to: time), let first = begun.first,
-            gatesWouldTell(dueAt: first.starts.adding(minutes: Self.onTheWay), at: time),
+        if let usualStart {
+            let hasTripBegun: Bool = trips.contains { ($0.leaves ?? .midnight) <= time }
+            if hasTripBegun || isExcusedFromUnlistedLesson(at: usualStart) || isExcusedFromUnlistedLesson(at: time) { return nil }
+        }
+        guard passages.isEmpty, seenAt == nil, !isSeenOutsideLessons(from: .midnight, to: time),
+            let due = begun.first?.starts ?? usualStart, gatesWouldTell(dueAt: due.adding(minutes: Self.onTheWay), at: time),
             begun.allSatisfy({ $0.state == nil && !isExplained($0) })
         else { return nil }
         return Finding(.absentWithoutReason, [])

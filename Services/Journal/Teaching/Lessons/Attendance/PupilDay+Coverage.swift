@@ -5,9 +5,9 @@ import Kernel
 extension PupilDay {
     /// Returns since when the data of his building's gates are missing; nil if they are not, or his day does not depend on them.
     package func gateDataMissingSince(at time: TimeOfDay) -> Date? {
-        guard let coverage, isExpected, !lessons.isEmpty, let end = (lessons.map(\.ends) + otherBells.map(\.ends)).max() else {
-            return nil
-        }
+        guard let coverage, isExpected, isTaught else { return nil }
+        let ends: [TimeOfDay] = lessons.isEmpty ? [unlistedHours?.ends ?? time] : lessons.map(\.ends)
+        guard let end = (ends + otherBells.map(\.ends)).max() else { return nil }
         return coverage.missingSince(at: coverage.zone.date(day, time), upTo: coverage.zone.date(day, end))
     }
 
@@ -22,7 +22,7 @@ extension PupilDay {
 
     /// Whether working gates expect him, and neither they, a teacher nor a note has said where he is.
     package func awaitsEntry(at time: TimeOfDay) -> Bool {
-        guard isGateInUse, isExpected, !lessons.isEmpty, gateDataMissingSince(at: time) == nil else { return false }
+        guard isGateInUse, isExpected, isTaught, gateDataMissingSince(at: time) == nil else { return false }
         return [.missing, .unknown].contains(place(at: time)) && lessons.allSatisfy { $0.state == nil }
     }
 

@@ -40,7 +40,11 @@ extension PupilDay {
         }
     }
 
-    private var dayEndsAt: TimeOfDay? { ((areLessonsAtSchool ? lessons.map(\.ends) : []) + [groupsEndAt].compactMap(\.self)).max() }
+    /// Without a timetable nobody knows when his lessons end, so the end of a club does not end his day.
+    private var dayEndsAt: TimeOfDay? {
+        if hasUnlistedLessons, areLessonsAtSchool { return nil }
+        return ((areLessonsAtSchool ? lessons.map(\.ends) : []) + [groupsEndAt].compactMap(\.self)).max()
+    }
 
     private var records: [PresenceRecord] {
         var all: [PresenceRecord] = trips.map { PresenceRecord(.release, at: $0.leaves ?? .midnight) }

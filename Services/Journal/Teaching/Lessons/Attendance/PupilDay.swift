@@ -76,6 +76,8 @@ package struct PupilDay: Sendable {
     var otherRecords: [PresenceRecord] = []
     /// When the last of his groups' meetings ends.
     var groupsEndAt: TimeOfDay?
+    /// The bells of his class by lesson number; filled only while it has no timetable.
+    var classBells: [Int: SchoolTimetable.Bell] = [:]
 
     var isExpected: Bool { learning?.isExpectedAtSchool ?? true }
 
@@ -147,6 +149,7 @@ package struct PupilDay: Sendable {
             if !state.isInside || !isSure { return isExplained(written) ? .excused : .missing }
         }
         if let place = sightedPlace(state) { return place }
+        if hasUnlistedLessons { return unseenPlaceWithoutTimetable(at: time) }
         // Nothing has been heard of him: the lesson that is on, or comes next, decides.
         guard let lesson = lessons.first(where: { time < $0.ends }) ?? lessons.last else { return .unknown }
         if note(for: lesson) != nil { return .excused }

@@ -105,10 +105,14 @@ package struct DiscrepancyRound: ScheduledJob {
                 let timetable = try SchoolTimetable.of(school: school.id, in: tx)
                 let variants: [[Int: SchoolTimetable.Bell]] = timetable.ringing.variant(on: day).map { Array($0.bells.values) } ?? []
                 let own: [[Int: SchoolTimetable.Bell]] = timetable.ringing.classHours.map(\.bells)
-                let first: TimeOfDay? = (variants + own + timetable.ringing.plans.values).flatMap(\.values).map(\.starts).min()
-                guard let first, first <= school.zone.timeOfDay(of: now) else { return [] }
+                let rings: [TimeOfDay] = (variants + own + timetable.ringing.plans.values).flatMap(\.values).map(\.starts)
                 let all: [ClassRecord] = try Directory.classes(ofSchool: school.id, in: tx)
-                let taught: [ClassRecord] = all.filter { !timetable.slots(of: $0.id, on: day).isEmpty }
+                func usualStart(_ id: UUID) -> TimeOfDay? {
+                    timetable.hasUnlistedLessons(id, on: day) ? timetable.schoolDays.routine(of: id, on: day)?.start : nil
+                }
+                let first: TimeOfDay? = (rings + all.compactMap { usualStart($0.id) }).min()
+                guard let first, first <= school.zone.timeOfDay(of: now) else { return [] }
+                let taught: [ClassRecord] = all.filter { !timetable.slots(of: $0.id, on: day).isEmpty || usualStart($0.id) != nil }
                 guard !taught.isEmpty, taught.count < all.count else { return taught }
                 // A pupil who has moved to a class without lessons is watched there, in those of his former class.
                 let joined: [UUID] = try Directory.moves(at: school.id, on: day, in: tx).compactMap(\.ordered?.classID)
@@ -121,7 +125,7 @@ package struct DiscrepancyRound: ScheduledJob {
         }
     }
 
-    /// Whether a day may have lessons and any of the school's bells has rung, as far as that shows without its timetable.
+    /// Whether a day may have lessons and any bell or usual start of the school has come, as far as that shows without its timetable.
     private static func mayHaveBegun(at school: UUID, on day: Day, by time: TimeOfDay, in tx: borrowing Transaction) throws -> Bool {
         let found: Bool? = try tx.first(
             """
@@ -133,6 +137,7 @@ package struct DiscrepancyRound: ScheduledJob {
             ) and \(time) >= any(
                 select starts_at from bell where school_id = \(school)
                 union all select starts_at from special_bell where school_id = \(school)
+                union all select starts_at from class_routine where school_id = \(school) and from_on <= \(day) and starts_at is not null
                 union all select starts_at from variant_bell
                     where variant_id = (select variant_id from short_day where school_id = \(school) and day = \(day))
                 union all select (own ->> 'startsAt')::time from class_hours, jsonb_array_elements(bells) own where school_id = \(school))
