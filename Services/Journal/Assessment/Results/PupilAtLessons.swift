@@ -39,7 +39,7 @@ package struct PupilAtLessons: Page {
         } else if seesPresence {
             state = visit.tr("Began the day at the former school")
         }
-        guard powers.may(.seeMarks, id), try Directory.school(record.schoolID, in: tx)?.keepsMarks ?? true else { return }
+        guard powers.may(.seeMarks, id) else { return }
         results = Routes.address("/journal/children/{child}/results", id)
         // Whether too few marks are a risk depends on how many his classmates have.
         let found: TermRisks = try TermRisks.of(today.members.map(\.id), in: record, today.timetable.calendar, today: visit.today, in: tx)
@@ -74,7 +74,6 @@ package struct PupilAtLessons: Page {
     private static func lesson(
         of day: PupilDay, at time: TimeOfDay, among slots: [SchoolTimetable.Slot], in home: UUID, _ visit: Visit
     ) -> String {
-        if day.hasUnlistedLessons { return visit.tr("Today is a school day.") }
         guard let last = day.lessons.last else { return visit.tr("No lessons today.") }
         guard let lesson = day.lessons.first(where: { time < $0.ends }) else { return visit.tr("Lessons ended at %@.", last.ends.text) }
         // A lesson of the class that he leaves today is not among the slots, and goes by its number alone.

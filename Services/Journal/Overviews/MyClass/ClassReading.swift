@@ -46,7 +46,7 @@ struct ClassReading: Sendable {
         files = try AttachedFile.on(notes.map(\.id), in: tx)
         mayReason = links.powers.may(.giveReasons, at: record.schoolID, inClass: record.id)
         meals = try Self.meals(record, links.powers, in: tx)
-        let showsRisks: Bool = try sight == .everything && Directory.school(record.schoolID, in: tx)?.keepsMarks ?? true
+        let showsRisks: Bool = sight == .everything && visit.keepsMarks(at: record.schoolID)
         risks = try showsRisks ? TermRisks.of(members, in: record, today.timetable.calendar, today: visit.today, in: tx) : nil
         achievements = try sight == .everything ? ClassPortfolioPage.waiting(of: members, in: tx) : 0
     }

@@ -161,7 +161,7 @@ extension ClassTodayPage {
             ? ReasonFields(
                 address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form, hasRegister: hasRegister)
             : nil
-        links = .ofClass(schoolClass, current: "today", sight: sight, visit)
+        links = .ofClass(schoolClass, current: "today", sight: sight, keepsMarks: visit.keepsMarks(at: read.record.schoolID), visit)
         achievements = Self.waitingAchievements(read.achievements, visit)
     }
 

@@ -100,7 +100,7 @@ extension MissedPage {
         className = record.name.description
         classPage = pages.schoolClass(record)
         days = visit.format.days(from, today)
-        links = .ofClass(schoolClass, current: "missed", sight: sight, visit)
+        links = .ofClass(schoolClass, current: "missed", sight: sight, keepsMarks: visit.keepsMarks(at: record.schoolID), visit)
         spans = LinkRow(
             visit.tr("Since when"),
             Span.allCases.map { .init($0.title(word, visit), address($0), isCurrent: $0 == span) })

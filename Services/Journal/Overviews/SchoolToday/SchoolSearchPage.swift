@@ -120,7 +120,7 @@ extension SchoolSearchPage {
                 let initials = names.sortedByName { NameOrder($0) }.map(\.initials)
                 return FoundLink(gradebook, detail: initials.joined(separator: ", "), visit)
             }
-            return ofClasses
+            return (visit.keepsMarks(at: school) ? ofClasses : [])
                 + clubs.filter { query.grade == nil && query.isAll(in: $0.title) }.map {
                     FoundLink(title: $0.title, detail: "", address: Routes.address("/journal/groups/{group}/journal", $0.id))
                 }

@@ -63,7 +63,7 @@ struct TeacherFacts: Sendable {
             hours = try SubstitutionMonth.Count(month, timetable, visit, in: tx).hours
         }
         let writesOwn: Bool = id == visit.viewer.personID && roles.contains { Permission.enterLessons.roles[$0.role] != nil }
-        if isHead || writesOwn, try Directory.school(school, in: tx)?.keepsMarks ?? true {
+        if isHead || writesOwn, visit.keepsMarks(at: school) {
             due = try JournalKeeping.of([id], in: period, timetable, today: today, in: tx)?.teachers[id]?.due
         }
     }

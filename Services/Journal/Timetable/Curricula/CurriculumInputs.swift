@@ -19,7 +19,7 @@ struct CurriculumInputs: Inputs {
     ).or([])
     let room: Input<String?> = Input.line("room", .tr("Room, for lessons at school"), maximumLength: 80).optional
     let first: Input<Day> = Input.nearDay(
-        "from", .tr("Holds from"), hint: .tr("It may be a past day: marks and absences count by this entry from then on."))
+        "from", .tr("Holds from"), hint: .tr("It may be a past day: lessons and absences count by this entry from then on."))
     let last: Input<Day?> = Input.nearDay("last", .tr("Last day")).optional
     let anyway: Input<Bool> = Input.tick("anyway")
 

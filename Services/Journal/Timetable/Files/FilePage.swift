@@ -81,7 +81,9 @@ extension FilePage {
             let difference = try taking.replacement(in: tx).difference(at: visit.today, in: tx)
             let changes: OutdatedChanges = try OutdatedChanges(school: school, today: visit.today, in: tx)
             let heading: String = visit.tr("Tests, homework and topics that move")
-            let displaced: DisplacementView? = try changes.displaced(by: difference, homes: matched.homes, heading: heading, visit, in: tx)
+            let displaced: DisplacementView? =
+                try visit.keepsMarks(at: school)
+                ? changes.displaced(by: difference, homes: matched.homes, heading: heading, visit, in: tx) : nil
             let checked: CheckedTimetable = try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx)
             return (names, matched, difference, checked, changes, displaced, try taking.handovers(in: tx))
         }

@@ -44,13 +44,14 @@ extension HomePeriodPreview {
         case .remote, .mayStayHome, .taughtAtHome:
             if period.pupilID == nil { counts.append(Count(name: visit.tr("Lessons that stay"), value: effect.lessons.count)) }
         }
+        let keepsMarks: Bool = visit.keepsMarks(at: snapshot.days.school)
         let further: [Count] = [
-            Count(name: visit.tr("Recorded lessons that stay, with their marks"), value: effect.recorded.count),
+            Count(name: visit.tr("Recorded lessons that stay, with their marks"), value: keepsMarks ? effect.recorded.count : 0),
             Count(name: visit.tr("Joint lessons that go on for other classes"), value: effect.joint.count),
-            Count(name: visit.tr("Announced class tests that need another day"), value: effect.tests),
+            Count(name: visit.tr("Announced class tests that need another day"), value: keepsMarks ? effect.tests : 0),
         ]
         counts += further.filter { $0.value > 0 }
-        if !effect.gone.isEmpty { notes.append(visit.tr("The topics of lesson plans move to the next lessons.")) }
+        if keepsMarks, !effect.gone.isEmpty { notes.append(visit.tr("The topics of lesson plans move to the next lessons.")) }
         if period.kind == .taughtAtHome { notes.append(visit.tr("The pupil stays in his class. His curriculum sets his lessons.")) }
         if effect.days.lowerBound < visit.today { notes.append(visit.tr("The period holds for the days already past too.")) }
         if effect.schoolDays == 0 { warnings.append(visit.tr("There is no school day for these pupils among these days.")) }
@@ -81,7 +82,7 @@ extension HomePeriodPreview {
     /// Adds what saving the period, as it is given, does to prepared lessons, due days and tests.
     mutating func addDisplaced(by period: EnteredPeriod, _ snapshot: TimetableSnapshot, _ visit: Visit, in tx: borrowing Transaction) throws
     {
-        guard ClosedDays.Closure(period.kind) != nil else { return }
+        guard ClosedDays.Closure(period.kind) != nil, visit.keepsMarks(at: snapshot.days.school) else { return }
         var draft: SchoolDaysDraft = snapshot.days
         draft.entered.removeAll { $0.id == period.id }
         if !period.isWithdrawn { draft.entered.append(period) }

@@ -101,7 +101,7 @@ extension ClassPortfolioPage {
         title = visit.tr("Portfolio")
         className = record.name.description
         classPage = read.links.schoolClass(record)
-        links = .ofClass(schoolClass, current: "achievements", visit)
+        links = .ofClass(schoolClass, current: "achievements", keepsMarks: visit.keepsMarks(at: record.schoolID), visit)
         done = PortfolioDone.said(visit)
         waiting = children.flatMap { child in
             (rating.achievements[child.id] ?? []).filter(\.isWaiting).compactMap { one in

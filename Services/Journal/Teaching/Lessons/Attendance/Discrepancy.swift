@@ -36,7 +36,7 @@ extension PupilDay {
     /// | inside during a lesson | absent from it, no confirmed note for that part of the day | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
-    /// | nobody came in with his card | nothing else has seen him, no note, the first lesson or the usual start has come | `absentWithoutReason` |
+    /// | nobody came in with his card | nothing else has seen him, no note, his day has begun | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? { finding(at: time)?.found }
 
     /// Returns the lessons that his discrepancy at a time concerns, in time order. On the day of a move its numbers do not identify them.
