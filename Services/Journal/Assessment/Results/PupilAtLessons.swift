@@ -58,7 +58,7 @@ package struct PupilAtLessons: Page {
         case .finished: return visit.tr("Seen at school today")
         case .missing: return visit.tr("Not at school, nobody knows why")
         case .atHome: return visit.tr("At home")
-        case .unknown: return day.lessons.isEmpty ? nil : visit.tr("Attendance is not noted yet")
+        case .unknown: return day.isTaught ? visit.tr("Attendance is not noted yet") : nil
         case .excused:
             let note: AbsenceNote? = day.notes.first
             let written: String? = note.map { "\(AbsenceWords.reason($0.reason, visit)), \(AbsenceWords.term(of: $0, visit))" }
