@@ -64,6 +64,8 @@ struct Frame: Sendable {
     let holdNotice: String?
     /// Whether the shared assets come from the proxy's common address.
     let sharesAssets: Bool
+    /// Whether general wording may mention marks and homework.
+    let mentionsMarks: Bool
 
     /// Released scripts store these sections for use offline, and find their files only under the service's own address.
     private static let selfContained: Set<String> = ["till", "roll-call"]
@@ -106,6 +108,7 @@ struct Frame: Sendable {
         }
         form = UUID.v7(at: visit.now).text
         holdNotice = visit.holdNotice
+        mentionsMarks = visit.mentionsMarks
         sharesAssets = ProxyOffer.assets.isMade(in: visit.head) && !Self.selfContained.contains(section)
         let format = visit.format
         now = visit.tr("Data as of %@.", "\(format.date(visit.today)), \(format.time(visit.now))")

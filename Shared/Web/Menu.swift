@@ -6,12 +6,12 @@ import Foundation
 /// They are data beside the templates, so that a new section has no service compiled or linked again.
 struct Menu: Decodable, Sendable {
     struct Entry: Decodable, Sendable {
-        let section: String
+        var section: String
         /// The section's title in English; it is translated through the catalogue.
-        let title: String
-        let address: String
+        var title: String
+        var address: String
         /// The route of one child's page, where `address` only redirects to it.
-        let childRoute: String?
+        var childRoute: String?
         let icon: String
         /// The module that a school must have connected for it (SC-03); nil for what every school has.
         let module: String?
@@ -20,7 +20,7 @@ struct Menu: Decodable, Sendable {
         /// The scope of delegated access that a guardian needs for the section (ID-30).
         let topic: Topic?
         /// The section's description in a few English words, for a family's list of all sections.
-        let holds: String?
+        var holds: String?
         /// A word that stands beside a name which says too little by itself.
         let note: String?
         /// Whether it has a counter of what is not read; such a section stands above every page.
@@ -35,6 +35,13 @@ struct Menu: Decodable, Sendable {
         let tabOf: String?
         /// The English title of the section's own tab, where it has others beside it.
         let tab: String?
+        /// Whether the section exists only where a school keeps its marks in Zvonok (BS-2).
+        let needsMarks: Bool?
+        /// The section whose pages this one opens in the menu of a family without marks.
+        let standsFor: String?
+
+        /// Whether the entry leads to another site.
+        var isOutside: Bool { section == Menu.outsideSection }
     }
 
     /// Sections that belong together: the area stands in the top row, its sections in the second.
@@ -77,6 +84,9 @@ struct Menu: Decodable, Sendable {
     let bars: [String: [String]]
     /// The fallback start sections, for a token that names no connected first page: daily work before one-time setup.
     let starts: [String]
+
+    /// The section of the links to the systems in which a family's schools keep their marks (BS-1).
+    static let outsideSection: String = "outside-gradebook"
 
     /// The section that only an accountant has.
     static let accountantsSection: String = "desk"

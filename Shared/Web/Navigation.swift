@@ -16,7 +16,10 @@ enum Navigation {
     private static var ofParents: Set<String> { Menu.shared.ofParents }
 
     /// The first page of a reader who has no family's home: his work's, else himself.
-    static func start(for visit: Visit) -> String { FirstPage.ofStaff(work(of: visit), preferring: visit.starts ?? [], at: visit.schools) }
+    static func start(for visit: Visit) -> String {
+        let open: [String] = staff.filter { $0.needsMarks != true || visit.worksWithMarks }.map(\.section)
+        return FirstPage.ofStaff(work(of: visit).filter(open.contains), preferring: visit.starts ?? [], at: visit.schools)
+    }
 
     /// The staff's sections that a reader's token opens. One without `starts` comes from an older Identity, which knows fewer of them.
     static func work(of visit: Visit) -> [String] {
@@ -39,10 +42,13 @@ enum Navigation {
         if viewer.isPupil || !viewer.children.isEmpty {
             entries += family.filter { !ofParents.contains($0.section) || !viewer.isPupil }
             if viewer.isPupil { entries += pupil } else { entries.removeAll(where: isClosed) }
+            entries = adapted(entries, to: visit.familySchools)
         }
         let known = Set(entries.map(\.address))
         let work = work(of: visit)
+        let hasMarks: Bool = visit.worksWithMarks
         entries += staff.filter { work.contains($0.comesWith ?? $0.section) && !known.contains($0.address) }
+            .filter { hasMarks || $0.needsMarks != true }
         // Who decides about arrivals finds the notices of them on the same page: one section, not two.
         if entries.contains(where: { $0.section == "transfers" }) { entries.removeAll { $0.section == "arrivals" } }
         // Messages and letters are a school's: whoever only works at a municipality has none.
@@ -53,6 +59,25 @@ enum Navigation {
         }
         if !viewer.children.isEmpty { entries.append(relatives) }
         return entries.filter { isConnected($0, at: visit.schools) } + [profile]
+    }
+
+    /// Returns a family's entries with the sections for marks if one of its schools keeps marks, and a link to each other system (BS-1).
+    private static func adapted(_ entries: [Entry], to schools: [SchoolRecord]) -> [Entry] {
+        let hasMarks: Bool = schools.keepMarks
+        var kept: [Entry] = entries.filter { hasMarks ? $0.standsFor == nil : $0.needsMarks != true }
+        // The link is open to whoever may read the diary.
+        guard let diary: Entry = entries.first(where: { $0.section == "diary" }) else { return kept }
+        for system in schools.filter({ !$0.keepsMarks }).compactMap(\.outsideGradebook) {
+            guard !kept.contains(where: { $0.address == system.address }) else { continue }
+            var link: Entry = diary
+            link.section = Menu.outsideSection
+            link.title = system.name
+            link.address = system.address
+            link.childRoute = nil
+            link.holds = "another site"
+            kept.append(link)
+        }
+        return kept
     }
 
     /// Whether one of the schools has connected what brings an entry.
@@ -94,6 +119,7 @@ public enum FirstPage {
     ///   - schools: his schools; none when nothing is known of them.
     public static func ofStaff(_ sections: [String], preferring starts: [String], at schools: [SchoolRecord]) -> String {
         let open = Navigation.staff.filter { sections.contains($0.section) && Navigation.isConnected($0, at: schools) }
+            .filter { $0.needsMarks != true || schools.keepMarks }
         return (first(among: open, preferring: starts) ?? Navigation.profile).address
     }
 

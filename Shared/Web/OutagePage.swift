@@ -43,7 +43,7 @@ struct OutagePage: Page {
 
     /// An employee who is a parent gets both menus, because the link between them may lead to the failed service.
     private static func areas(without service: String, _ visit: Visit) -> [Area] {
-        var left: [Menu.Entry] = Navigation.entries(for: visit).filter { FailedRequest.service(of: $0.address) != service }
+        var left: [Menu.Entry] = Navigation.entries(for: visit).filter { !$0.isOutside && FailedRequest.service(of: $0.address) != service }
         let menu: Menu = Menu.shared
         let isFamily: Bool = Signposts.side(for: visit, section: "") == .family
         let first: Menu.Area = Menu.Area(

@@ -13,9 +13,11 @@ final class SchoolCache: Sendable {
         let readAt: Date
         /// The schools at which the reader had a role at that moment.
         var workplaces: Set<UUID> = []
+        /// The schools of his children, or of himself as a pupil.
+        var ofPupils: Set<UUID> = []
     }
 
-    /// How long a change of a school may go unseen on pages. A changed name, time zone or closing day is seen at once.
+    /// How long a change of a school may go unseen on pages. A changed name, time zone, closing day or module is seen at once.
     private static let seconds: TimeInterval = 300
 
     private let zones: BoundedCache<UUID, Kept<SchoolZone>> = BoundedCache(megabytes: 8)
@@ -49,6 +51,11 @@ final class SchoolCache: Sendable {
         case .oneself, .anySchool: return (schools, schools.first?.zone ?? .moscow)
         case .child(let id), .schoolClass(let id), .group(let id, _), .school(let id): return keptZone(id, at: now).map { (schools, $0) }
         }
+    }
+
+    /// Returns which of the reader's schools he knows as a family and which as staff; nil if they are not remembered.
+    func ties(of person: UUID) -> SchoolTies? {
+        homes[person].map { kept in SchoolTies(ofFamily: kept.value.filter { kept.ofPupils.contains($0.id) }, workplaces: kept.workplaces) }
     }
 
     private func keptZone(_ id: UUID, at now: Date) -> SchoolZone? {
@@ -88,9 +95,9 @@ final class SchoolCache: Sendable {
     func schools(of viewer: Viewer, at now: Date, in transaction: borrowing Transaction) throws -> [SchoolRecord] {
         if let kept = keptSchools(of: viewer, at: now) { return kept }
         let pupils = viewer.children.map(\.id) + (viewer.isPupil ? [viewer.personID] : [])
-        var ids = try Directory.children(pupils, in: transaction).map(\.schoolID)
+        let ofPupils: [UUID] = try Directory.children(pupils, in: transaction).map(\.schoolID)
         let workplaces: [UUID] = try Directory.roles(of: viewer.personID, in: transaction).map(\.schoolID)
-        ids += workplaces
+        var ids: [UUID] = ofPupils + workplaces
         if ids.isEmpty {
             // The token names no child who has left.
             ids = try Directory.children(of: viewer.personID, on: SchoolZone.moscow.day(of: now), in: transaction).map(\.schoolID)
@@ -99,10 +106,11 @@ final class SchoolCache: Sendable {
         let schools = try Directory.schools(Array(Set(ids)), in: transaction)
         let bytes: Int = schools.heapBytes { school in
             let contacts: Int = school.contacts.heapBytes { $0.question.heapBytes + $0.name.heapBytes + $0.phone.heapBytes }
-            return school.name.heapBytes + school.modules.heapBytes + contacts
+            let gradebook: Int = school.outsideGradebook.map { $0.name.heapBytes + $0.address.heapBytes } ?? 0
+            return school.name.heapBytes + school.modules.heapBytes + contacts + gradebook
         }
-        let kept = Kept(value: schools, readAt: now, workplaces: Set(workplaces))
-        homes.store(kept, for: viewer.personID, bytes: bytes + workplaces.heapBytes)
+        let kept = Kept(value: schools, readAt: now, workplaces: Set(workplaces), ofPupils: Set(ofPupils))
+        homes.store(kept, for: viewer.personID, bytes: bytes + workplaces.heapBytes + ofPupils.heapBytes)
         return schools
     }
 }

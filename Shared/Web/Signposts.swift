@@ -60,12 +60,14 @@ struct Signposts: Sendable {
     private static let mostWithoutAreas = 5
     /// The most that fit into a phone's bar beside «Sections» and the «?».
     private static let mostInBar = 4
+    /// The longest name of another system that fits into a phone's bar.
+    private static let mostLettersInTab: Int = 12
     /// The width of a phone's second row in letters, with `gap` more for each link and `rest` for «More».
     private static let narrowRow = (letters: 46, gap: 2, rest: 7)
 
     init(for visit: Visit, entries: [Menu.Entry], section own: String, child: UUID?) {
         let host: String? = Navigation.staff.first { $0.section == own }?.tabOf
-        let section: String = entries.first { $0.section == host }?.section ?? own
+        let section: String = entries.first { $0.section == host || $0.standsFor == own }?.section ?? own
         let side = Self.side(for: visit, section: section)
         let isFamily = side == .family
         let plan = isFamily ? Menu.shared.areasOfFamilies : Menu.shared.areasAtWork(among: entries)
@@ -79,7 +81,11 @@ struct Signposts: Sendable {
                     unread: entry.isCounted == true ? key : nil)
             }
         }
-        let filled = plan.map { (area: $0, links: $0.sections.compactMap(link)) }.filter { !$0.links.isEmpty }
+        let outside: [Link] = entries.filter(\.isOutside).map { entry in
+            Link(key: entry.section, title: entry.title, address: entry.address, icon: "icons/diary", holds: entry.holds.map { visit.tr($0) })
+        }
+        func linksOfSection(_ key: String) -> [Link] { key == Menu.outsideSection ? outside : [link(key)].compactMap(\.self) }
+        let filled = plan.map { (area: $0, links: $0.sections.flatMap(linksOfSection)) }.filter { !$0.links.isEmpty }
         let ofTopRow = filled.filter { $0.area.place == nil }
         let current = filled.first { $0.links.contains(where: \.isCurrent) }
         let starts = visit.starts ?? []
@@ -89,7 +95,7 @@ struct Signposts: Sendable {
         // The reader's own work comes first, and the area of his first page opens with it.
         func opening(_ area: Menu.Area, _ links: [Link]) -> Link {
             Link(
-                key: area.key, title: visit.tr(area.title), address: (links.first { $0.key == first } ?? links[0]).address,
+                key: area.key, title: visit.tr(area.title), address: (links.first { $0.key == first } ?? Self.firstOwn(links)).address,
                 icon: "icons/\(area.icon)", isCurrent: links.contains(where: \.isCurrent))
         }
         let ownAreas: [String] = first == Menu.accountantsSection ? Menu.shared.areasOfAccountant.map(\.key) : []
@@ -115,9 +121,7 @@ struct Signposts: Sendable {
         for key in [ownAreas.first ?? first] + (Menu.shared.bars[first] ?? []) + (isFamily ? [] : starts) {
             var tab = topRow.first { $0.key == key && open[key] != nil } ?? link(key)
             if let (area, links) = filled.first(where: { $0.area.key == key }) {
-                // A family looks for «Diary» and not for «Studies».
-                tab = isFamily ? links[0] : opening(area, links)
-                tab?.isCurrent = links.contains(where: \.isCurrent)
+                tab = isFamily ? Self.familyTab(among: links) : opening(area, links)
             }
             if let tab, !tabs.contains(where: { $0.address == tab.address }) { tabs.append(tab) }
         }
@@ -146,6 +150,17 @@ struct Signposts: Sendable {
         if isOfFamilies != isOfStaff { return isOfFamilies ? .family : .work }
         if visit.ownChildInAddress != nil { return .family }
         return visit.cookie(Side.cookie).flatMap(Side.init(rawValue:)) ?? .work
+    }
+
+    /// Returns the first link that stays in Zvonok.
+    private static func firstOwn(_ links: [Link]) -> Link { links.first { $0.key != Menu.outsideSection } ?? links[0] }
+
+    /// Returns the tab of an area in a family's bar: a family looks for «Diary» or its region's system, and not for «Studies».
+    private static func familyTab(among links: [Link]) -> Link {
+        if links[0].key == Menu.outsideSection, links[0].title.count <= mostLettersInTab { return links[0] }
+        var tab: Link = firstOwn(links)
+        tab.isCurrent = links.contains(where: \.isCurrent)
+        return tab
     }
 
     /// Returns the sections that stand in the top row in place of their area; nil if the area itself stands there.

@@ -36,6 +36,8 @@ public struct Visit: Sendable {
     public var guest: KioskGuest? = nil
 
     var workplaces: Workplaces = Workplaces()
+    /// Nil if it is not known which of `schools` are the family's; all of them then count for both menus.
+    var ties: SchoolTies? = nil
     /// The first pages of the reader's roles, as the token names them.
     var starts: [String]? = nil
     /// The topics that are open to the user for only some of his children; nil if the token does not say.

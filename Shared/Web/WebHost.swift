@@ -348,6 +348,7 @@ public struct WebHost: Sendable {
             catalogue: pages.catalogue)
         visit.oversize = body.oversize
         visit.starts = token?.starts
+        visit.ties = viewer.flatMap { self.schools.ties(of: $0.personID) }
         visit.partlyClosed = token?.partlyClosed
         visit.provedUntil = token?.provedUntil
         return visit

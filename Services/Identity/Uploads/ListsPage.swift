@@ -70,7 +70,8 @@ struct ListsPage: Page {
             ),
         ]
         let own = section
-        steps = all.filter { $0.section == own || visit.sections.contains($0.section) }.map {
+        let open: [String] = visit.sections.filter { $0 != "periods" || visit.mentionsMarks }
+        steps = all.filter { $0.section == own || open.contains($0.section) }.map {
             Step(title: $0.title, address: $0.address, note: $0.note)
         }
     }

@@ -124,6 +124,7 @@ struct YearChangePage: Page {
         case .scheduled: visit.tr("The pupils go into their new classes on %@, by themselves. Until then everything can be corrected.", day)
         case .applied where change.results?.hasNewMarks == true:
             visit.tr("The pupils are in their new classes from %@. The new year has marks, so this cannot be undone.", day)
+        case .applied where !visit.mentionsMarks: visit.tr("The pupils are in their new classes from %@.", day)
         case .applied: visit.tr("The pupils are in their new classes from %@. It can be undone until the new year's first mark.", day)
         case .undone: visit.tr("The change is undone: the pupils are in their former classes. Correct it and apply it again.")
         }

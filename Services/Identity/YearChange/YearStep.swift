@@ -32,7 +32,8 @@ struct YearStep: Encodable, Sendable {
             sentence: isArchived
                 ? visit.tr("The year's journals are stored.") : visit.tr("The journals are stored once the year is closed."),
             isDone: isArchived)
-        return [results(desk, visit), classes(desk, visit)] + pupils(desk, visit) + [applying(desk, visit), groups, archive]
+        let common: [YearStep] = [classes(desk, visit)] + pupils(desk, visit) + [applying(desk, visit), groups]
+        return visit.mentionsMarks ? [results(desk, visit)] + common + [archive] : common
     }
 
     private static func results(_ desk: YearDesk, _ visit: Visit) -> YearStep {

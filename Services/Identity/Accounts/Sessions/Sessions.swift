@@ -230,7 +230,7 @@ struct SignedInPerson: Sendable, Equatable {
     /// Those of his roles that he holds where certificates are kept: at a municipality, or at a school that lies in none.
     var rolesAtRegisters: [Role] = []
     /// Those that he holds at an organisation. It is known by having no classes, although it is past its founding: it has named its
-    /// modules, or was put into a municipality.
+    /// modules and keeps its gradebook, or was put into a municipality.
     var rolesAtOrganisations: [Role] = []
     /// Whether a school at which he works has classes, a guard and a librarian.
     var hasClasses: Bool = true
@@ -275,7 +275,8 @@ struct SignedInPerson: Sendable, Equatable {
         let held: [(role: String, isAtRegister: Bool, isAtOrganisation: Bool)] = try transaction.rows(
             """
             select r.role, bool_or(s.municipality_id is null),
-                bool_or((s.modules <> '{}' or s.municipality_id is not null) and not exists (select from class c where c.school_id = s.id))
+                bool_or((s.modules <> '{}' and \(SchoolRecord.withoutGradebook)::text <> all(s.modules) or s.municipality_id is not null)
+                    and not exists (select from class c where c.school_id = s.id))
             from role_held r join school s on s.id = r.school_id where r.person_id = \(id) and not r.ended group by r.role order by r.role
             """, as: String.self, Bool.self, Bool.self)
         let workplaces: SQL = "any(array(select school_id from role_held where person_id = \(id) and not ended))"

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -22,6 +23,10 @@ struct ModulesPage: Page {
         let id: UUID
         let name: String
         let modules: [Module]
+        let keepsMarks: Bool
+        /// The address and the fields of the form that says where the marks are kept.
+        let gradebookAction: String
+        let gradebookFields: [Field]
     }
 
     let title: String
@@ -29,17 +34,27 @@ struct ModulesPage: Page {
     let done: String?
     let schools: [School]
 
-    init(_ visit: Visit, _ schools: [SchoolRecord]) {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let schools: [SchoolRecord] = try await database.read { try Directory.schools(of: visit.viewer, .connectModules, in: $0) }
+        let refused: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let inputs: GradebookInputs = GradebookInputs()
         title = visit.tr("Modules")
         done = visit.query(Self.saved) == nil ? nil : visit.tr("Saved. The sections change with the next page.")
         self.schools = schools.map { school in
-            School(
+            let form: FormRenderer = refused.ifSent(visit.subject == .school(school.id))
+            let system: OutsideGradebook? = school.outsideGradebook
+            return School(
                 id: school.id, name: school.name,
                 modules: SchoolModule.all.map { module in
                     Module(
                         key: module.key, title: visit.tr(module.title), sections: module.sections.map { visit.tr($0) }.joined(separator: ", "),
                         isConnected: ConnectModules.isConnected(module.key, in: school.modules), id: "\(school.id.text)-\(module.key)")
-                })
+                }, keepsMarks: school.keepsMarks, gradebookAction: Routes.address("/identity/schools/{school}/gradebook", school.id),
+                gradebookFields: [
+                    form.field(inputs.isElsewhere, !school.keepsMarks, id: "kept-\(school.id.text)"),
+                    form.field(inputs.name, system?.name, id: "name-\(school.id.text)"),
+                    form.field(inputs.address, system?.address, id: "address-\(school.id.text)"),
+                ])
         }
     }
 }
@@ -53,10 +68,13 @@ struct ModuleRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/modules", .connectModules, about: .anySchool, inputs: ModulesPage.saved) { visit in
-            let viewer = visit.viewer
-            return ModulesPage(visit, try await cabinet.database.read { try Directory.schools(of: viewer, .connectModules, in: $0) })
+        book.page("/identity/modules", .connectModules, about: .anySchool, inputs: ModulesPage.saved) {
+            try await ModulesPage(for: $0, cabinet.database)
         }
+        book.form(
+            "/identity/schools/{school}/gradebook", .connectModules, about: .school(parameter: "school"),
+            inputs: GradebookInputs().conditional, again: { try await ModulesPage(for: $0, cabinet.database, errors: $1) }
+        ) { try await ChooseGradebook(cabinet: cabinet).save($0) }
         book.post(
             "/identity/schools/{school}/modules", .connectModules, about: .school(parameter: "school"),
             inputs: Self.ticked.and(Self.offered)

@@ -46,9 +46,10 @@ struct ExportPage: Page {
         deletion = child.map { Routes.address("/identity/children/{child}/deletion", $0) } ?? "/identity/profile/deletion"
         package = "zvonok-\(export.personID.text).json"
         let ownMoney: String? = visit.sections.contains("my-account") && !visit.viewer.isPupil ? "/ledger/kept" : nil
+        let studies: String = visit.mentionsMarks ? "Diary and marks" : "Studies"
         let services: [(title: String, address: String?)] = [
             ("People and access", file),
-            ("Diary and marks", child.map { Routes.address("/journal/children/{child}/kept", $0) } ?? "/journal/kept"),
+            (studies, child.map { Routes.address("/journal/children/{child}/kept", $0) } ?? "/journal/kept"),
             ("Cards", child.map { Routes.address("/access/children/{child}/kept", $0) } ?? "/access/kept"),
             ("Diet and meals", child.map { Routes.address("/canteen/children/{child}/kept", $0) } ?? "/canteen/kept"),
             ("Letters", child.map { Routes.address("/notifier/children/{child}/kept", $0) } ?? "/notifier/kept"),
@@ -111,7 +112,9 @@ struct DeletionPage: Page {
         kept = [
             visit.tr("Transactions stay in the school's records for five years, by account number and without a name."),
             visit.tr("An order to pay money out to a bank stays in the books by law, with the recipient who is named in it."),
-            visit.tr("Marks and attendance stay in the journal of the class by law, without a name."),
+            visit.mentionsMarks
+                ? visit.tr("Marks and attendance stay in the journal of the class by law, without a name.")
+                : visit.tr("The class's records of studies and attendance stay by law, without a name."),
             visit.tr("Gate records, cards, remarks, comments, notifications and e-mails are all deleted."),
             visit.tr("If other people mention you in their own texts, your name stays there."),
         ]

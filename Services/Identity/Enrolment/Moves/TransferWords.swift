@@ -98,7 +98,7 @@ extension Visit {
         case .ledger: tr("Account")
         case .access: tr("Cards")
         case .canteen: tr("Diet and meals")
-        case .journal: tr("Diary and marks")
+        case .journal: mentionsMarks ? tr("Diary and marks") : tr("Studies")
         }
     }
 
@@ -113,6 +113,7 @@ extension Visit {
                 }
             case .access: part.count.flatMap { $0 == 0 ? nil : trn($0, "%d card, it stays valid", "%d cards, they stay valid") } ?? tr("Cards stay valid")
             case .canteen: part.count.map { trn($0, "%d purchase in the history", "%d purchases in the history") } ?? tr("Purchase history is kept")
+            case .journal where !mentionsMarks: tr("The records of studies are kept")
             case .journal: part.count.map { trn($0, "%d mark in the diary", "%d marks in the diary") } ?? tr("Marks stay in the diary")
             }
         let (state, tag): (String, Tag) =

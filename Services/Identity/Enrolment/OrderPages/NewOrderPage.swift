@@ -151,6 +151,7 @@ struct NewOrderPage: Page {
             visit.tr(
                 "The pupil signs in no more and stays only in the registers of earlier days. The family goes on reading what was and can take back what is left on the account."
             )
+        case .otherClass where !visit.mentionsMarks: visit.tr("The pupil keeps account, card and login.")
         case .otherClass: visit.tr("The pupil keeps account, card and login. Marks of earlier days stay in the former class's journal.")
         case .promotion, .repeating:
             visit.tr("For single pupils, as after an autumn examination. The whole school moves on by the change of year.")

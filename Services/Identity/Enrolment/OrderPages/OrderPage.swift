@@ -222,9 +222,7 @@ struct OrderLinePage: Page {
             mayRedate
                 ? form.field(
                     inputs.effective, stored.effectiveOn,
-                    hint: visit.tr(
-                        "The pupil's days in classes follow it. Marks and absences that stand for other days stay until the teachers erase them."
-                    )) : nil,
+                    hint: Self.redatingHint(visit)) : nil,
             stored.kind == .leaving ? form.reasonField(inputs.reason, stored.reason) : nil,
             form.elsewhereField(inputs.elsewhere, stored.elsewhere, of: stored.kind),
             stored.orderID == nil ? form.field(inputs.paper.number) : nil,
@@ -245,5 +243,13 @@ extension FieldErrors {
     /// Returns an error message whose field is not among `fields`, so that the page can show it elsewhere.
     func withoutField(among fields: [Field]) -> String? {
         messages.filter { error in !fields.contains { $0.name == error.key } }.min { $0.key < $1.key }?.value
+    }
+}
+
+extension OrderLinePage {
+    fileprivate static func redatingHint(_ visit: Visit) -> String {
+        guard visit.mentionsMarks else { return visit.tr("The pupil's days in classes follow it.") }
+        return visit.tr(
+            "The pupil's days in classes follow it. Marks and absences that stand for other days stay until the teachers erase them.")
     }
 }

@@ -199,7 +199,7 @@ struct PersonPage: Page {
             (visit.tr("Log of changes"), safety.mayAppoint ? Routes.address("/identity/audit", query: ["person": card.id]) : nil),
         ]
         let ofHeads: [(String, String?)] = [
-            (visit.tr("Progress"), Routes.address("/journal/children/{child}/results", card.id)),
+            (visit.tr("Progress"), visit.mentionsMarks ? Routes.address("/journal/children/{child}/results", card.id) : nil),
             (visit.tr("Parents' phones"), card.classID.map { Routes.address("/identity/classes/{class}/list", $0) }),
         ]
         parents = isPupil && isKept ? Routes.address("/identity/people/{person}/parents", card.id) : nil

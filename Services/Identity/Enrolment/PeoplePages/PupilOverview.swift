@@ -147,9 +147,10 @@ extension PupilOverview {
 
         var lessons: Fragment? {
             guard child.classID != nil, may(.seeClassPage, .enterLessons, .seeMarks) else { return nil }
+            let results: String = Routes.address("/journal/children/{child}/results", child.id)
             return Fragment(
                 address: Routes.address("/journal/children/{child}/overview", child.id), heading: visit.tr("Today"),
-                pages: link(visit.tr("Progress"), Routes.address("/journal/children/{child}/results", child.id), if: may(.seeMarks)))
+                pages: link(visit.tr("Progress"), results, if: may(.seeMarks) && school.keepsMarks))
         }
 
         var meals: Fragment? {

@@ -297,16 +297,20 @@ struct ImportSchools: Sendable {
             }
             let says = "\(school.name)|\(school.zone?.identifier ?? "")|\(school.modules?.joined(separator: ";") ?? "-")|"
                 + (school.allowsPasswordSigns.map { "\($0)" } ?? "") + (school.needsSecondFactor.map { "|\($0)" } ?? "")
+                + school.gradebookFingerprint
+            let modules: [String] = try ChooseGradebook.listed(school.modules, isElsewhere: school.keepsMarksElsewhere, at: school.code, in: transaction)
             let proposed = UUID.v7()
             let changed = try transaction.first(
                 """
                 insert into school as s (id, code, name, time_zone, modules, password_signs, second_factor, roster_line,
-                    has_chosen_second_step)
-                values (\(proposed), \(school.code), \(school.name), \((school.zone ?? .moscow).identifier), \(school.modules ?? []),
+                    has_chosen_second_step, gradebook_name, gradebook_address)
+                values (\(proposed), \(school.code), \(school.name), \((school.zone ?? .moscow).identifier), \(modules),
                         coalesce(\(school.allowsPasswordSigns), true), coalesce(\(school.needsSecondFactor), \(requiresSecondStep)), \(says),
-                        \(school.needsSecondFactor != nil))
+                        \(school.needsSecondFactor != nil), \(school.outsideGradebook?.name), \(school.outsideGradebook?.address))
                 on conflict (code) do update set name = excluded.name, time_zone = coalesce(\(school.zone?.identifier), s.time_zone),
                     modules = case when \(school.modules == nil) then s.modules else \(ConnectModules.listed) end,
+                    gradebook_name = coalesce(excluded.gradebook_name, s.gradebook_name),
+                    gradebook_address = coalesce(excluded.gradebook_address, s.gradebook_address),
                     roster_line = excluded.roster_line, ended = false,
                     password_signs = coalesce(\(school.allowsPasswordSigns), s.password_signs),
                     has_chosen_second_step = s.has_chosen_second_step or excluded.has_chosen_second_step,

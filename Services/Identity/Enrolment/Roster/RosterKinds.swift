@@ -180,6 +180,7 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
             Column("time_zone", "часовой пояс", value: .line), Column("modules", "модули", value: .line),
             Column("password_signs", value: .line),
             Column("second_factor", value: .line),
+            Column("gradebook_name", "название журнала", value: .line), Column("gradebook_address", "адрес журнала", value: .line),
         ])
 
     private static let ofClasses = TableKind(

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Kernel
 import Tables
@@ -10,6 +11,10 @@ struct SchoolLine: Equatable, Sendable {
     let zone: SchoolZone?
     /// Nil where the file lacks the column; empty for all modules.
     let modules: [String]?
+    /// Nil unless the modules name `gradebook` or `no-gradebook`; `modules` has neither.
+    let keepsMarksElsewhere: Bool?
+    /// Nil where the line names no system, which keeps the stored one.
+    let outsideGradebook: OutsideGradebook?
     let allowsPasswordSigns: Bool?
     /// Whether staff who handle money or people need the second step.
     let needsSecondFactor: Bool?
@@ -21,7 +26,12 @@ struct SchoolLine: Equatable, Sendable {
         guard zone != nil || row["time_zone"].isEmpty else {
             throw LineRefused("This is no time zone: write it like Europe/Moscow.", at: "time_zone")
         }
-        modules = row.lacks("modules") ? nil : row["modules"].split(separator: ";").map(\.trimmed).filter { !$0.isEmpty }
+        let named: [String] = row["modules"].split(separator: ";").map(\.trimmed).filter { !$0.isEmpty }
+        let choices: Set<String> = Set(named).intersection([ChooseGradebook.module, SchoolRecord.withoutGradebook])
+        guard choices.count < 2 else { throw LineRefused("Write gradebook or no-gradebook, but not both.", at: "modules") }
+        modules = row.lacks("modules") ? nil : named.filter { !choices.contains($0) }
+        keepsMarksElsewhere = choices.first.map { $0 == SchoolRecord.withoutGradebook }
+        outsideGradebook = try Self.gradebook(in: row)
         switch row["password_signs"].lowercased() {
         case "": allowsPasswordSigns = nil
         case "yes", "allowed", "да": allowsPasswordSigns = true
@@ -34,6 +44,27 @@ struct SchoolLine: Equatable, Sendable {
         case "no", "free", "нет": needsSecondFactor = false
         default: throw LineRefused("Write yes or no.", at: "second_factor")
         }
+    }
+
+    /// What the line says of the gradebook, for its fingerprint; empty where it says nothing.
+    var gradebookFingerprint: String {
+        (keepsMarksElsewhere.map { "|elsewhere=\($0)" } ?? "") + (outsideGradebook.map { "|\($0.name)|\($0.address)" } ?? "")
+    }
+
+    private static func gradebook(in row: Table.Row) throws -> OutsideGradebook? {
+        let name: String = row["gradebook_name"]
+        let typed: String = row["gradebook_address"]
+        guard !name.isEmpty || !typed.isEmpty else { return nil }
+        guard !name.isEmpty, !typed.isEmpty else {
+            throw LineRefused("Write both the name and the address, or neither.", at: name.isEmpty ? "gradebook_name" : "gradebook_address")
+        }
+        guard name.count <= ChooseGradebook.maximumNameLength else {
+            throw LineRefused("The name is too long for the menu.", at: "gradebook_name")
+        }
+        guard let address: String = ChooseGradebook.address(typed) else {
+            throw LineRefused("Write an address that begins with https://.", at: "gradebook_address")
+        }
+        return OutsideGradebook(name: name, address: address)
     }
 }
 

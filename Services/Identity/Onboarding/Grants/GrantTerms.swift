@@ -89,8 +89,9 @@ extension Topic {
     }
 
     /// What a tick opens, as the parent reads it before he sets one. English; the catalogue has the Russian.
-    var opens: String {
+    func opens(withMarks: Bool) -> String {
         switch self {
+        case .diary where !withMarks: "The timetable, clubs, and books on loan from the library."
         case .diary: "Marks, homework, teachers' comments, clubs, and books on loan from the library."
         case .attendance: "Coming and going, missed lessons with their reasons, notes of absence, cards. Never the files on a note."
         case .meals: "Orders, purchases with their prices and refusals, bans, diet and allergies. The adult can order and cancel meals."

@@ -56,6 +56,8 @@ struct SearchCatalogue: Decodable, Sendable {
         let sections: Set<String>?
         /// The module that the school must have, where the sections do not imply it.
         let module: String?
+        /// Whether it is offered only where the school keeps its marks in Zvonok.
+        let needsMarks: Bool?
         let ofSchool: Target?
         /// The same action about a pupil whom the text names.
         let ofPupil: Target?
@@ -72,6 +74,8 @@ struct SearchCatalogue: Decodable, Sendable {
         let words: Words
         /// The reader must have one of these sections; nil for a guide for everybody.
         let sections: Set<String>?
+        /// Whether it is offered only where the school keeps its marks in Zvonok.
+        let needsMarks: Bool?
         let address: String
     }
 

@@ -33,10 +33,15 @@ struct SearchFindings: Sendable {
         }
         self.query = query
         people = exact + named.people
-        let usable: [SearchCatalogue.Action] = catalogue.actions.filter { scope.hasAny(of: $0.sections) && scope.has(module: $0.module) }
+        let usable: [SearchCatalogue.Action] = catalogue.actions.filter {
+            scope.hasAny(of: $0.sections) && scope.has(module: $0.module) && scope.suits(needsMarks: $0.needsMarks)
+        }
+        let readable: [SearchCatalogue.Guide] = catalogue.guides.filter {
+            scope.hasAny(of: $0.sections) && scope.suits(needsMarks: $0.needsMarks)
+        }
         actions = ranked(usable) { ($0.title, $0.words) }
         sections = ranked(scope.sections) { ($0.title, catalogue.sections[$0.key]) }
-        guides = ranked(catalogue.guides.filter { scope.hasAny(of: $0.sections) }) { ($0.title, $0.words) }.map(\.entry)
+        guides = ranked(readable) { ($0.title, $0.words) }.map(\.entry)
         unexplained = query.words.withoutRepeats.filter { !explained.contains($0) && !catalogue.knows($0) }
     }
 

@@ -118,7 +118,7 @@ struct SearchResults {
         let isSubject: Bool = found.people.contains { person in query.words.contains { word in person.teaches(word) } }
         let isRestUnknown: Bool = found.people.isEmpty && !query.words.contains(where: SearchCatalogue.shared.knows)
         let mayBeGradebook: Bool = isSubject || (!query.classes.isEmpty && (query.words.isEmpty || isRestUnknown))
-        guard mayBeGradebook, scope.holdsEverywhere(.seeSchoolToday) else { return [] }
+        guard mayBeGradebook, scope.school.keepsMarks, scope.holdsEverywhere(.seeSchoolToday) else { return [] }
         let address: String = Routes.address("/journal/schools/{school}/search", school, query: ["q": query.text])
         return [Hit(name: visit.tr("Gradebooks: %@", query.text), address: address)]
     }

@@ -38,7 +38,15 @@ struct SearchScope: Sendable {
     }
 
     /// Returns whether the reader's menu has one of some sections, or none is asked for.
-    func hasAny(of wanted: Set<String>?) -> Bool { wanted.map { keys in sections.contains { keys.contains($0.key) } } ?? true }
+    ///
+    /// A teacher of a school without marks has no gradebook in her menu, and still finds what is meant for teachers.
+    func hasAny(of wanted: Set<String>?) -> Bool {
+        guard let wanted else { return true }
+        return sections.contains { wanted.contains($0.key) } || (!school.keepsMarks && wanted.contains("gradebook") && holds(.enterLessons))
+    }
+
+    /// Returns whether an entry of the catalogue suits the place where the school keeps its marks (BS-2).
+    func suits(needsMarks: Bool?) -> Bool { school.keepsMarks || needsMarks != true }
 
     /// Returns whether the school has a module, or none is asked for. A school that names no modules has all.
     func has(module: String?) -> Bool { module.map { school.modules.isEmpty || school.modules.contains($0) } ?? true }

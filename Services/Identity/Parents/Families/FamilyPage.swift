@@ -251,7 +251,7 @@ extension Visit {
             boxes: Topic.allCases.map {
                 TickBox(
                     id: "topic-\($0.rawValue)", value: $0.rawValue, title: tr($0.english), isTicked: ticked.contains($0.rawValue),
-                    hint: tr($0.opens))
+                    hint: tr($0.opens(withMarks: mentionsMarks)))
             },
             wrong: wrong.map(sentence))
     }

@@ -27,6 +27,7 @@ enum PeopleFacts {
         try transaction.records(
             """
             select id, version, name, code, time_zone, modules, contacts, is_municipality, municipality_id, closed_on, ended,
+                gradebook_name, gradebook_address,
                 coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording,
                 \(SchoolBuildings.ofSchool) as buildings,
                 array(select f.name from former_school_name f where f.school_id = school.id order by f.until) as former_names,
@@ -41,12 +42,15 @@ enum PeopleFacts {
             let buildings: [SchoolBuilding] = try row["buildings", as: JSON<[SchoolBuilding]>.self].value
             let former: [FormerSchoolName] = try zip(row["former_names", as: [String].self], row["former_until", as: [Date].self])
                 .map { FormerSchoolName(name: $0, until: $1) }
+            let gradebook: OutsideGradebook? = try row["gradebook_name", as: String?.self].map {
+                OutsideGradebook(name: $0, address: try row["gradebook_address"])
+            }
             return try SchoolChanged(
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
                 isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], letterhead: letterhead,
                 buildings: buildings.count > 1 ? buildings : nil, code: row["code"], closedOn: row["closed_on"],
-                formerNames: former.isEmpty ? nil : former, ended: row["ended"])
+                formerNames: former.isEmpty ? nil : former, outsideGradebook: gradebook, ended: row["ended"])
         }
     }
 

@@ -65,8 +65,8 @@ struct ProfileSafety: Encodable, Sendable {
     /// Where the other services show what they keep of a family.
     static func elsewhere(_ visit: Visit) -> [Link] {
         let all = [
-            ("Diary", "/journal/diary"), ("Attendance", "/access/attendance"), ("Meals", "/canteen/meals"), ("Money", "/ledger/money"),
-            ("Letters", "/notifier/letters"),
+            (visit.mentionsMarks ? "Diary" : "School week", "/journal/diary"), ("Attendance", "/access/attendance"),
+            ("Meals", "/canteen/meals"), ("Money", "/ledger/money"), ("Letters", "/notifier/letters"),
         ]
         let topics: [String: Topic] = ["/journal/diary": .diary, "/access/attendance": .attendance, "/ledger/money": .money]
         return all.filter { topics[$0.1].map(visit.closed.contains) != true }.filter { !visit.viewer.isPupil || !["/ledger/money", "/notifier/letters"].contains($0.1) }
