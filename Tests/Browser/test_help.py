@@ -43,9 +43,10 @@ def test_instructions_lead_to_pages_that_open_and_videos_play(visitor, who):
     ("guard", ["roll-call"]),
     ("accountant", ["meal-month", "certificates"]),
     ("curator", ["year-change", "orders", "timetable", "roll-call",
-                 "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "messages"]),
+                 "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "messages", "moving-in"]),
     ("director", ["handing-in", "year-change", "orders", "meal-month", "timetable", "archive", "roll-call",
-                  "gradebook", "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "families", "messages"]),
+                  "gradebook", "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "families", "messages",
+                  "moving-in"]),
     ("registerKeeper", ["certificates"]),
 ])
 def test_each_role_finds_the_guides_to_its_work(visitor, who, guides):

@@ -22,7 +22,7 @@ def test_what_the_help_names_is_called_so_on_the_pages():
 
 
 @pytest.mark.parametrize("guide", ["gradebook", "handing-in", "timetable", "afternoon-groups", "extended-day", "days-at-home",
-                                   "own-curricula", "moves", "families", "messages"])
+                                   "own-curricula", "moves", "families", "messages", "moving-in"])
 def test_a_page_outside_the_help_links_to_the_guide(guide: str) -> None:
     pages = [file for file in ROOT.glob("Services/*/Views/**/*.mustache") if "help" not in file.relative_to(ROOT).parts]
     assert any(f'href="/notifier/help/guides/{guide}"' in page.read_text() for page in pages)

@@ -3,10 +3,18 @@ import Web
 /// A guide to one long job of the staff. Its words stand in `Views/help/guides`.
 enum Guide: CaseIterable, Sendable {
     case handingIn, yearChange, orders, mealMonth, certificates, timetable, archive, rollCall
-    case gradebook, afternoonGroups, extendedDay, daysAtHome, ownCurricula, moves, families, messages
+    case gradebook, afternoonGroups, extendedDay, daysAtHome, ownCurricula, moves, families, messages, movingIn
 
-    /// Returns the guides to the work that is done in these sections of the menu.
-    static func all(for menu: Set<String>) -> [Guide] { allCases.filter { !menu.isDisjoint(with: $0.sections) } }
+    /// Returns the guides to the user's work.
+    static func all(for visit: Visit) -> [Guide] {
+        let menu: Set<String> = visit.menuSections
+        // A teacher of a school without marks has no gradebook in her menu, and still needs the teachers' other guides.
+        let work: Set<String> = menu.union(visit.sections.filter { $0 == "gradebook" })
+        return allCases.filter { !($0.isAboutMarks ? menu : work).isDisjoint(with: $0.sections) }
+    }
+
+    /// Whether the guide is of no use in a school that keeps its marks elsewhere (BS-2).
+    var isAboutMarks: Bool { self == .handingIn || self == .gradebook || self == .archive }
 
     var address: String {
         switch self {
@@ -26,6 +34,7 @@ enum Guide: CaseIterable, Sendable {
         case .moves: "/notifier/help/guides/moves"
         case .families: "/notifier/help/guides/families"
         case .messages: "/notifier/help/guides/messages"
+        case .movingIn: "/notifier/help/guides/moving-in"
         }
     }
 
@@ -47,6 +56,7 @@ enum Guide: CaseIterable, Sendable {
         case .moves: visit.tr("When a pupil, a parent or a teacher moves or leaves")
         case .families: visit.tr("What families see and are asked")
         case .messages: visit.tr("Messages and the hours for them")
+        case .movingIn: visit.tr("Moving in from another system")
         }
     }
 
@@ -69,6 +79,7 @@ enum Guide: CaseIterable, Sendable {
         case .moves: ["orders", "substitutions"]
         case .families: ["gradebook", "class"]
         case .messages: ["gradebook", "class", "orders"]
+        case .movingIn: ["staff"]
         }
     }
 }
@@ -94,6 +105,7 @@ struct GuidePage: Page {
     let isMoves: Bool
     let isFamilies: Bool
     let isMessages: Bool
+    let isMovingIn: Bool
 
     init(_ guide: Guide, for visit: Visit) {
         title = guide.title(for: visit)
@@ -113,5 +125,6 @@ struct GuidePage: Page {
         isMoves = guide == .moves
         isFamilies = guide == .families
         isMessages = guide == .messages
+        isMovingIn = guide == .movingIn
     }
 }

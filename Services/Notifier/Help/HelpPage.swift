@@ -36,6 +36,10 @@ struct HelpPage: Page {
         let cards: Bool
         let contracts: Bool
         let gradebook: Bool
+        /// Whether the user teaches, also in a school without marks.
+        let teaches: Bool
+        let schoolWeek: Bool
+        let tests: Bool
         let classMeals: Bool
         let substitutions: Bool
         let till: Bool
@@ -64,6 +68,9 @@ struct HelpPage: Page {
             cards = menu.contains("security")
             contracts = menu.contains("contracts")
             gradebook = menu.contains("gradebook")
+            teaches = visit.sections.contains("gradebook")
+            schoolWeek = menu.contains("school-week")
+            tests = menu.contains("tests")
             classMeals = menu.contains("class-meals")
             substitutions = menu.contains("substitutions")
             till = menu.contains("till")
@@ -100,6 +107,6 @@ struct HelpPage: Page {
         isVideos = part == .videos
         isQuestions = part == .questions
         about = Subjects(for: visit)
-        guides = Guide.all(for: visit.menuSections).map { LinkRow.Link($0.title(for: visit), $0.address) }
+        guides = Guide.all(for: visit).map { LinkRow.Link($0.title(for: visit), $0.address) }
     }
 }

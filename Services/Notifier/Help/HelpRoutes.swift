@@ -11,7 +11,10 @@ enum HelpRoutes {
             book.open(.get, part.address) { .page(HelpPage(part, for: $0)) }
         }
         for guide in Guide.allCases {
-            book.open(.get, guide.address) { .page(GuidePage(guide, for: $0)) }
+            book.open(.get, guide.address) { visit in
+                guide.isAboutMarks && !visit.mentionsMarks
+                    ? .seeOther(HelpPage.Part.instructions.address) : .page(GuidePage(guide, for: visit))
+            }
         }
         let folder = Bundle.module.bundleURL.appendingPathComponent("Views/help/videos")
         let names = Set((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])

@@ -2,6 +2,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Hummingbird
+import Postgres
 import Service
 import Support
 import Testing
@@ -54,6 +55,32 @@ import Testing
         }
     }
 
+    @Test("BS-2: the help of a school without marks mentions neither marks nor homework") func withoutMarks() async throws {
+        let school = TalkingSchool(seed: 27)
+        try await school.story { browsers in
+            try await TestDatabase.current.database.execute("update directory_school set modules = '{management,canteen,no-gradebook}'")
+            let work: [String] = ["gradebook", "periods", "substitutions", "orders", "year-change", "staff"]
+            let head: Browser = try await browsers.of(school.person(.director), sections: work)
+            let instructions: String = try await head.get("/notifier/help").body
+            let linked: [Guide] = Guide.allCases.filter { instructions.contains("href=\"\($0.address)\"") }
+            expect(linked.contains(.families) && linked.contains(.movingIn) && !linked.contains(where: \.isAboutMarks))
+            try await expectEqual(head.get(Guide.gradebook.address).status, .seeOther)
+            let parts: [String] = HelpPage.Part.allCases.map(\.address)
+            let readers: [(browser: Browser, addresses: [String])] = [
+                (head, parts + linked.map(\.address)), (try await browsers.of(school.mother(0)), parts),
+                (try await browsers.of(school.pupil(0)), parts),
+            ]
+            for reader in readers {
+                for address in reader.addresses {
+                    let page: String = try await reader.browser.get(address).body.lowercased()
+                    for word in ["оценк", "оценок", "домашнее задание", "домашние задания"] {
+                        expect(!page.contains(word), "\(address): \(word)")
+                    }
+                }
+            }
+        }
+    }
+
     @Test("SE-23: each guide has its own words, in Russian and in English") func guidesInBothLanguages() async throws {
         let topics: [Guide: [String: String]] = [
             .handingIn: ["ru": "Как проверить работы класса", "en": "Going through a class"],
@@ -72,6 +99,7 @@ import Testing
             .moves: ["ru": "Учитель заболел или увольняется", "en": "A teacher is absent or leaves"],
             .families: ["ru": "Что семья видит о домашнем задании", "en": "What families read about homework"],
             .messages: ["ru": "Почему нет поля для ответа", "en": "Why there is no field for a reply"],
+            .movingIn: ["ru": "Остатки от прежнего оператора", "en": "Balances from the former operator"],
         ]
         try await TalkingSchool(seed: 26).story { browsers in
             for guide in Guide.allCases {
