@@ -49,6 +49,8 @@ enum Navigation {
         let hasMarks: Bool = visit.worksWithMarks
         entries += staff.filter { work.contains($0.comesWith ?? $0.section) && !known.contains($0.address) }
             .filter { hasMarks || $0.needsMarks != true }
+        // Without marks, only the reports of a class or a school remain.
+        if !hasMarks, !work.contains("class"), !work.contains("school") { entries.removeAll { $0.section == "reports" } }
         // Who decides about arrivals finds the notices of them on the same page: one section, not two.
         if entries.contains(where: { $0.section == "transfers" }) { entries.removeAll { $0.section == "arrivals" } }
         // Messages and letters are a school's: whoever only works at a municipality has none.

@@ -82,7 +82,9 @@ struct Signposts: Sendable {
             }
         }
         let outside: [Link] = entries.filter(\.isOutside).map { entry in
-            Link(key: entry.section, title: entry.title, address: entry.address, icon: "icons/diary", holds: entry.holds.map { visit.tr($0) })
+            Link(
+                key: entry.section, title: entry.title, address: entry.address, icon: "icons/diary", holds: entry.holds.map { visit.tr($0) }
+            )
         }
         func linksOfSection(_ key: String) -> [Link] { key == Menu.outsideSection ? outside : [link(key)].compactMap(\.self) }
         let filled = plan.map { (area: $0, links: $0.sections.flatMap(linksOfSection)) }.filter { !$0.links.isEmpty }

@@ -60,7 +60,8 @@ import Web
         texts += TransferRefused.allCases.map(\.text) + TransferRoutes.done.values
         texts += SetPin.Refused.allCases.map(\.text) + EnterSignature.Refused.allCases.map(\.text)
         texts += Particulars.Item.allCases.map(\.text) + SchoolModule.all.flatMap { [$0.title] + $0.sections }
-        texts += Topic.allCases.flatMap { [$0.english, $0.opens, $0.rawValue] } + LookSection.all + MergingRefused.all.map(\.text)
+        texts += Topic.allCases.flatMap { [$0.english, $0.opens(withMarks: true), $0.opens(withMarks: false), $0.rawValue] }
+        texts += LookSection.all + MergingRefused.all.map(\.text)
         for file in try Self.files(".swift") {
             texts += file.text.matches(of: /\["(?:topic|until|label|child)"\](?: = |: )"([A-Z][^"]*)"/).map { String($0.output.1) }
             // What stands above a page after a step, by the word in its address.

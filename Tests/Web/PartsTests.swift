@@ -172,7 +172,8 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
             for text in [entry.title, entry.holds, entry.note].compactMap(\.self) { #expect(catalogue.hasText(text), "\(text)") }
             #expect(sources["icons/\(entry.icon)"] != nil, "\(entry.icon)")
         }
-        #expect((Menu.shared.areasOfFamilies.flatMap(\.sections) + ["home"]).sorted() == family.map(\.section).sorted())
+        let ofFamilies: [String] = family.map(\.section) + [Menu.outsideSection]
+        #expect((Menu.shared.areasOfFamilies.flatMap(\.sections) + ["home"]).sorted() == ofFamilies.sorted())
         #expect((Menu.shared.areasOfStaff.flatMap(\.sections) + ["school"]).sorted() == staff.map(\.section).sorted())
         #expect(family.filter { $0.holds == nil }.map(\.section) == ["home"])
         let divided: [Menu.Area] = Menu.shared.areasAtWork(among: staff)

@@ -131,7 +131,7 @@ struct YearPreviewPage: Page {
     private static func warnings(_ desk: YearDesk, _ doubts: Doubts, _ visit: Visit) -> [String] {
         let results = desk.change.results
         let unled = desk.classesWithoutTeacher
-        let missing: Int = results?.standings.count { $0.missingResults > 0 } ?? 0
+        let missing: Int = results?.standings.count { visit.mentionsMarks && $0.missingResults > 0 } ?? 0
         let joined: [String] = (desk.tally?.classes ?? []).compactMap { next in
             let sources: [String] = desk.plan?.sources(of: next.name).map(\.name.compact) ?? []
             return sources.count < 2 ? nil : "\(sources.joined(separator: " + ")) → \(next.name.compact) (\(next.after))"
@@ -141,7 +141,8 @@ struct YearPreviewPage: Page {
             doubts.isNewSchool && desk.tally?.before != 0
                 ? visit.tr("All pupils were entered this summer. If their classes are the new year's already, no change is needed.") : nil,
             results == nil ? visit.tr("Debts are not known yet: the journal names them once you have begun.") : nil,
-            results?.openGrades.isEmpty == false ? visit.tr("The year is not closed in all grades: debts may still change.") : nil,
+            visit.mentionsMarks && results?.openGrades.isEmpty == false
+                ? visit.tr("The year is not closed in all grades: debts may still change.") : nil,
             results?.hasNewMarks == true ? visit.tr("The new year has marks already: once applied, the change cannot be undone.") : nil,
             missing == 0 ? nil : visit.tr("Pupils who lack a result: %@. A missing result is not taken for a debt.", missing),
             results != nil && results?.nextFirstDay == nil ? visit.tr("The new year's terms are not entered.") : nil,

@@ -56,11 +56,10 @@ struct ChooseGradebook: Sendable {
         let (isElsewhere, typedName, typedAddress) = try form.read(inputs.isElsewhere.optional, inputs.name, inputs.address)
         let outbox: Outbox = cabinet.outbox
         try await cabinet.database.transaction { tx in
-            let stored: (modules: [String], name: String?, address: String?)? = try tx.rows(
+            let rows: [(modules: [String], name: String?, address: String?)] = try tx.rows(
                 "select modules, gradebook_name, gradebook_address from school where id = \(school) for update",
-                as: [String].self, String?.self, String?.self
-            ).first
-            guard let stored else { throw Problem.notFound }
+                as: [String].self, String?.self, String?.self)
+            guard let stored = rows.first else { throw Problem.notFound }
             let name: String? = form.has(inputs.name) ? typedName : stored.name
             let address: String? = form.has(inputs.address) ? typedAddress : stored.address
             guard (name == nil) == (address == nil) else {

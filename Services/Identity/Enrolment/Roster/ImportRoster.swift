@@ -298,7 +298,8 @@ struct ImportSchools: Sendable {
             let says = "\(school.name)|\(school.zone?.identifier ?? "")|\(school.modules?.joined(separator: ";") ?? "-")|"
                 + (school.allowsPasswordSigns.map { "\($0)" } ?? "") + (school.needsSecondFactor.map { "|\($0)" } ?? "")
                 + school.gradebookFingerprint
-            let modules: [String] = try ChooseGradebook.listed(school.modules, isElsewhere: school.keepsMarksElsewhere, at: school.code, in: transaction)
+            let modules: [String] = try ChooseGradebook.listed(
+                school.modules, isElsewhere: school.keepsMarksElsewhere, at: school.code, in: transaction)
             let proposed = UUID.v7()
             let changed = try transaction.first(
                 """

@@ -65,7 +65,7 @@ struct ProfileSafety: Encodable, Sendable {
     /// Where the other services show what they keep of a family.
     static func elsewhere(_ visit: Visit) -> [Link] {
         let all = [
-            (visit.mentionsMarks ? "Diary" : "School week", "/journal/diary"), ("Attendance", "/access/attendance"),
+            (visit.mentionsMarks ? "Diary" : "The week at school", "/journal/diary"), ("Attendance", "/access/attendance"),
             ("Meals", "/canteen/meals"), ("Money", "/ledger/money"), ("Letters", "/notifier/letters"),
         ]
         let topics: [String: Topic] = ["/journal/diary": .diary, "/access/attendance": .attendance, "/ledger/money": .money]

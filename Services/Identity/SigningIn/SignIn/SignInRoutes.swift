@@ -189,8 +189,12 @@ struct SignInRoutes: Sendable {
     private func way(_ personID: UUID, to: String?, now: Date) async throws -> (SignedInPerson, String) {
         let found = try await cabinet.database.read { transaction -> (SignedInPerson, [SchoolRecord])? in
             guard let person = try SignedInPerson.read(personID, in: transaction) else { return nil }
-            let schools = try SchoolsOf.person(personID, in: transaction)
-            return (person, try Directory.schools(schools, in: transaction))
+            let schools: [SchoolRecord] = try Directory.schools(SchoolsOf.person(personID, in: transaction), in: transaction)
+            guard schools.contains(where: { !$0.keepsMarks }) else { return (person, schools) }
+            // A teacher does not begin at the gradebook because her own child's school has one.
+            let workplaces: [UUID] = try transaction.rows(
+                "select school_id from role_held where person_id = \(personID) and not ended", as: UUID.self)
+            return (person, schools.filter { workplaces.contains($0.id) })
         }
         guard let (person, schools) = found else { throw Problem.notFound }
         // The bare address of the site is no wish for the family's home: a parent who works here begins at work.
