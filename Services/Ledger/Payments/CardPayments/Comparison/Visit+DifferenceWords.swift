@@ -26,7 +26,7 @@ extension Visit {
         case _ where difference.undoesOffset:
             tr("Zvonok cannot send such a receipt through ЮKassa. Make it by hand on your cash register, or ask ЮKassa's support.")
         case .transfers where difference.amount > .zero:
-            tr("It has been open for five working days. Load any missing statement and compare again, or check ЮKassa's registers.")
+            tr("It has been open for five working days. Load any missing statement and compare again, or check ЮKassa's reports.")
         case .transfers: tr("It has been open for five working days. Check the transfers against ЮKassa's registers.")
         case .cabinetRefund: tr("What the account had got of it has been taken off, into debt if need be.")
         case .notCredited: tr("Find it in ЮKassa's dashboard by its number. If it is a top-up, credit it.")
