@@ -56,6 +56,7 @@ extension Directory {
                 is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id, buildings = excluded.buildings,
                 zone_changed_at = case
                     when (t.time_zone, t.name, t.closed_on) is not distinct from (excluded.time_zone, excluded.name, excluded.closed_on)
+                        and (t.modules, t.outside_gradebook) is not distinct from (excluded.modules, excluded.outside_gradebook)
                     then t.zone_changed_at else clock_timestamp() end,
                 closed_on = excluded.closed_on, closed_at = excluded.closed_at, former_names = excluded.former_names,
                 outside_gradebook = excluded.outside_gradebook, contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
