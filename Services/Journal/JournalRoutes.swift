@@ -126,6 +126,7 @@ struct JournalRoutes {
         CourseRoutes.add(to: &book, database, outbox)
         CalendarRoutes.add(to: &book, database, publicAddress: publicAddress)
         book.kiosk("/journal/kiosk") { try await KioskTodayPage(for: $0, $1, database) }
+        OutsideMarksGuard.apply(to: &book, database)
         book.kept(WhatIsKept.book, of: "journal", in: database)
         book.askAgain(
             before: .get, "/journal/schools/{school}/export/oneroster.zip", "/journal/schools/{school}/export/tables.zip",

@@ -11,6 +11,8 @@ struct ChildDays: Sendable {
     let places: PupilPlaces?
     /// The calendars that have been read, by school.
     let calendars: [UUID: SchoolDays]
+    /// The schools that keep their marks and homework in another system, for a reader that shows either.
+    var outside: Set<UUID> = []
 
     /// Returns what a day is for the child; nil if he has no class then, or its school's calendar has not been read.
     func learningDay(_ day: Day) -> LearningDay? {

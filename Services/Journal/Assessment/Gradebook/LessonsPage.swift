@@ -67,6 +67,8 @@ package struct LessonsPage: Page {
     let teacher: UUID
     let reports: OwnReports
     let saved: String?
+    /// Whether the teacher's school keeps marks here. If not, the page has only his clubs and courses.
+    let keepsMarks: Bool
 }
 
 extension LessonsPage {
@@ -86,14 +88,16 @@ extension LessonsPage {
     package init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(Self.query.day) ?? visit.today
         let (own, reports, due, lost) = try await database.read { tx in
-            let own: OwnLessons = try OwnLessons(visit, from: day - Self.reminded, to: day, in: tx)
+            var own: OwnLessons = try OwnLessons(visit, from: day - Self.reminded, to: day, in: tx)
+            if try OutsideMarks.workplace(visit, in: tx) != nil { own.keepOnlyClubs() }
             return try (own, OwnReports(visit, in: tx), OwnDue.all(visit, in: tx), Self.lostTests(of: own.gradebooks, visit, in: tx))
         }
         lostTests = lost
         self.reports = reports
         self.due = due
         saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
-        title = visit.tr("Gradebook")
+        keepsMarks = own.hasClassBooks
+        title = own.hasClassBooks ? visit.tr("Gradebook") : visit.tr("Clubs and courses")
         self.day = visit.format.longDate(day)
         let ofDay: [OwnLessons.Lesson] = own.lessons.filter { $0.key.day == day }
         schedule = ofDay.map { lesson in

@@ -53,17 +53,21 @@ struct OwnLessons: Sendable {
         var className: ClassName?
         /// Nil for a club or course.
         var book: PlannedRecords.Book?
+        /// Whether it is that of one pupil's individual lessons.
+        var isIndividual: Bool = false
     }
 
     /// The lessons and the meetings of clubs and courses, sorted by start time.
-    let lessons: [Lesson]
+    private(set) var lessons: [Lesson]
     /// The lessons of the day after the range, sorted by start time.
-    let following: [Lesson]
+    private(set) var following: [Lesson]
     /// Why the teacher's schools have no lessons on the last day of the range; nil if one of them has some.
     let whyFree: String?
-    let gradebooks: [Gradebook]
+    private(set) var gradebooks: [Gradebook]
     /// The titles of the gradebooks that are not the teacher's yet, by the day from which they will be.
-    let coming: [Day: [String]]
+    private(set) var coming: [Day: [String]]
+    /// Whether the classes' lessons and gradebooks are included.
+    private(set) var hasClassBooks: Bool = true
     /// Which parts of each lesson are recorded, by lesson ID.
     private let written: [UUID: Written]
     /// The memberships of the groups whose meetings are among the lessons.
@@ -77,6 +81,15 @@ struct OwnLessons: Sendable {
     }
 
     enum Part: Sendable { case topic, homework, roll }
+
+    /// Leaves out all that a school which keeps its marks elsewhere does not record here.
+    mutating func keepOnlyClubs() {
+        lessons.removeAll { $0.club == nil || $0.club?.purpose == .individual }
+        following.removeAll { $0.club == nil || $0.club?.purpose == .individual }
+        gradebooks.removeAll { $0.book != nil || $0.isIndividual }
+        coming = [:]
+        hasClassBooks = false
+    }
 
     /// What is still to be written about a lesson.
     func missing(in lesson: Lesson) -> [Part] {
@@ -212,7 +225,7 @@ extension OwnLessons {
         let address: String =
             club.purpose == .extendedDay
             ? Routes.address("/journal/groups/{group}/extended-day", club.id) : Routes.address("/journal/groups/{group}/journal", club.id)
-        return Gradebook(title: headings.heading(of: club), address: address)
+        return Gradebook(title: headings.heading(of: club), address: address, isIndividual: club.purpose == .individual)
     }
 
     /// Returns the study periods by grade.

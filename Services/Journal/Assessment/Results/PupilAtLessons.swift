@@ -34,12 +34,16 @@ package struct PupilAtLessons: Page {
         let today: ClassToday = try ClassToday.of(record, on: visit.today, visit.zone, in: tx)
         let time: TimeOfDay = visit.zone.timeOfDay(of: visit.now)
         if let day = today.pupils.first(where: { $0.child.id == id })?.day {
+            let learning: LearningDay = today.timetable.schoolDays.learningDay(visit.today, of: home, pupil: id)
+            let routine: String? = day.lessons.isEmpty ? today.timetable.routineWords(learning, on: visit.today, visit) : nil
             state = seesPresence ? Self.state(of: day, at: time, withReason: powers.may(.seeAbsenceNotes, id), visit) : nil
-            lesson = Self.lesson(of: day, at: time, among: today.timetable.slots(of: home, on: visit.today), in: home, visit)
+            lesson =
+                routine.map { "\($0)." }
+                ?? Self.lesson(of: day, at: time, among: today.timetable.slots(of: home, on: visit.today), in: home, visit)
         } else if seesPresence {
             state = visit.tr("Began the day at the former school")
         }
-        guard powers.may(.seeMarks, id) else { return }
+        guard powers.may(.seeMarks, id), try OutsideMarks.school(child.schoolID, visit, in: tx) == nil else { return }
         results = Routes.address("/journal/children/{child}/results", id)
         // Whether too few marks are a risk depends on how many his classmates have.
         let found: TermRisks = try TermRisks.of(today.members.map(\.id), in: record, today.timetable.calendar, today: visit.today, in: tx)

@@ -39,9 +39,12 @@ struct ResultHead: Sendable {
         period = shown.period.title(visit)
         periods = PeriodSwitch.pager(shown.periods, shown.period, visit) { tab.address(of: child, period: $0) }
         siblings = ChildSwitch.row(children, current: child, visit) { tab.address(of: $0, period: hasPeriod ? key : nil) }
-        let open = ResultTab.allCases.filter { powers.may($0.permission, child) && !($0 == .remarks && powers.may(.seeDiary, child)) }
+        let withMarks: SchoolsWithMarks? = try SchoolsWithMarks(of: shown.child, visit, in: tx)
+        let hasMarks: Bool = withMarks.map { hasPeriod ? $0.hasMarks(in: shown.period) : !$0.stays.isEmpty } ?? true
+        let tabs: [ResultTab] = hasMarks ? ResultTab.allCases : [.words, .remarks]
+        let open = tabs.filter { powers.may($0.permission, child) && !($0 == .remarks && powers.may(.seeDiary, child)) }
         parts = LinkRow(
-            visit.tr("Progress"),
+            hasMarks ? visit.tr("Progress") : visit.tr("Remarks and comments"),
             open.map { one in
                 let title = Self.title(one, seesRemarks: powers.may(.seeRemarks, child), visit)
                 return LinkRow.Link(title, one.address(of: child, period: key), isCurrent: one == tab)

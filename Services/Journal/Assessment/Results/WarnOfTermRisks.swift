@@ -114,6 +114,7 @@ package struct WarnOfTermRisks: ScheduledJob {
     private static func risks(
         of pupils: [UUID], in record: ClassRecord, today: Day, in tx: borrowing Transaction
     ) throws -> [Found] {
+        guard try OutsideMarks.school(record.schoolID, nil, in: tx) == nil else { return [] }
         let calendar: SchoolCalendar = try SchoolCalendar.of(school: record.schoolID, in: tx)
         let period: StudyPeriods.Period = StudyPeriods(calendar, grade: record.name.grade, today: today).period(on: today)
         guard !period.isYear, period.firstDay <= today, today <= period.lastDay else { return [] }

@@ -29,6 +29,8 @@ struct CalendarPage: Page {
     let links: [Link]
     let hasLinks: Bool
     let alarm: String?
+    /// Whether the school keeps homework and tests here, so that the calendar has them.
+    let keepsMarks: Bool
 }
 
 extension CalendarPage {
@@ -40,6 +42,7 @@ extension CalendarPage {
             (try Directory.child(child, in: tx), try CalendarLink.of(child, for: person, in: tx))
         }
         guard let record else { throw Problem.notFound }
+        keepsMarks = visit.schools.first { $0.id == record.schoolID }?.keepsMarks ?? true
         title = visit.tr("Add lessons to your calendar")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue

@@ -31,14 +31,16 @@ enum SchoolEvents {
         let others: Set<UUID> = Set(homes.map(\.schoolID)).subtracting([child.schoolID])
         var snapshots: [UUID: TimetableSnapshot] = others.isEmpty ? [:] : try TimetableSnapshot.of(schools: others, in: transaction)
         snapshots[child.schoolID] = snapshot
-        let childDays: ChildDays = ChildDays(child: child.id, places: places, calendars: snapshots.mapValues { $0.timetable().schoolDays })
+        let childDays: ChildDays = ChildDays(
+            child: child.id, places: places, calendars: snapshots.mapValues { $0.timetable().schoolDays },
+            outside: try OutsideMarks.schools(among: Set(snapshots.keys), nil, in: transaction))
         var lessons: [ICalendar.Event] = []
         for place in homes {
             let days: [Day] = (from...to).filter { places.place(on: $0) == place }
             guard let first = days.first, let last = days.last, let there = snapshots[place.schoolID] else { continue }
             lessons += try Self.lessons(
                 of: child, in: place.classID, on: days, there.timetable(only: place.classID), today: today,
-                isOpen: places.sight(of: place.classID, from: first, to: last) != .timetable,
+                isOpen: places.sight(of: place.classID, from: first, to: last) != .timetable && !childDays.outside.contains(place.schoolID),
                 place.schoolID == child.schoolID ? zone : Directory.zone(of: place.schoolID, in: transaction), cancelled: cancelled,
                 childDays, remote: remote, in: transaction)
         }

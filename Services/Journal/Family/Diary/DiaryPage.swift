@@ -80,6 +80,8 @@ package struct DiaryPage: Page {
         let atHome: String?
         /// Whether the page leaves it out: the whole week has no lessons, and nothing is written under this day.
         var isLeftOut = false
+        /// Whether that day's school keeps marks and homework here.
+        var keepsMarks: Bool = true
     }
 
     /// What is due on the next school day, at one look.
@@ -143,49 +145,11 @@ extension DiaryPage {
         let viewer = visit.viewer
         let read = try await database.read(keepingPlans: true) { tx in try DiaryReading(of: child, week: asked, visit, in: tx) }
         let monday: Day = read.monday
-        let nextDay: Day? = read.schoolDay(after: today)
-        let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, visit: visit)
-        let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, read.childDays, visit) }
-        let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
-        func hasOwnLessons(on day: Day) -> Bool { !read.addingOwnLessons(to: [], on: day, homework, visit).isEmpty }
-        let last =
-            [7, 6].first { !clubs[$0 - 1].isEmpty || !trips[$0 - 1].isEmpty || hasOwnLessons(on: monday + ($0 - 1)) }
-            ?? (read.slots(on: monday + 5).isEmpty && read.rowsOfFormerClasses(on: monday + 5, visit).isEmpty ? 5 : 6)
-        var days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
-            let day = monday + offset
-            let classID = read.places?.place(on: day).classID ?? child
-            let learning: LearningDay? = read.childDays.learningDay(day)
-            // A pupil at home without lessons of his own has his class's topics and homework, but neither its hours nor their changes.
-            let attends: Bool = learning?.followsClassFromHome != true
-            var rows = read.slots(on: day).filter { attends || $0.isHeld }.map { slot -> Row in
-                let bell = attends && slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
-                let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
-                var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
-                if !attends { row.change = nil }
-                row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
-                if row.link != nil && day >= today || read.opening.isAfterLessons && day == nextDay { row.isQuiet = false }
-                return row
-            }
-            rows = read.rowsOfFormerClasses(on: day, visit) + read.addingOwnLessons(to: rows, on: day, homework, visit)
-            if attends { rows = read.timed(rows, on: day, visit) }
-            func said(_ isForParentsOnly: Bool) -> [Said] {
-                read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
-            }
-            // The caption of a free day names holidays itself.
-            let kind: HomePeriodKind? = learning?.hasOwnLessons == true ? nil : learning?.namedPeriod?.kind
-            let label: String? = kind.flatMap { $0 == .holidays && rows.isEmpty ? nil : HomePeriodNames.title(of: $0, visit) }
-            let atHome: String? = attends || rows.isEmpty ? label : visit.tr("Taught at home. Below is what the class learns")
-            return DayPart(
-                title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
-                hasLessons: !rows.isEmpty, short: attends ? read.short(on: day, in: classID, visit) : nil, remarks: said(true),
-                comments: said(false), due: homework.shown(read.looseTasks(on: day, in: classID), for: day),
-                absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit), trips: trips[offset],
-                afterLessons: clubs[offset], free: rows.isEmpty && atHome == nil ? read.whyFree(day, in: classID, visit) : nil,
-                fold: rows.contains(where: \.isQuiet) ? visit.trn(rows.count, "%d lesson", "%d lessons") : nil, atHome: atHome)
-        }
-        isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
+        let routines: [String?] = (0..<7).map { read.routineWords(on: monday + $0, visit) }
+        var days: [DayPart] = Self.days(read, routines: routines, homework, visit)
+        isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty } && routines.allSatisfy { $0 == nil }
         var reasons: [String] = []
         if isEmpty {
             for (place, day) in days.enumerated() {
@@ -198,7 +162,7 @@ extension DiaryPage {
         let periods: [HomePeriod] = read.childDays.periods(on: monday...monday + (days.count - 1))
         if !periods.isEmpty { homePeriods = periods.map { AtHomeWords.inFull($0, visit) } }
         let half = (days.count + 1) / 2
-        title = visit.tr("Diary")
+        title = days.contains(where: \.keepsMarks) ? visit.tr("Diary") : visit.tr("The week at school")
         name = read.child.name?.given ?? read.child.pupilCode
         className = read.moves.heading
         moves = read.moves.sentences(visit).filter { !reasons.contains($0) }
@@ -219,7 +183,8 @@ extension DiaryPage {
         signs = Set(meanings).sorted().joined(separator: "; ")
         let isParent = read.siblings.contains { $0.id == child }
         absence = read.powers.may(.sendAbsenceNotes, child) ? Routes.address("/journal/children/{child}/absence", child) : nil
-        statistics = read.child.classID == nil ? nil : Routes.address("/journal/children/{child}/statistics", child)
+        let hasStanding: Bool = read.child.classID != nil && !read.childDays.outside.contains(read.child.schoolID)
+        statistics = !hasStanding ? nil : Routes.address("/journal/children/{child}/statistics", child)
         let ownCalendar: SchoolCalendar? = (read.child.classID.flatMap { read.timetables[$0] } ?? read.timetables.values.first)?.calendar
         statisticsTitle = (ownCalendar?.periodWord(on: today, grade: read.child.className?.grade) ?? .period).progressTitle(visit)
         self.clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
@@ -227,6 +192,57 @@ extension DiaryPage {
         calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
         next = Next(read, homework)
         leadsWithNext = read.opening.isAfterLessons
+    }
+
+    /// - Parameter routines: for each weekday, the caption of a school day without a timetable.
+    private static func days(_ read: DiaryReading, routines: [String?], _ homework: Tasks, _ visit: Visit) -> [DayPart] {
+        let child: UUID = read.child.id
+        let today: Day = visit.today
+        let monday: Day = read.monday
+        let nextDay: Day? = read.schoolDay(after: today)
+        let time = visit.zone.timeOfDay(of: visit.now)
+        let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, read.childDays, visit) }
+        let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
+        func hasOwnLessons(on day: Day) -> Bool { !read.addingOwnLessons(to: [], on: day, homework, visit).isEmpty }
+        func isBusy(_ offset: Int) -> Bool { !clubs[offset].isEmpty || !trips[offset].isEmpty || routines[offset] != nil }
+        let last =
+            [7, 6].first { isBusy($0 - 1) || hasOwnLessons(on: monday + ($0 - 1)) }
+            ?? (read.slots(on: monday + 5).isEmpty && read.rowsOfFormerClasses(on: monday + 5, visit).isEmpty ? 5 : 6)
+        return (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
+            let day = monday + offset
+            let classID = read.places?.place(on: day).classID ?? child
+            let learning: LearningDay? = read.childDays.learningDay(day)
+            // A pupil at home without lessons of his own has his class's topics and homework, but neither its hours nor their changes.
+            let attends: Bool = learning?.followsClassFromHome != true
+            var rows = read.slots(on: day).filter { attends || $0.isHeld }.map { slot -> Row in
+                let bell = attends && slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
+                let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
+                var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
+                if !attends { row.change = nil }
+                row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
+                if row.link != nil && day >= today || read.opening.isAfterLessons && day == nextDay { row.isQuiet = false }
+                return row
+            }
+            rows = read.shown(read.addingOwnLessons(to: rows, on: day, homework, visit), on: day)
+            rows = read.shown(read.rowsOfFormerClasses(on: day, visit), on: day - 1) + rows
+            if attends { rows = read.timed(rows, on: day, visit) }
+            func said(_ isForParentsOnly: Bool) -> [Said] {
+                read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
+            }
+            // The caption of a free day names holidays itself.
+            let kind: HomePeriodKind? = learning?.hasOwnLessons == true ? nil : learning?.namedPeriod?.kind
+            let label: String? = kind.flatMap { $0 == .holidays && rows.isEmpty ? nil : HomePeriodNames.title(of: $0, visit) }
+            let atHome: String? = attends || rows.isEmpty ? label : visit.tr("Taught at home. Below is what the class learns")
+            return DayPart(
+                title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
+                hasLessons: !rows.isEmpty, short: attends ? read.short(on: day, in: classID, visit) : nil, remarks: said(true),
+                comments: said(false), due: homework.shown(read.looseTasks(on: day, in: classID), for: day),
+                absenceNotes: rows.isEmpty && routines[offset] == nil ? [] : read.notes.lines(day...day, visit), trips: trips[offset],
+                afterLessons: clubs[offset],
+                free: rows.isEmpty && atHome == nil ? routines[offset] ?? read.whyFree(day, in: classID, visit) : nil,
+                fold: rows.contains(where: \.isQuiet) ? visit.trn(rows.count, "%d lesson", "%d lessons") : nil, atHome: atHome,
+                keepsMarks: !read.hidesMarks(on: day) || rows.contains { $0.mark != nil })
+        }
     }
 }
 

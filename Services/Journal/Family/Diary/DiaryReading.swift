@@ -73,7 +73,10 @@ struct DiaryReading: Sendable {
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
         timetables = needed.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
-        childDays = ChildDays(child: id, places: places, calendars: snapshots.mapValues { $0.timetable().schoolDays })
+        let attended: [UUID] = (places?.places(from: monday - 1, to: sunday + 1) ?? []).map(\.schoolID) + [child.schoolID]
+        childDays = ChildDays(
+            child: id, places: places, calendars: snapshots.mapValues { $0.timetable().schoolDays },
+            outside: try OutsideMarks.schools(among: Set(attended), visit, in: tx))
         let former: Set<UUID> = places?.formerClasses(from: monday, to: sunday) ?? []
         let open: [UUID: SchoolTimetable] = timetables.filter { places?.sight(of: $0.key, from: monday, to: sunday) != .timetable }
         written = try WrittenLesson.of(open, and: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
@@ -146,7 +149,7 @@ struct DiaryReading: Sendable {
         // Two classes in the week of a move.
         for (schoolClass, timetable) in timetables {
             let sight: PupilPlaces.Sight? = places?.sight(of: schoolClass, from: week.lowerBound, to: week.upperBound + 1)
-            guard sight != .timetable else { continue }
+            guard sight != .timetable, !childDays.outside.contains(timetable.school) else { continue }
             let following = showsNext ? childDays.schoolDay(after: visit.today, in: schoolClass, timetable, groups) : nil
             // Beyond a change of year that lies after this week, the class has other pupils.
             let turn = timetable.calendar.scheduledTurn.flatMap { $0.day > week.upperBound ? $0.day : nil }
@@ -269,7 +272,10 @@ struct DiaryReading: Sendable {
         guard classID != child.id else {
             return places?.lastDay(before: day).map { DiaryMoves.away(since: $0 + 1, visit) } ?? visit.tr("No lessons")
         }
-        return timetables[classID]?.whyFree(classID, on: day, visit) ?? visit.tr("No lessons")
+        let words: String? = timetables[classID]?.whyFree(classID, on: day, visit)
+        // A school without marks needs no timetable, so none is awaited.
+        if hidesMarks(on: day), words == visit.tr("There is no timetable yet") { return visit.tr("A day off") }
+        return words ?? visit.tr("No lessons")
     }
 
     func row(

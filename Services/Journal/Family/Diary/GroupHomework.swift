@@ -52,6 +52,7 @@ struct GroupHomework: Sendable {
             let meeting: ClubTimetable.Meeting? = Self.meeting(after: key, on: named, own, days)
             let day: Day = named ?? meeting?.day ?? key.day
             guard let group = own.groups.first(where: { $0.id == key.classID }), own.belongs(to: group.id, on: day) else { return nil }
+            if days.outside.contains(group.schoolID), group.purpose == .individual { return nil }
             let id: UUID = try row["id"]
             let isForAll: Bool? = try row["is_for_all"]
             let task: DueHomework.Task = try DueHomework.Task(

@@ -36,9 +36,10 @@ package struct HomeworkInShort: Encodable, Sendable {
         let wanted: Day? =
             asked ?? child.classID.flatMap { days.schoolDay(after: visit.today, in: $0, snapshot.timetable(only: $0), stays.groups) }
         guard let day = wanted, day >= visit.today, !child.hasLeft,
-            let places = days.places, places.school(on: day) == child.schoolID
+            let places = days.places, places.school(on: day) == child.schoolID,
+            try OutsideMarks.school(child.schoolID, visit, in: tx) == nil
         else {
-            // Earlier days are the diary's, and another school's homework is not his before he is there.
+            // Earlier days are the diary's, and another school's homework is not his before he is there. His own may keep none here.
             tasks = []
             return
         }

@@ -57,6 +57,10 @@ package struct KioskTodayPage: Page {
         afterLessons = clubs.meetings(on: today).filter { $0.group.schoolID != closedSchool }.map {
             Row(number: ClubLessons.number, time: $0.hours, subject: $0.group.title, room: $0.room, isNow: $0.isRunning(at: time, on: today))
         }
-        noLessons = lessons.isEmpty && afterLessons.isEmpty ? .empty(visit.tr("No lessons today"), visit.tr("Have a good day.")) : nil
+        let routine: String? = found.flatMap { timetable, _, classID in
+            timetable.routineWords(timetable.schoolDays.learningDay(today, of: classID), on: today, visit)
+        }
+        let heading: String = routine ?? visit.tr("No lessons today")
+        noLessons = lessons.isEmpty && afterLessons.isEmpty ? .empty(heading, visit.tr("Have a good day.")) : nil
     }
 }

@@ -123,7 +123,7 @@ extension NewYearPage {
         }
         let idle = Set(proposal.lastYearsTeachers).subtracting(busy)
         let names = proposal.staff.filter { idle.contains($0.id) }.map(\.name.initials)
-        return names.isEmpty ? nil : visit.tr("Without a gradebook in the new year: %@", names.joined(separator: ", "))
+        return names.isEmpty ? nil : visit.tr("Without lessons in the new year: %@", names.joined(separator: ", "))
     }
 
     private static func row(

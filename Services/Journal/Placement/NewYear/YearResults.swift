@@ -12,6 +12,12 @@ struct YearResults {
     let standings: [YearStanding]
 
     init(of year: Int, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction) throws {
+        // A school that keeps its marks elsewhere closes no year here, and its hidden results hold no pupil back.
+        guard try OutsideMarks.school(timetable.school, nil, in: tx) == nil else {
+            openGrades = []
+            standings = []
+            return
+        }
         let classes = try Directory.classes(ofSchool: timetable.school, in: tx)
         let stays = try SchoolStays(school: timetable.school, Directory.stays(inClasses: classes.map(\.id), in: tx))
         let questions = classes.compactMap { record -> MissingResults.Question? in

@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import JournalCore
 import Kernel
 import Postgres
 import Web
@@ -50,8 +51,9 @@ extension TestsPage {
         let pupil = visit.viewer.personID
         let read = try await database.read { tx in
             let given = try AssignedQuiz.of(pupil, on: visit.today, at: visit.now, in: tx).filter {
-                $0.closes > visit.now - Self.remembered
+                try $0.closes > visit.now - Self.remembered && OutsideMarks.school(ofGroup: $0.groupID, visit, in: tx) == nil
             }
+            if given.isEmpty, let school = visit.schools.first, !visit.schools.contains(where: \.keepsMarks) { throw OutsideMarks(school) }
             let open = given.filter { $0.isOpen(at: visit.now) }
             return Reading(
                 given: given, attempts: try QuizAttempt.of(pupil, in: tx), allowedAttempts: try QuizAttempt.allowed(open, pupil, in: tx),

@@ -119,7 +119,9 @@ extension LessonChangePage {
     private static func cancelling(_ target: Target, _ cells: EnteredCells, _ visit: Visit) -> Confirmation {
         var sentences: [String] = cleared(cells, isCancelled: true, visit)
         if !sentences.isEmpty { sentences.append(visit.tr("They return if the lesson returns to this hour.")) }
-        sentences.insert(visit.tr("It is not held. Homework that was due in it is due in the next one."), at: 0)
+        let keepsMarks: Bool = visit.schools.first { $0.id == target.school }?.keepsMarks ?? true
+        let effect: String = visit.tr("It is not held. Homework that was due in it is due in the next one.")
+        sentences.insert(keepsMarks ? effect : visit.tr("It is not held."), at: 0)
         return Confirmation(
             id: "cancel", button: visit.tr("Cancel the lesson"), heading: target.title, sentence: sentences.joined(separator: " "),
             action: Routes.address(

@@ -62,6 +62,8 @@ struct SubstitutionHoursPage: Page {
     let register: String
     /// The past substitutions that nobody has recorded, which therefore do not count.
     let unrecorded: [String]
+    /// Whether a substitution counts only once it is recorded in the gradebook.
+    let keepsMarks: Bool
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
@@ -70,6 +72,7 @@ struct SubstitutionHoursPage: Page {
             let teachers: [UUID] = month.given.map(\.id) + month.missed.map(\.id)
             return (month, try TeacherLinks(teachers, at: school, StaffLinks(visit, in: tx), in: tx))
         }
+        keepsMarks = month.keepsMarks
         let first = month.first
         let next = month.next
         let before = first - 1

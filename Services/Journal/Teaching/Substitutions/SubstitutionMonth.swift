@@ -15,6 +15,8 @@ struct SubstitutionMonth: Sendable {
     /// The first day of the month after it.
     let next: Day
     let hours: SubstitutionHours
+    /// Whether the school keeps gradebooks here, in which a held lesson is recorded.
+    let keepsMarks: Bool
     let given: [(id: UUID, name: String, hours: SubstitutionHours.Given)]
     let missed: [(id: UUID, name: String, hours: SubstitutionHours.Missed)]
     let absences: [AbsentTeacher]
@@ -39,9 +41,11 @@ struct SubstitutionMonth: Sendable {
                 school: school, from: days.reduce(month.lowerBound, min), to: days.reduce(month.upperBound, max), in: transaction)
             let asked: [UUID] = changes.map(\.heldID) + changes.compactMap(\.joined)
             let recorded: Set<UUID> = Set(try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
+            // Where no lesson is recorded here, one that has begun counts as held.
+            let needsRecord: Bool = try OutsideMarks.school(school, visit, in: transaction) == nil
             hours = SubstitutionHours(withoutAbsentSubstitutes(changes, absences, recorded: recorded), in: timetable) { change in
                 let isRecorded: Bool = recorded.contains(change.heldID) || change.joined.map(recorded.contains) == true
-                return hasBegun(change, timetable, visit) && (change.isCancelled || isRecorded)
+                return hasBegun(change, timetable, visit) && (change.isCancelled || isRecorded || !needsRecord)
             }
         }
     }
@@ -59,6 +63,7 @@ struct SubstitutionMonth: Sendable {
         next = days.upperBound + 1
         let planner = try Planner.namingPupils(school, in: transaction)
         let count: Count = try Count(days, planner.timetable, visit, in: transaction)
+        keepsMarks = try OutsideMarks.school(school, visit, in: transaction) == nil
         let all: [LessonChange] = count.changes
         hours = count.hours
         absences = count.absences

@@ -28,7 +28,10 @@ struct SubstitutionRegister {
         if !month.given.isEmpty { blocks += [.heading(visit.tr("Hours of substitution")), .table(hours)] }
         if !assigned.rows.isEmpty { blocks += [.heading(visit.tr("Assigned, not held")), .table(assigned)] }
         blocks.append(
-            .text(visit.tr("A substitution is held once its lesson has begun and is recorded in the gradebook.")))
+            .text(
+                month.keepsMarks
+                    ? visit.tr("A substitution is held once its lesson has begun and is recorded in the gradebook.")
+                    : visit.tr("A substitution is held once its lesson has begun.")))
         let signatures: [Paper.Signature] = [.init(visit.tr("Deputy head")), .init(visit.tr("Director"))]
         return Paper(
             title: visit.tr("Register of substituted lessons"), school: school,

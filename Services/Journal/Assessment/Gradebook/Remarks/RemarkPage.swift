@@ -58,6 +58,8 @@ package struct RemarkPage: Page {
     let isCorrectionForBoth: Bool
     /// The address of the page for the marks that the pupil brought from an earlier school.
     let earlierMarks: String
+    /// Whether the pupil's school keeps marks here.
+    let keepsMarks: Bool
     /// The address of the pupil's portfolio, which whoever teaches him may read and add to.
     let portfolio: String
 }
@@ -135,6 +137,7 @@ extension RemarkPage {
         self.before = before.map { Before(id: $0.id.text, text: $0.text, isCorrectable: $0.isForParentsOnly == isForParentsOnly) }
         isCorrection = own != nil
         isCorrectionForBoth = own?.isForParentsOnly == false
+        keepsMarks = visit.schools.first { $0.id == record.schoolID }?.keepsMarks ?? true
         earlierMarks = Routes.address("/journal/children/{child}/earlier-marks", child)
         portfolio = Routes.address("/journal/children/{child}/portfolio", child)
     }

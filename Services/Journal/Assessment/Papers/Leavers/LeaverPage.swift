@@ -17,6 +17,8 @@ struct LeaverPage: Page {
         let isUndated: Bool
         let statement: String
         let certificate: String
+        /// Whether the school keeps its marks here, and so can state them.
+        let keepsMarks: Bool
     }
 
     static let template = "papers/leaver"
@@ -32,6 +34,8 @@ struct LeaverPage: Page {
     let schools: [FormerSchool]
     /// The note to the user on how the papers are signed and sealed.
     let advice: String
+    /// Whether the pupil's own school, or the reader's, keeps its marks here.
+    let keepsMarks: Bool
 }
 
 extension LeaverPage {
@@ -46,12 +50,17 @@ extension LeaverPage {
         fullName = heading.fullName
         className = school == nil && !heading.className.isEmpty ? heading.className : nil
         accent = school == nil ? heading.accent : nil
+        keepsMarks = try OutsideMarks.school(school ?? leaver.child.schoolID, visit, in: tx) == nil
+        let alone: String? =
+            records.contains(where: \.keepsMarks) ? nil : visit.tr("The school signs and seals the certificate, and hands it out.")
         if let school {
             back = ReportLink(visit.tr("Orders of the school"), Routes.address("/identity/schools/{school}/orders", school))
-            advice = visit.tr("Both papers are due within three days of the order, signed and sealed. Debts do not hold them back.")
+            advice =
+                alone ?? visit.tr("Both papers are due within three days of the order, signed and sealed. Debts do not hold them back.")
         } else {
-            back = ReportLink(visit.tr("All years"), Routes.address("/journal/children/{child}/results/all-years", id))
-            advice = visit.tr("The school signs and seals both papers, and hands them out with the personal file.")
+            let years: ReportLink = ReportLink(visit.tr("All years"), Routes.address("/journal/children/{child}/results/all-years", id))
+            back = keepsMarks || alone == nil ? years : ReportLink(visit.tr("Go to the home page"), "/")
+            advice = alone ?? visit.tr("The school signs and seals both papers, and hands them out with the personal file.")
         }
         schools = leaver.leavings.map { leaving in
             let home = leaving.schoolID
@@ -66,7 +75,8 @@ extension LeaverPage {
                     : Routes.address("/journal/schools/{school}/leavers/{pupil}/marks.pdf", home, id),
                 certificate: school == nil
                     ? Routes.address("/journal/children/{child}/leaving/study.pdf", id, query: ["school": home])
-                    : Routes.address("/journal/schools/{school}/leavers/{pupil}/study.pdf", home, id))
+                    : Routes.address("/journal/schools/{school}/leavers/{pupil}/study.pdf", home, id),
+                keepsMarks: records.first { $0.id == home }?.keepsMarks ?? true)
         }
     }
 }

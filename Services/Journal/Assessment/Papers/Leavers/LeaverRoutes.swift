@@ -51,6 +51,8 @@ package struct LeaverRoutes: Sendable {
 
     private func statement(_ visit: Visit, isFamily: Bool) async throws -> Answer {
         let papers = try await papers(visit, isFamily: isFamily)
+        let school: UUID = papers.leaving.schoolID
+        if let outside = try await database.read({ try OutsideMarks.school(school, visit, in: $0) }) { throw OutsideMarks(outside) }
         return try await papers.statement(visit).answer(named: papers.fileName(visit.tr("Statement of marks")), visit)
     }
 

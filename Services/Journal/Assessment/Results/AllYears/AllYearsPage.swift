@@ -51,7 +51,12 @@ extension AllYearsPage {
             let owed = try Debt.of([child], head.shown.calendar, today: visit.today, in: tx).filter(\.isOpen)
             let lines = try PupilOrders.lines(of: [child], in: tx)
             let leaving = try head.leavingPapers(isOrdered: lines.last?.leavesSchool == true, in: tx)
-            return (head, try SubjectResult.of([child], in: tx), try CorrectedResult.of(child, in: tx), owed, PupilOrders(lines), leaving)
+            let schools: [UUID]? = try SchoolsWithMarks(of: head.shown.child, visit, in: tx)?.stays.map(\.schoolID)
+            let results: [SubjectResult] = try SubjectResult.of([child], at: schools, in: tx)
+            let corrected: [CorrectedResult] = try CorrectedResult.of(child, in: tx).filter { one in
+                schools == nil || results.contains { $0.year == one.year && $0.part == one.part && $0.subject == one.subject }
+            }
+            return (head, results, corrected, owed, PupilOrders(lines), leaving)
         }
         title = visit.tr("All years")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)

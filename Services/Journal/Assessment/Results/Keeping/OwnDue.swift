@@ -16,7 +16,7 @@ struct OwnDue: Encodable, Sendable, Equatable {
         let today = visit.today
         let schools = try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).sorted()
         var found: [OwnDue] = []
-        for school in schools {
+        for school in schools where try OutsideMarks.school(school, visit, in: tx) == nil {
             let timetable = try SchoolTimetable.of(school: school, in: tx)
             let period = StudyPeriods(timetable.calendar, grade: nil, today: today).period(on: today)
             guard let keeping = try JournalKeeping.of([teacher], in: period, timetable, today: today, in: tx),

@@ -52,9 +52,10 @@ package struct ReminderRound: ScheduledJob {
         let timetable = try SchoolTimetable.of(school: school, in: tx)
         let today = try Directory.zone(of: school, in: tx).day(of: now)
         var late: [UUID: JournalKeeping.Due] = [:]
-        if let period = StudyPeriods(timetable.calendar, grade: nil, today: today).all.first(where: {
-            $0.year == year && $0.part.key == part
-        }) {
+        let periods: [StudyPeriods.Period] = StudyPeriods(timetable.calendar, grade: nil, today: today).all
+        if try OutsideMarks.school(school, nil, in: tx) == nil,
+            let period = periods.first(where: { $0.year == year && $0.part.key == part })
+        {
             late = try JournalKeeping.of(Set(taken.map(\.1)), in: period, timetable, today: today, in: tx)?.late(in: tx) ?? [:]
         }
         let ids = taken.map(\.0)

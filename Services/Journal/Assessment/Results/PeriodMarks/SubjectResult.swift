@@ -31,16 +31,19 @@ package struct SubjectResult: Sendable, Equatable {
     ///   - years: the school years to read; nil for all.
     ///   - part: the only part to read; nil for all.
     ///   - subject: the only subject to read; nil for all.
+    ///   - schools: the only schools whose results are read; nil for all.
     package static func of(
-        _ people: [UUID], years: [Int]? = nil, part: ResultPart? = nil, subject: String? = nil, in transaction: borrowing Transaction
+        _ people: [UUID], years: [Int]? = nil, part: ResultPart? = nil, subject: String? = nil, at schools: [UUID]? = nil,
+        in transaction: borrowing Transaction
     ) throws -> [SubjectResult] {
         // In the text only where they are asked for, so that a kept plan finds them by the index.
         let inYears: SQL = years.map { "and year = any(\($0))" } ?? ""
         let inPart: SQL = part.map { "and part = \($0.key)" } ?? ""
+        let atSchools: SQL = schools.map { "and school_id = any(\($0))" } ?? ""
         return try transaction.records(
             """
             select person_id, grade, year, part, subject, value, proposal, reason, previous, set_by_name, set_at from result
-            where person_id = any(\(people)) and not ended \(inYears) \(inPart)
+            where person_id = any(\(people)) and not ended \(inYears) \(inPart) \(atSchools)
                 and (\(subject)::text is null or subject = \(subject))
             order by year, subject, part
             """

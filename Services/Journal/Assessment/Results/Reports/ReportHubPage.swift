@@ -41,7 +41,8 @@ extension ReportHubPage {
     {
         try await database.read { tx in
             let scope = try ReportScope(door, visit, in: tx)
-            let offered = kinds.filter { $0.levels.contains(scope.level.kind) }
+            let offered = kinds.filter { $0.levels.contains(scope.level.kind) && (scope.school.keepsMarks || !$0.needsGradebook) }
+            if offered.isEmpty, !scope.school.keepsMarks { throw OutsideMarks(scope.school) }
             var charts: [ReportChart] = []
             for kind in offered { charts += try kind.picture(scope, visit, in: tx).map { [$0] } ?? [] }
             let places = try Self.places(visit, in: tx).map { place in
@@ -74,7 +75,7 @@ extension ReportHubPage {
         for record in try Directory.classes(led, in: tx).sorted(by: { $0.name < $1.name }) {
             places.append((record.name.text, ReportAddress(school: record.schoolID, level: .schoolClass(record.id))))
         }
-        for school in schools where teaching.contains(school.id) {
+        for school in schools where teaching.contains(school.id) && (school.keepsMarks || places.isEmpty) {
             let title = visit.tr("Own groups") + (teaching.count > 1 ? ": \(school.name)" : "")
             places.append((title, ReportAddress(school: school.id, level: .own)))
         }
@@ -82,7 +83,7 @@ extension ReportHubPage {
     }
 
     private static func copies(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> [KeptLine] {
-        guard scope.isHead, scope.level != .own else { return [] }
+        guard scope.isHead, scope.level != .own, scope.school.keepsMarks else { return [] }
         return try ReportCopy.all(of: scope.school.id, year: scope.year, in: tx).filter { copy in
             scope.classes.contains { $0.name.grade == copy.grade && $0.part == copy.part }
         }.map { copy in
@@ -93,6 +94,7 @@ extension ReportHubPage {
     }
 
     private static func papers(_ scope: ReportScope, _ visit: Visit) -> [ReportLink] {
+        guard scope.school.keepsMarks else { return [] }
         switch scope.level {
         case .school where scope.schoolClasses.isEmpty:
             return [ReportLink(visit.tr("Archive of journals"), Routes.address("/journal/schools/{school}/archive", scope.school.id))]

@@ -47,6 +47,7 @@ extension ReportPage {
     ) throws -> ReportScope {
         let scope = try ReportScope(door, isYearly: kind.isYearly, isWhole: isWhole, visit, in: tx)
         guard kind.levels.contains(scope.level.kind) else { throw Problem.notFound }
+        if kind.needsGradebook, !scope.school.keepsMarks { throw OutsideMarks(scope.school) }
         return scope
     }
 }

@@ -70,10 +70,11 @@ extension PortfolioPage {
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let pupils = try record.hasLeft ? [] : record.classID.map { try Directory.pupils(of: $0, in: tx).map(\.id) } ?? []
+            let seesMarks: Bool = try powers.may(.seeMarks, child) && OutsideMarks.school(record.schoolID, visit, in: tx) == nil
             return Reading(
                 child: record, pupils: pupils,
                 rating: try Rating(of: Array(Set(pupils).union([child])), school: record.schoolID, in: tx), powers: powers,
-                studies: powers.may(.seeMarks, child) ? try Self.studies(of: child, visit, in: tx) : [],
+                studies: seesMarks ? try Self.studies(of: child, visit, in: tx) : [],
                 siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seePortfolio, at: visit.now, in: tx))
         }
         title = visit.tr("Portfolio")

@@ -34,6 +34,8 @@ struct TeacherPortfolioPage: Page {
     let count: String
     /// Links to the points settings of each school where the user may change them.
     let settings: [Settings]
+    /// Whether one of the user's schools keeps its gradebooks here.
+    let keepsMarks: Bool
 }
 
 extension TeacherPortfolioPage {
@@ -62,6 +64,7 @@ extension TeacherPortfolioPage {
                 schools: try Directory.schools(of: viewer, .closePeriods, in: tx))
         }
         let links: StaffLinks = StaffLinks(visit, powers: read.powers)
+        keepsMarks = visit.schools.contains(where: \.keepsMarks)
         title = visit.tr("My portfolio")
         done = PortfolioDone.said(visit)
         let children = Dictionary(read.pupils.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })

@@ -35,7 +35,7 @@ package struct RemindOfOwed {
                 day: today, subject: row["subject", as: String.self], text: "До \(due.short) нужно сдать: \(work ?? "работу на оценку").",
                 isForParentsOnly: false, by: row["noted_by"], byName: row["noted_by_name"])
         }
-        guard !reminders.isEmpty else { return 0 }
+        guard !reminders.isEmpty, try OutsideMarks.school(school, nil, in: transaction) == nil else { return 0 }
         // Taken back by the teacher, it does not come again.
         let sent: [UUID] = try transaction.rows("select id from comment where id = any(\(reminders.map(\.id)))", as: UUID.self)
         let new = reminders.filter { !sent.contains($0.id) }

@@ -8,6 +8,7 @@ import Web
 /// «Внеурочная занятость»: a class's pupils by courses with their weekly hours (AF-4). A school's page also lists its groups' journals.
 package enum ExtracurricularReport: SchoolReport {
     package static let key: String = "extracurricular"
+    package static let needsGradebook: Bool = false
     package static let isKept: Bool = false
     /// How many courses fit on a page in portrait orientation.
     private static let uprightCourses: Int = 12

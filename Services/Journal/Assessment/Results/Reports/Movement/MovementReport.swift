@@ -35,6 +35,7 @@ package struct MovementReport: SchoolReport {
     }
 
     package static let key = "movement"
+    package static let needsGradebook: Bool = false
 
     package static func title(_ visit: Visit) -> String { visit.tr("Movement of pupils") }
     package static func purpose(_ visit: Visit) -> String { visit.tr("Who arrived and who left, from where and to where") }

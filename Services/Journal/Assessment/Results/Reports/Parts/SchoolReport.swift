@@ -10,6 +10,8 @@ package protocol SchoolReport: SendableMetatype {
     static var isYearly: Bool { get }
     /// Whether a copy of it is kept when a period is closed.
     static var isKept: Bool { get }
+    /// Whether it counts what teachers write in their classes' gradebooks.
+    static var needsGradebook: Bool { get }
 
     static func title(_ visit: Visit) -> String
     /// Returns the report's title at a level; by default the same at all levels.
@@ -28,6 +30,7 @@ extension SchoolReport {
     package static var levels: Set<ReportLevel.Kind> { [.school, .parallel, .schoolClass] }
     package static var isYearly: Bool { false }
     package static var isKept: Bool { true }
+    package static var needsGradebook: Bool { true }
 
     package static func title(at level: ReportLevel, _ visit: Visit) -> String { title(visit) }
     package static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? { nil }
