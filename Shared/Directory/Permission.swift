@@ -249,6 +249,8 @@ extension Permission {
     public static let keepMealCategories = Permission("keepMealCategories", wholeSchool: heads + [.accountant, .socialPedagogue])
     /// Who has a category by which document. It takes names, so it is not the accountant's (D-05).
     public static let giveMealCategories = Permission("giveMealCategories", wholeSchool: heads + [.socialPedagogue])
+    /// IN-1: load the balances of the school's former system by name, for the accountant to confirm.
+    public static let loadOpeningBalances: Permission = Permission("loadOpeningBalances", wholeSchool: heads)
     public static let seeRefunds = Permission("seeRefunds", wholeSchool: [.tutor, .cashier, .accountant, .director])
     /// AC-12: somebody other than who asked confirms a refund. A tutor who has a class decides about his class.
     public static let confirmRefund = Permission("confirmRefund", wholeSchool: [.tutor, .accountant, .director])
@@ -392,6 +394,7 @@ extension Permission {
         seePortfolio, addAchievements,
         takeTests,
         seeMealMonth, closeMealMonth, seeMealSheets, seeMealNames, keepMealCategories, giveMealCategories, seeBenefitGrounds,
+        loadOpeningBalances,
         seeProgrammes,
         chooseCourses,
         seeContracts,

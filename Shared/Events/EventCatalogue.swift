@@ -34,7 +34,7 @@ public enum EventCatalogue {
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self, SchoolBalancesReported.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
                 MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self, TripPaymentChanged.self,
-                UnpaidDuesChanged.self, AutoTopUpPauseChanged.self,
+                UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, OpeningReviewChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -43,7 +43,7 @@ public enum EventCatalogue {
                 PupilChangedMeal.self, AdultChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
-                CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, NewYearMealsChanged.self,
+                CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, NewYearMealsChanged.self, OpeningListSent.self,
             ]),
         Publisher(
             service: "access",
@@ -95,6 +95,7 @@ public enum EventCatalogue {
                 CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
                 AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, MealEntitlementChanged.self,
                 SupplyAccountChanged.self, MailSettingReported.self, SchoolBalancesReported.self, GroupChanged.self,
+                OpeningReviewChanged.self,
             ]
         ),
         (
@@ -104,13 +105,13 @@ public enum EventCatalogue {
                 SchoolClosingPreviewed.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
                 CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, DebitWarningQueued.self,
-                YearChangeChanged.self, TripPlaceChanged.self,
+                YearChangeChanged.self, TripPlaceChanged.self, OpeningListSent.self,
             ]
         ),
         (
             "canteen",
             people + [
-                MealMonthChanged.self, MealsRecounted.self, AttendanceChanged.self, ClassDayChanged.self,
+                MealMonthChanged.self, MealsRecounted.self, AttendanceChanged.self, ClassDayChanged.self, OpeningReviewChanged.self,
                 ChargeAccepted.self, ChargeDeclined.self, ChargeWithdrawn.self, AccountChanged.self,
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,

@@ -43,7 +43,7 @@ public enum AutoTopUpIntervention: String, DescribedEnum {
     case chargeback, cardRefund, cashOut, familyTransfer
     /// The accountant moved a payment to another account.
     case paymentMoved
-    /// The cash desk or a payment system took a top-up back.
+    /// The cash desk or a payment system took a top-up back, or an opening balance was lowered.
     case topUpCancelled
     case stoppedBySchool
 }
