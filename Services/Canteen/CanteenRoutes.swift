@@ -104,6 +104,7 @@ struct CanteenRoutes {
         FederalRoutes(database: database, outbox: outbox).add(to: &book)
         DietRoutes(database: database).add(to: &book)
         CategoryRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
+        OpeningBalanceRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         MonthRoutes(database: database, outbox: outbox).add(to: &book)
         PurchaseRoutes(database: database, outbox: outbox).add(to: &book)
         YearChangeRoutes(database: database).add(to: &book)

@@ -15,7 +15,7 @@ extension CanteenService {
             .personal: "child_bans ban child_ration complaint",
             .papers: """
             budget_part booked_month month_account month_person struck_day compensated_day corrected_day
-            overpaid_compensation compensation_due
+            overpaid_compensation compensation_due opening_list opening_row
             """,
             .details: """
             sale attempt cash_sale drawer_count unknown_charge sale_difference double_charge repeated_meal

@@ -7,6 +7,7 @@ extension CanteenService {
             .lapses("WhenRightsOrPlacesChange voids his orders for the days that are still open."),
         "ban diet": .protectsChild,
         "complaint": .stands("It is about the child's meal, and its answer goes to the present guardians."),
+        "opening_list": .isSchools,
         "sale cash_sale relayed_sale": .isDone,
         """
         class_ration order_rules menu_draft subsidy_ration offline_rules meal_break food_index sale_difference meal_entitlement struck_day

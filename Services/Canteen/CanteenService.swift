@@ -32,7 +32,7 @@ import Web
                 rightsChanged: { try WhenRightsOrPlacesChange.follow(rightsOf: $0, at: Date(), in: $1, $2) },
                 homeChanged: { try NotedMeals.retell(at: $0, on: $1, now: Date(), in: $2, outbox) }),
             WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
-            WhenMonthIsBooked.hearing, MissedDays.hearing,
+            WhenMonthIsBooked.hearing, MissedDays.hearing, OpeningList.hearing,
             HealthConsent.hearing, CompareSales.hearing, GateDays.hearing, WhenYearChanges.hearing,
             Hearing(
                 queue: "canteen.subsidies",
@@ -91,6 +91,7 @@ import Web
         .of(MealCategoryChanged.self, revision: 2, MealCategory.told),
         .of(MealEntitlementChanged.self, revision: 2, MealEntitlement.told),
         .of(CompensationChanged.self, revision: 2, CompensationDue.told),
+        .of(OpeningListSent.self, OpeningList.told),
         .of(NewYearMealsChanged.self, PublishNewYearMeals.told),
         .of(BansChanged.self, ChangeBans.published),
     ]

@@ -16,7 +16,7 @@ import Testing
         ],
         "Canteen": [
             "MealPlanning": ["Live", "Calendar", "Menu", "PageParts", "Rations", "Kiosk", "FederalFiles"],
-            "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Diets", "Bans"],
+            "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Diets", "Bans", "OpeningBalances"],
             "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
             "Reporting": ["Comparison", "SchoolToday", "Purchases", "Month", "Export"],
@@ -59,7 +59,7 @@ import Testing
             "FreeMeals": ["Recounts", "Subsidies"],
             "PaidServices": [],
             "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CardPayments", "PayingIn", "AutoTopUps"],
-            "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange"],
+            "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange", "Opening"],
             "Certificates": [],
             "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "BankLines", "Settlement"],
             "Overviews": ["SchoolToday", "Waiting", "Export", "Closing"],

@@ -32,6 +32,8 @@ struct CategoriesPage: Page {
     let categories: [Row]
     /// The address for importing a list of children; nil while no category needs documents, and for the accountant.
     let lists: String?
+    /// The address of the opening balances; nil for all but the heads.
+    let openingBalances: String?
     let address: String
     let token: UUID
     let isFormOpen: Bool
@@ -48,6 +50,7 @@ extension CategoriesPage {
         let categories: [MealCategory]
         let counts: [(category: UUID, children: Int, ending: Int)]
         let mayGive: Bool
+        let mayLoadBalances: Bool
     }
 
     /// - Parameter school: nil for the request's school.
@@ -69,7 +72,9 @@ extension CategoriesPage {
                 """, as: UUID.self, Int.self, Int.self)
             return try Reading(
                 school: chosen, schools: schools, categories: MealCategory.all(of: chosen.id, in: tx), counts: counts,
-                mayGive: Directory.decide(visit.viewer, .giveMealCategories, about: .school(chosen.id), on: today, in: tx) == .allowed)
+                mayGive: Directory.decide(visit.viewer, .giveMealCategories, about: .school(chosen.id), on: today, in: tx) == .allowed,
+                mayLoadBalances: Directory.decide(visit.viewer, .loadOpeningBalances, about: .school(chosen.id), on: today, in: tx)
+                    == .allowed)
         }
         let today = read.school.zone.day(of: visit.now)
         title = visit.tr("Free meals")
@@ -90,6 +95,7 @@ extension CategoriesPage {
                 ending: ending == 0 ? nil : .wait(visit.tr("documents that end soon: %@", ending)))
         }
         lists = read.mayGive && read.categories.contains { $0.kind != .grade } ? ListDoor.categories.address(of: read.school.id) : nil
+        openingBalances = read.mayLoadBalances ? Routes.address("/canteen/schools/{school}/opening-balances", read.school.id) : nil
         address = Routes.address("/canteen/schools/{school}/categories", read.school.id)
         token = .v7(at: visit.now)
         isFormOpen = form.typed != nil || categories.isEmpty

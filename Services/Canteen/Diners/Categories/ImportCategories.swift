@@ -244,7 +244,7 @@ struct ImportCategories {
         return (firsts.first, lasts.first, isEndless, isOfYear)
     }
 
-    private static func name(in row: Table.Row) -> String {
+    static func name(in row: Table.Row) -> String {
         guard row["full_name"].isEmpty else { return row["full_name"] }
         return ["surname", "given_name", "patronymic"].map { row[$0] }.filter { !$0.isEmpty }.joined(separator: " ")
     }

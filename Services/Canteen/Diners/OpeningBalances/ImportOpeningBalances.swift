@@ -1,0 +1,166 @@
+import Directory
+import Foundation
+import Kernel
+import Lists
+import Postgres
+import Tables
+import Web
+
+extension ListDoor {
+    /// The endpoint at which a head loads the balances of the school's former system.
+    static let openingBalances: ListDoor = ListDoor(
+        "/canteen/schools/{school}/balance-lists", .loadOpeningBalances,
+        from: [Home("categories", "Opening balances", "/canteen/schools/{school}/opening-balances")],
+        .init(
+            title: "Load opening balances", field: "The list of balances",
+            hint: "A row for each pupil: name, class, account number in the former system and balance. Write a debt with a minus."),
+        kind: ImportOpeningBalances.kind,
+        example: [("ФИО", "Белова Анна Игоревна"), ("Класс", "5А"), ("Лицевой счёт", "0041200731"), ("Остаток", "350,00")]
+    ) { table, context, tx, _ in
+        try tx.lock(.openingLists, of: context.school)
+        defer { context.done.add(table.rows.count) }
+        let list: ImportOpeningBalances = try ImportOpeningBalances(table, roll: OpeningRoll(of: context.school, in: tx))
+        if list.canBeLoaded, !context.isPreview {
+            try list.store(at: context.school, by: context.viewer.personID, now: context.now, in: tx)
+        }
+        return list.outcome
+    }
+}
+
+/// Reads a list of opening balances, and stores it as the school's draft (IN-1).
+struct ImportOpeningBalances {
+    static let kind: TableKind = TableKind(
+        "opening balances",
+        ImportCategories.kind.columns.filter { ["full_name", "surname", "given_name", "patronymic", "class"].contains($0.key) } + [
+            .init(
+                "former_number", "лицевой счёт", "л/с", "лс", "счёт", "номер счёта", "№ счёта", "номер лицевого счёта", "№ лицевого счёта",
+                "№ л/с", value: .number),
+            .init("pupil_code", "ИДН", value: .line),
+            .init(
+                "balance", "остаток", "баланс", "сальдо", "сумма", "остаток, руб.", "баланс, руб.", "сумма, руб.", "остаток средств",
+                "остаток на счёте", "текущий баланс", "исходящий остаток", "остаток на конец периода", "переплата", "аванс", value: .decimal
+            ),
+            .init("debt", "долг", "задолженность", "долг, руб.", "сумма долга", "сумма задолженности", value: .decimal),
+        ]
+    ).readingHeadings()
+
+    struct Entry {
+        let line: Int
+        let name: String
+        let className: String
+        let formerNumber: String?
+        let amount: Money
+        var match: OpeningRoll.Match
+
+        var child: ChildRecord? { if case .pupil(let child) = match { child } else { nil } }
+    }
+
+    private(set) var entries: [Entry] = []
+    /// The rows without a readable sum. With any of them the list cannot be compared with the act.
+    private var unreadable: [ListOutcome.BadRow]
+    private var account: CellAccount = CellAccount()
+    private let hasSums: Bool
+    private let unlisted: [ChildRecord]
+
+    var canBeLoaded: Bool { hasSums && unreadable.isEmpty && entries.contains { $0.child != nil } }
+
+    init(_ table: Table, roll: OpeningRoll) {
+        unreadable = table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
+        hasSums = table.place(of: "balance") != nil || table.place(of: "debt") != nil
+        unlisted = roll.unlisted
+        for row in hasSums ? table.rows : [] { read(row, roll) }
+        // Neither of two rows is surely the pupil's: one may be that of a namesake who has left.
+        let places: [UUID?: [Int]] = Dictionary(grouping: entries.indices) { entries[$0].child?.id }
+        for (child, same) in places where child != nil && same.count > 1 {
+            let why: Sentence = Sentence("Several rows match this pupil: leave one, or add a column «ИДН».")
+            for place in same { entries[place].match = .none(why: why) }
+        }
+    }
+
+    private mutating func read(_ row: Table.Row, _ roll: OpeningRoll) {
+        guard let balance = WrittenBalance.sum(row["balance"]), let debt = WrittenBalance.sum(row["debt"]) else {
+            let cell: String = WrittenBalance.sum(row["balance"]) == nil ? row["balance"] : row["debt"]
+            unreadable.append(.init(line: row.line, why: Sentence("«%@» is no balance: write it like 350,00 or -128,00.", cell)))
+            return
+        }
+        // Some programs repeat a negative balance in the column of debts.
+        guard balance >= .zero || debt == .zero || debt.absolute == -balance else {
+            unreadable.append(.init(line: row.line, why: Sentence("«%@» and «%@» contradict each other.", row["balance"], row["debt"])))
+            return
+        }
+        if row["balance"].isEmpty, row["debt"].isEmpty { account.guess(Sentence("An empty balance is read as zero.")) }
+        let number: String? = WrittenBalance.number(row["former_number"])
+        if number == nil, !row["former_number"].isEmpty {
+            account.guess(Sentence("«%@» is not kept as a former account number, which has only digits.", row["former_number"]))
+        }
+        let name: String = ImportCategories.name(in: row)
+        entries.append(
+            Entry(
+                line: row.line, name: name, className: row["class"], formerNumber: number,
+                amount: balance < .zero ? balance : balance - debt.absolute,
+                match: roll.match(name: name, className: row["class"], pupilCode: row["pupil_code"], formerNumber: number)))
+    }
+
+    var outcome: ListOutcome {
+        var unmatched: [ListOutcome.BadRow] = []
+        var stored: [ListOutcome.Stored] = []
+        for entry in entries {
+            switch entry.match {
+            case .none(let why): unmatched.append(.init(line: entry.line, why: why))
+            case .pupil(let child):
+                stored.append(
+                    ListOutcome.Stored([
+                        ("Pupil", child.name?.full ?? child.pupilCode), ("Class", entry.className),
+                        ("Former account", entry.formerNumber ?? ""), ("Balance, ₽", Self.shown(entry.amount)),
+                    ]))
+            }
+        }
+        var outcome: ListOutcome = ListOutcome(
+            [.init("balances of pupils", entries.count - unmatched.count), .init("rows to set aside", unmatched.count)],
+            isNews: canBeLoaded, bad: (unreadable + unmatched).sorted { $0.line < $1.line }, remarks: remarks, account: account,
+            stored: stored)
+        outcome.heading = Sentence("The list is stored. Go on, and enter the day and the total of the act")
+        return outcome
+    }
+
+    private var remarks: [Sentence] {
+        guard hasSums else { return [Sentence("The list needs a column «Остаток».")] }
+        guard unreadable.isEmpty else { return [Sentence("The list can be loaded only when every row has a readable sum.")] }
+        var remarks: [Sentence] = [Sentence("All rows make %@ ₽.", Self.shown(entries.map(\.amount).total))]
+        let listed: Set<UUID> = Set(entries.compactMap { $0.child?.id })
+        let missing: [String] = unlisted.filter { !listed.contains($0.id) }.map { $0.listedName }
+        if !missing.isEmpty {
+            remarks.append(Sentence("Pupils without a row: %@ (%@). Their accounts do not change.", "\(missing.count)", Self.few(missing)))
+        }
+        let numbers: [String] = entries.filter { $0.child != nil }.compactMap(\.formerNumber)
+        let shared: [String] = Dictionary(grouping: numbers, by: OpeningRoll.withoutZeros).values.filter { $0.count > 1 }.map { $0[0] }
+        if !shared.isEmpty {
+            remarks.append(
+                Sentence(
+                    "Several pupils have the former account %@. Payments to it will wait for the accountant.", Self.few(shared.sorted())))
+        }
+        return remarks
+    }
+
+    /// Replaces the school's draft. The caller holds ``AdvisoryLock/openingLists``.
+    func store(at school: UUID, by: UUID, now: Date, in tx: borrowing Transaction) throws {
+        let id: UUID = .v7(at: now)
+        let people: [String] = entries.map { $0.child?.id.text ?? "" }
+        let names: [String] = entries.map { $0.child == nil ? String($0.name.prefix(200)) : "" }
+        let classes: [String] = entries.map { String($0.className.prefix(40)) }
+        let numbers: [String] = entries.map { $0.formerNumber ?? "" }
+        try tx.execute("delete from opening_list where school_id = \(school) and sent_at is null")
+        try tx.execute("insert into opening_list (id, school_id, loaded_by, loaded_at) values (\(id), \(school), \(by), \(now))")
+        try tx.execute(
+            """
+            insert into opening_row (list_id, line, person_id, name, class_name, former_number, amount_kopecks)
+            select \(id)::uuid, line, nullif(person, '')::uuid, name, class_name, nullif(number, ''), amount
+            from unnest(\(people), \(names), \(classes), \(numbers), \(entries.map(\.amount)))
+                with ordinality as new (person, name, class_name, number, amount, line)
+            """)
+    }
+
+    private static func shown(_ sum: Money) -> String { CellValue.decimal.shown(sum.description) }
+
+    private static func few(_ words: [String]) -> String { words.prefix(30).joined(separator: ", ") + (words.count > 30 ? " …" : "") }
+}

@@ -1,0 +1,50 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// Sends a draft to the accountant, once the head has typed the day and the total of the former operator's act (IN-1).
+struct SendOpeningList: Inputs {
+    static let inputs: SendOpeningList = SendOpeningList()
+
+    let list: Input<UUID> = .identifier("list")
+    let day: Input<Day> = Input.day("day", .tr("Day of the act"), hint: .tr("The balances are those at the end of this day."))
+        .within(days: -1830...0)
+    let total: Input<Money> = Input.sum(
+        "total", .tr("Total of the act"), in: (-Money.mostWritten)...Money.mostWritten,
+        hint: .tr("All balances less all debts. Copy it from the former operator's act."))
+    let setsAside: Input<Bool> = .tick("set-aside")
+
+    static func send(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let (id, day, total, setsAside) = try await visit.formReader().read(inputs.list, inputs.day, inputs.total, inputs.setsAside)
+        try await database.transaction { tx in
+            try tx.lock(.openingLists, of: school)
+            guard let list = try OpeningList.all(of: school, in: tx).first(where: { $0.id == id }) else {
+                throw FieldErrors(inputs.list, visit.tr("Another list has been loaded meanwhile. Check it before you send it."))
+            }
+            if list.sentAt != nil {
+                guard list.day != day || list.total != total else { return }
+                throw FieldErrors(inputs.list, visit.tr("This list is sent already. To correct it, load another."))
+            }
+            guard list.loadedBy == visit.viewer.personID else {
+                throw FieldErrors(inputs.list, visit.tr("Only the person who has loaded a list can send it."))
+            }
+            guard list.total == total else {
+                throw FieldErrors(
+                    inputs.total, visit.tr("All rows make %@. The act must have the same total.", visit.format.money(list.total)))
+            }
+            guard setsAside || list.setAside.isEmpty else {
+                throw FieldErrors(inputs.list, visit.tr("Set aside the rows that match no pupil, or load a corrected list."))
+            }
+            try tx.execute("update opening_list set day = \(day), sent_at = \(visit.now) where id = \(id)")
+            if let event = try OpeningList.all(of: school, in: tx).first(where: { $0.id == id })?.event {
+                try outbox.publish(event, in: tx)
+            }
+        }
+        return .seeOther(Routes.address("/canteen/schools/{school}/opening-balances", school))
+    }
+}

@@ -1,0 +1,114 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+
+/// A director at her pages, in a school whose pupils are Мария and Тимур Ким.
+private struct Head {
+    let canteen: CanteenOfTests
+    let browser: Browser
+
+    var root: String { "/canteen/schools/\(canteen.school.text)" }
+
+    init(_ counter: Counter) async throws {
+        let canteen: CanteenOfTests = counter.canteen
+        let person: UUID = .v7()
+        try await canteen.database.transaction { tx in
+            let roles: [RoleHeld] = [RoleHeld(schoolID: canteen.school, role: .director, classID: nil)]
+            try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: roles, children: [], ended: false))], in: tx)
+            for (id, given) in [(canteen.masha, "Мария"), (canteen.timur, "Тимур")] {
+                let name: PersonName = PersonName(surname: "Ким", given: given)
+                try Directory.apply(
+                    [Told(PersonChanged(personID: id, version: 1, name: name, gender: .male, accent: .sea, isPupil: true))], in: tx)
+            }
+        }
+        self.canteen = canteen
+        browser = try await counter.reader(person, sections: ["categories"])
+    }
+
+    /// Loads a list, and returns its preview.
+    @discardableResult
+    func load(_ list: String) async throws -> String {
+        let sent: Browser.Seen = try await browser.post(root + "/balance-lists", [:], file: "file", named: "остатки.csv", Data(list.utf8))
+        let preview: String = try #require(sent.location)
+        let page: String = try await browser.get(preview).body
+        _ = try await browser.post(preview)
+        return page
+    }
+
+    func lists() async throws -> [OpeningList] {
+        try await canteen.database.read { [school = canteen.school] in try OpeningList.all(of: school, in: $0) }
+    }
+
+    func send(_ list: OpeningList?, total: String, setsAside: Bool = false) async throws -> Int {
+        let form: [String: String] = ["list": list?.id.text ?? "", "day": canteen.today.iso, "total": total, "set-aside": "\(setsAside)"]
+        return try await browser.post(root + "/opening-balances", form).status.code
+    }
+}
+
+@Suite("Lists of opening balances", .serialized, .database(CanteenService.migrations)) struct OpeningBalanceTests {
+    let canteen = CanteenOfTests()
+
+    @Test("IN-1: a list is sent once, with the act's total, and its unmatched rows are set aside explicitly") func sending() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let preview: String = try await head.load(
+                "ФИО;Класс;Лицевой счёт;Остаток\nКим Мария;3Б;0041200731;350,00\nГромов Пётр;5А;0041200732;-128,00\n")
+            for text in ["Такого ученика в школе нет", "Учеников без строки: 1"] { expect(preview.contains(text)) }
+            let draft: OpeningList? = try await head.lists().first
+            try await expectEqual(head.send(draft, total: "350", setsAside: true), 422)
+            try await expectEqual(head.send(draft, total: "222"), 422)
+            for _ in 1...2 { try await expectEqual(head.send(draft, total: "222,00", setsAside: true), 303) }
+            try await expectEqual(
+                head.canteen.database.rows("select count(*) from outbox where type = \(OpeningListSent.name)", as: Int.self), [1])
+            let event: OpeningListSent = try #require(try await head.lists().first?.event)
+            expectEqual(event.balances, [.init(personID: head.canteen.masha, amount: Money(roubles: 350), formerNumber: "0041200731")])
+            expectEqual(event.setAside, Money(roubles: -128))
+
+            let review: OpeningReviewChanged = OpeningReviewChanged(
+                listID: event.listID, schoolID: event.schoolID, day: event.day, total: Money(roubles: 222), sentBy: event.sentBy,
+                sentAt: event.sentAt, decision: .init(isConfirmed: true, by: .v7(), at: event.sentAt))
+            try await head.canteen.database.transaction { try OpeningList.remember(review, version: 2, in: $0) }
+            let page: Browser.Seen = try await head.browser.get(head.root + "/opening-balances")
+            PagesTests.isWhole(page)
+            expect(page.body.contains("Громов Пётр") && page.body.contains("подтверждён бухгалтером"))
+        }
+    }
+
+    @Test("IN-1, IN-4: a doubtful row reaches nobody, and a later list still finds a pupil who has changed school") func matching()
+        async throws
+    {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let canteen: CanteenOfTests = counter.canteen
+            try await head.load("ФИО;Класс;Остаток\nКим Мария;3Б;много\nКим Тимур;7А;1\n")
+            try await expect(head.lists().isEmpty)
+            try await head.load("ФИО;Класс;Баланс;Долг\nКим Мария;3Б;10;\nКим М.;3Б;20;\nТимур Ким;7 а;;5\n")
+            let first: OpeningList? = try await head.lists().first
+            expectEqual(first?.rows.map(\.personID), [nil, nil, canteen.timur])
+            try await expectEqual(head.send(first, total: "25", setsAside: true), 303)
+            let moved: PupilChanged = PupilChanged(
+                personID: canteen.timur, version: 2, schoolID: .v7(), accountNumber: "0270000002", pupilCode: "I44F2EUE2")
+            _ = try await canteen.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+            try await head.load("ФИО;Класс;Остаток\nКим Тимур;7А;(7,00)\n")
+            let draft: OpeningList? = try await head.lists().first { $0.sentAt == nil }
+            expectEqual(draft?.rows.map(\.personID), [canteen.timur])
+            expectEqual(draft?.total, Money(roubles: -7))
+        }
+    }
+
+    @Test("IN-1: a balance is read as people and spreadsheets write it") func spellings() {
+        for debt in ["-1280,00", "−1 280", "–1280.0", "1280-", "(1 280,00)", "-1280 руб."] {
+            expectEqual(WrittenBalance.sum(debt), Money(roubles: -1280))
+        }
+        expectEqual(["", "—", "нет данных"].map(WrittenBalance.sum), [.zero, .zero, nil])
+        expectEqual(["0041 200-731", "Белова", "0"].map(WrittenBalance.number), ["0041200731", nil, nil])
+    }
+}
