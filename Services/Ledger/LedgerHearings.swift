@@ -13,7 +13,7 @@ enum LedgerHearings {
             WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
             WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
             AutoDebit.hearing,
-            WhenStaffChange.hearing, CashSales.hearing, WhenTripPlaceChanges.hearing,
+            WhenStaffChange.hearing, CashSales.hearing, WhenTripPlaceChanges.hearing, WhenOpeningListIsSent.hearing,
         ]
     }
 

@@ -71,6 +71,7 @@ struct LedgerRoutes {
         PaymentRoutes(database: database, outbox: outbox).add(to: &book)
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
         HolderRoutes(database: database, outbox: outbox).add(to: &book)
+        OpeningForm.add(to: &book, database, outbox)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
         PayingInRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)

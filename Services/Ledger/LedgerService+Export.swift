@@ -22,6 +22,7 @@ extension LedgerService {
             chosen_programme certificate_account certificate_claim certificate_command certificate_register
             certificate_terms certificate_rate funding_budget funding funding_month funding_movement funding_refund
             closed_register closed_register_line register_payment holder_order school_crossing
+            opening_list opening_line opening_balance
             """,
             .details: """
             trip_place trip_refund

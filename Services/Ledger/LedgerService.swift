@@ -76,6 +76,7 @@ import Web
         .of(FundingChanged.self) { try Funding.page($0, in: $1).map(\.changed) },
         .of(BankDetailsChanged.self, revision: 3) { try $1.bankDetails($0) },
         .of(DayBooked.self, PublishBookedDays.told),
+        .of(OpeningReviewChanged.self, OpeningList.told),
         .of(UnpaidDuesChanged.self, UnpaidDues.told),
         .of(AutoTopUpPauseChanged.self, PublishPauses.told),
         .of(TripPaymentChanged.self, TripPlace.payments),

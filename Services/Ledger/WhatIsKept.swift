@@ -54,6 +54,9 @@ enum WhatIsKept {
         KeptTable("money_holder", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
         KeptTable("desk_owner", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("cash_deposit", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
+        KeptTable("opening_list", about: [], merely: ["sent_by", "decided_by"], .kept(books)),
+        KeptTable("opening_line", about: ["person_id"], isForGuardians: true, .kept(books)),
+        KeptTable("opening_balance", about: [], where: ofAccount, .kept(books)),
         KeptTable("school_crossing", about: [], where: ofAccount, .kept(books)),
         KeptTable("supply_party", about: [], merely: ["changed_by"], .kept("It names organisations; whoever entered it is a number.")),
         // Its details are those of a parent's account at a bank, and no part of the child's file.

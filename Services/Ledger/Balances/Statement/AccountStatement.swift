@@ -103,6 +103,7 @@ enum StatementKind: String, CaseIterable, Encodable, Sendable {
         case (.personal, .refusal(.personal, _)), (.personal, .refund(.personal, _)): true
         case (.services, .charge(.service)), (.services, .refusal(.service, _)), (.services, .refund(.service, _)): true
         case (_, .correction(.payment)), (_, .correction(.till)): self == .topUps
+        case (_, .correction(.opening)): false
         case (.back, .reversal), (.back, .refund), (.back, .correction): true
         default: false
         }

@@ -28,6 +28,7 @@ struct MonthPicture: Equatable {
             case .charge(.collective), .reversal(.collective), .refund(.collective, _): collective -= line.amount
             case .charge(.personal), .reversal(.personal), .refund(.personal, _): personal -= line.amount
             case .charge(.service), .reversal(.service), .refund(.service, _): services -= line.amount
+            case .correction(.opening): break
             // What a brother gave comes in as a top-up does; what went to him or was paid out is no purchase.
             case .transfer where line.amount > .zero, .correction where line.amount > .zero: topUps += line.amount
             case .transfer, .correction, .payout, .refusal, .subsidised: break

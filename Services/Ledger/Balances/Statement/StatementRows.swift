@@ -111,6 +111,9 @@ struct StatementRows {
         case .correction(.payment): what(ofCorrectedPayment: line)
         case .correction(.till) where line.amount > .zero: visit.tr("Cash paid at the canteen's till")
         case .correction(.till): visit.tr("Cash given back at the canteen's till")
+        case .correction(.opening) where line.corrected?.cause == Correction.laterListCause:
+            visit.tr("Balance from the former system corrected")
+        case .correction(.opening): visit.tr("Balance from the former system")
         case .returned(.bankCard) where line.what == TopUp.sbp: visit.tr("Returned through SBP")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
@@ -178,6 +181,7 @@ struct StatementRows {
     private func why(_ line: StatementLine, _ subject: Correction.Subject) -> [String] {
         // The reason for moving a payment may name another family.
         guard let corrected = line.corrected, subject != .payment, subject != .till else { return [] }
+        if subject == .opening { return [visit.tr("by the act of %@", visit.date(corrected.day))] }
         let cause: String? = corrected.cause.flatMap(RecountCause.init).map { visit.words($0) }
         let isShown: Bool = subject != .meal || read.seesGrounds
         return [cause, isShown ? visit.tr("reason: %@", corrected.reason) : nil].compactMap(\.self)

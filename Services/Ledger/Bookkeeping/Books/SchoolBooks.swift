@@ -5,6 +5,8 @@ import Postgres
 /// The accounts of organisations that a school's movements need.
 enum OrganisationAccount: String, CaseIterable {
     case supplier, cashDesk, acquiring, terminal, bankRegister, payouts, municipality, writeOffs, till
+    /// The other side of opening balances.
+    case formerSystem
 
     /// The id follows from the school's, so that opening the books twice opens them once.
     func id(of schoolID: UUID) -> UUID { .derived(from: schoolID, "ledger.\(rawValue)") }
@@ -18,7 +20,7 @@ extension Transaction {
     ///     it has until the school itself is heard.
     ///   - zone: of the school's business day (D-01).
     func openBooks(of schoolID: UUID, version: Int64, zone: SchoolZone, at now: Date) throws {
-        let kinds = OrganisationAccount.allCases.filter { $0 != .writeOffs && $0 != .till }
+        let kinds = OrganisationAccount.allCases.filter { ![.writeOffs, .till, .formerSystem].contains($0) }
         let ids = kinds.map { $0.id(of: schoolID) }
         try execute(
             """

@@ -17,7 +17,12 @@ struct Correction: Sendable, Equatable {
         case payment
         /// The family's share of a sale is paid in cash at the till, and not with the account's money.
         case till
+        /// What the account had in the school's former system.
+        case opening
     }
+
+    /// The cause of an entry by which a later list corrects an opening balance.
+    static let laterListCause: String = "laterList"
 
     /// The key of idempotence, and the id of its movement.
     let id: UUID

@@ -18,6 +18,8 @@ struct HolderClaim: Sendable, Equatable {
         case deskCash
         /// An agent has paid the supplier by the order of this number, and has turned out not to be the holder then.
         case paidInstead(order: Int)
+        /// The debtor held the balances that the list with the act of this day has brought in or corrected.
+        case opening(act: Day)
     }
 
     let debtor: MoneyHolder
@@ -64,7 +66,7 @@ struct HolderClaims {
                     (select time_zone from meals_account where id = c.account_id)))::date as day
             from school_crossing c where c.from_school_id = \(school) or c.to_school_id = \(school) order by c.number
             """, as: Crossing.self)
-        var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx)
+        var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx) + openingBalances(in: tx)
         if terms.hasOutsideHolder {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
             claims += try handovers(crossings, zone, in: tx) + services(zone, in: tx) + StrayTransfers(terms: terms).claims(in: tx)
@@ -87,6 +89,21 @@ struct HolderClaims {
             return HolderClaim(
                 debtor: from.holder(on: crossing.day), creditor: to.holder(on: crossing.day), day: crossing.day,
                 ground: .crossing(kind: crossing.kind, account: crossing.account), amount: crossing.amount)
+        }
+    }
+
+    /// Whoever held the opening balances owes them to the holder of the day on which they were posted (IN-3).
+    /// A later handover passes them on with all other balances.
+    private func openingBalances(in tx: borrowing Transaction) throws -> [HolderClaim] {
+        let lists: [OpeningList] = try OpeningList.all(of: school, in: tx).confirmed
+        guard let first = lists.first else { return [] }
+        let former: MoneyHolder? = lists.last?.formerOperator.map { MoneyHolder(school: school, kind: .agent, name: $0.name, details: $0) }
+        let debtor: MoneyHolder = former ?? terms.holder(on: first.day)
+        return lists.compactMap { list in
+            guard let day = list.postedOn else { return nil }
+            let creditor: MoneyHolder = terms.holder(on: day)
+            if debtor.inn != nil, debtor.inn == creditor.inn { return nil }
+            return HolderClaim(debtor: debtor, creditor: creditor, day: day, ground: .opening(act: list.day), amount: list.posted)
         }
     }
 

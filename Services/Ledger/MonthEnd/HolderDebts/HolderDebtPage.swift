@@ -103,13 +103,15 @@ extension HolderDebtPage {
             title: visit.tr("No. %@ of %@", "\(order.number)", order.day.dotted), amountText: visit.money(order.amount),
             state: order.isCancelled ? visit.tr("the order is cancelled") : standing,
             payee: "\(visit.name(of: order.debtor)) → \(order.payee.name), \(order.payee.account)",
-            file: isOwn && order.isWaiting && order.debtor.details != nil ? file : nil, marking: isOwn && order.isWaiting ? marking : nil,
+            file: isOwn && order.isWaiting && order.debtor.details?.account.isEmpty == false ? file : nil,
+            marking: isOwn && order.isWaiting ? marking : nil,
             cancelling: isOwn && !order.isCancelled ? cancelling : nil, isReturn: false)
     }
 
     private static func words(_ claim: HolderClaim, _ visit: Visit) -> String {
         switch claim.ground {
         case .handover: visit.tr("All balances at the change of holder")
+        case .opening(let act): visit.tr("Opening balances by the act of %@", act.dotted)
         case .strayTransfers: visit.tr("Parents' transfers that reached the account of %@", visit.name(of: claim.debtor))
         case .paidInstead(let order): visit.tr("Paid to the supplier for another holder, by order no. %@", order)
         case .deskCash: visit.tr("Cash at the school's desk: %@", visit.monthWithYear(Month(of: claim.day)))

@@ -29,6 +29,7 @@ struct HoldersPage: Page {
     let action: String
     let cancelling: String
     let deskOwnerPath: String
+    let openingPath: String
     let fields: [Field]
     let agentFields: [Field]
     let isFormOpen: Bool
@@ -72,6 +73,7 @@ extension HoldersPage {
         action = Routes.address("/ledger/schools/{school}/holders", school)
         cancelling = Routes.address("/ledger/schools/{school}/holders/cancellation", school)
         deskOwnerPath = Routes.address("/ledger/schools/{school}/holders/desk", school)
+        openingPath = Routes.address("/ledger/schools/{school}/opening-balances", school)
         let isFirst: Bool = terms.holders.isEmpty
         let isPaidToSupplier: Bool = terms.paidInto.map { $0.inn == terms.contract(on: visit.today).supplier?.details.inn } ?? false
         let proposed: MoneyHolder.Kind = isFirst && isPaidToSupplier ? .supplier : present.kind

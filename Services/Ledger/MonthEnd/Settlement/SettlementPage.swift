@@ -221,6 +221,7 @@ extension Visit {
         case ("correction", "cashDesk"): tr("Cash payments moved between accounts")
         case ("correction", "acquiring"): tr("Online payments moved between accounts")
         case (_, "till"): tr("Families' shares paid in cash at the till")
+        case (_, "formerSystem"): tr("Opening balances")
         case (_, "writeOffs"): line.amount < .zero ? tr("Written-off debts paid after all") : tr("Debts written off")
         case ("accrual", _): tr("Subsidies of the municipality")
         case ("expiry", _): tr("Subsidies back to the municipality")

@@ -124,7 +124,9 @@ struct ExportBooks {
         private func entries(_ ids: [UUID], in tx: borrowing Transaction) throws -> [[String]] {
             try tx.records(
                 """
-                select m.number, fund.certificate, l.position, l.business_on, l.kind, l.what, l.moved, l.balance,
+                select m.number, fund.certificate, l.position, l.business_on, l.what, l.moved, l.balance,
+                    case when l.kind = 'correction' and (select subject = 'opening' from correction where id = l.id) then 'opening'
+                        else l.kind end as kind,
                     to_char(l.made_at at time zone m.time_zone, 'YYYY-MM-DD HH24:MI:SS') as made, coalesce(l.purchase, l.method, '') as way,
                     coalesce(l.receipt, '') as receipt
                 from meals_account m
@@ -177,7 +179,7 @@ struct ExportBooks {
         "return": "отмена пополнения", "familyTransfer": "перевод в семье", "payout": "выплата", "accrual": "начисление дотации",
         "expiry": "возврат дотации", "personal": "покупка", "collective": "питание с классом", "service": "платная услуга",
         "cashDesk": "касса", "bankCard": "банковская карта", "terminal": "терминал", "bankRegister": "реестр банка",
-        "correction": "исправление",
+        "correction": "исправление", "opening": "остаток из прежней системы",
         "schoolDay": "каждый учебный день", "month": "каждый месяц", "once": "один раз",
     ]
 

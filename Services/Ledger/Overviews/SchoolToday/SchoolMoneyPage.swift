@@ -53,7 +53,8 @@ struct SchoolMoney: Encodable, Sendable {
         }
         address = Routes.address("/ledger/schools/{school}/today", school)
         charges = lines.filter(\.isSupplied).map(shown)
-        others = lines.filter { !$0.isSupplied }.map(shown)
+        // Opening balances were not paid in today (IN-2).
+        others = lines.filter { !$0.isSupplied && $0.side != OrganisationAccount.formerSystem.rawValue }.map(shown)
         charged = charges.reduce(.zero) { $0 - $1.amount }
         chargedText = visit.money(charged)
         (debtors, debt, staff, cash) = debts ?? (0, .zero, .zero, .zero)

@@ -11,6 +11,7 @@ struct AccountantsQueues {
         var formerStaff: Int = 0
         var hasCrossingsOrOrders: Bool = false
         var missingDeposits: Int = 0
+        var openingLists: Int = 0
 
         init() {}
 
@@ -20,6 +21,7 @@ struct AccountantsQueues {
             formerStaff = try row["former_staff"]
             hasCrossingsOrOrders = try row["may_owe"]
             missingDeposits = try row["missing_deposits"]
+            openingLists = try row["opening_lists"]
         }
     }
 
@@ -32,6 +34,10 @@ struct AccountantsQueues {
     func lines(in tx: borrowing Transaction) throws -> [WaitingLine] {
         var lines: [WaitingLine] = []
         let counts: Counts = try readCounts(in: tx)
+        lines.append(
+            WaitingLine(
+                title: visit.tr("Opening balances to confirm"), count: counts.openingLists,
+                address: Routes.address("/ledger/schools/{school}/opening-balances", school)))
         lines.append(WaitingLine(title: visit.tr("Requests for money back"), count: counts.cashOuts, address: "/ledger/cash-outs"))
         lines += try bankPayments(in: tx)
         lines += bank?.waiting(visit) ?? []
@@ -131,7 +137,9 @@ struct AccountantsQueues {
                 (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0)
                     as former_staff,
                 exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
+                    or exists (select from opening_list where school_id = \(school) and operator is not null)
                     or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
+                (select count(*) from opening_list where school_id = \(school) and is_confirmed is null) as opening_lists,
                 \(CashDeposit.countOfMissing(at: school)) as missing_deposits
             """, as: Counts.self)
         return counts ?? Counts()

@@ -47,7 +47,7 @@ struct AutoTopUpWords {
         case .cashOut: visit.tr("The family has asked for money of this account to be paid out.")
         case .familyTransfer: visit.tr("Money of this account was moved to another child.")
         case .paymentMoved: visit.tr("The accountant has moved a payment from this account to another.")
-        case .topUpCancelled: visit.tr("A top-up of this account was cancelled.")
+        case .topUpCancelled: visit.tr("A credit to this account was cancelled or lowered.")
         case .stoppedBySchool: visit.tr("The school's accountant has stopped it.")
         }
     }

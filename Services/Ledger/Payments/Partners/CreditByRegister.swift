@@ -20,7 +20,19 @@ struct CreditByRegister {
         guard payment.outcome == nil || payment.paidAccount == payment.account else {
             throw DecidePayment.Refusal.settledAlready
         }
-        guard !payment.hasTwin else { throw DecidePayment.Refusal.maybeCredited }
+        guard !payment.hasTwin, !payment.hasDoubtfulFormerNumber else { throw DecidePayment.Refusal.maybeCredited }
+        if payment.isByFormerNumber, payment.waits {
+            // The line names another number than the payment gets, which would otherwise stand as a difference with the bank.
+            try transaction.execute(
+                """
+                insert into register_decision (partner_id, number, day, account_number, amount, school_id, outcome, decided_at)
+                values (\(payment.partnerID), \(number), \(payment.day), \(payment.account), \(payment.amount), \(schoolID),
+                    'assigned', \(now))
+                on conflict (partner_id, number) do update
+                set day = excluded.day, amount = excluded.amount, outcome = excluded.outcome, decided_by = null,
+                    decided_at = excluded.decided_at
+                """)
+        }
         return try transaction.credit(payment, to: payment.account, isDecided: false, outbox, at: now)
     }
 

@@ -10,6 +10,7 @@ import Postgres
 struct LikelyAccounts {
     /// The strongest first.
     enum Reason: Int, Sendable, CaseIterable {
+        case formerNumber = 32
         case named = 16
         case samePayer = 8
         case oneDigitOff = 4
@@ -52,7 +53,7 @@ struct LikelyAccounts {
         let words: [String] = payment.words.purpose.foldedWords
         let numbers: Set<String> = Self.numbers(in: words).union([payment.account])
         let found: [(candidate: Candidate, reasons: [Reason])] = try candidates(in: tx).compactMap { candidate in
-            var reasons: [Reason] = []
+            var reasons: [Reason] = payment.formerAccounts.contains(candidate.number) ? [.formerNumber] : []
             if numbers.contains(candidate.number) || words.contains(candidate.pupilCode.folded) {
                 reasons.append(.named)
             } else if numbers.contains(where: { Self.isOneSlip($0, from: candidate.number) }) {

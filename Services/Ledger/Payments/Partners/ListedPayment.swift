@@ -18,8 +18,12 @@ struct ListedPayment: Sendable, Equatable {
     /// The number as its payer or partner knows it.
     let shownNumber: String
     let day: Day
-    /// The account as it was written; empty where none was.
+    /// The account as it was written, or the one that a former number surely means; empty where none was.
     let account: String
+    /// The accounts that it fits, if it names a number of the school's former system.
+    let formerAccounts: [String]
+    /// Whether `account` was found by a former number.
+    let isByFormerNumber: Bool
     let amount: Money
     let words: PayerWords
     let payerDigest: String
@@ -42,6 +46,8 @@ struct ListedPayment: Sendable, Equatable {
     let hasTwin: Bool
 
     var waits: Bool { paidAccount == nil && outcome == nil }
+    /// Whether it names a former number that fits several accounts, or is not dated after the opening day.
+    var hasDoubtfulFormerNumber: Bool { !formerAccounts.isEmpty && !isByFormerNumber }
     var canBeAllocated: Bool { waits || paidAccount != nil && !isCancelled }
 
     /// Joins a line `l` to its decision `d`. A register that says another day or sum speaks of another payment.
@@ -177,7 +183,9 @@ struct ListedPayment: Sendable, Equatable {
     ) throws -> [ListedPayment] {
         try tx.records(
             """
-            select l.school_id, l.partner_id, partner.name, partner.title, l.number, l.day, l.account_number, l.amount,
+            select l.school_id, l.partner_id, partner.name, partner.title, l.number, l.day, l.amount,
+                coalesce(former.account, l.account_number) as account_number, former.accounts as former_accounts,
+                former.account is not null as is_by_former_number,
                 case when s.number is not null and length(l.number) = 20 then s.document::integer::text
                     else l.number end as shown_number,
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
@@ -186,12 +194,13 @@ struct ListedPayment: Sendable, Equatable {
                 exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_order,
                 array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
                 exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,
-                p.number is null and \(twin(on: "l.account_number")) as has_twin
+                p.number is null and \(twin(on: "coalesce(former.account, l.account_number)")) as has_twin
             from \(lines) l
             join partner on partner.id = l.partner_id
             left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
             left join statement_payment s on s.partner_id = l.partner_id and s.number = l.number and s.amount = l.amount
             \(decision)
+            \(FormerNumber.join)
             where l.school_id = \(school) and \(condition)
             """, as: ListedPayment.self)
     }
@@ -202,7 +211,8 @@ extension ListedPayment: Record {
         try self.init(
             school: row["school_id"], partnerID: row["partner_id"], partnerName: row["name"],
             partnerTitle: row["title"], number: row["number"], shownNumber: row["shown_number"], day: row["day"],
-            account: row["account_number"], amount: row["amount"],
+            account: row["account_number"], formerAccounts: row["former_accounts"], isByFormerNumber: row["is_by_former_number"],
+            amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
             isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysOrder: row["pays_order"],

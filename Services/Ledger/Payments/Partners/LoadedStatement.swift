@@ -11,6 +11,8 @@ struct LoadedStatement {
         var notes: [Sentence?] = []
         /// How many were another school's until this loading.
         var takenOver = 0
+        /// The payments that a former account number lets be credited.
+        var byFormerNumber: Set<StatementNumbers.Key> = []
     }
 
     /// The keys of its lines, in their order.
@@ -46,6 +48,7 @@ struct LoadedStatement {
         for school in schools {
             let queue = try PaymentQueue(at: school, in: tx, at: now)
             waiting.ready += queue.ready.count { keys.contains(Self.key(of: $0)) }
+            waiting.byFormerNumber.formUnion(queue.ready.filter(\.isByFormerNumber).map(Self.key(of:)))
             waiting.notes += queue.unclear.filter { keys.contains(Self.key(of: $0.payment)) }
                 .map { Self.note(on: $0.payment, $0.doubt) }
             waiting.takenOver += (queue.ready + queue.unclear.map(\.payment)).count {
@@ -66,6 +69,8 @@ struct LoadedStatement {
         case .unknownAccount: Sentence("Payment %@ waits: the school has no account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: the pupil has left, and owes less than this.", number)
         case .writtenOff: Sentence("Payment %@ waits: the pupil has left, and his debt was written off.", number)
+        case .sharedFormerNumber: Sentence("Payment %@ waits: its former account number fits several accounts.", number)
+        case .beforeOpening: Sentence("Payment %@ waits: the opening balance may contain it.", number)
         case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum from another source in these days.", number)
         }
     }

@@ -15,6 +15,10 @@ struct PaymentQueue: Sendable {
         case writtenOff
         /// See `ListedPayment.hasTwin`.
         case maybeCredited
+        /// Its number of the former system fits several accounts.
+        case sharedFormerNumber
+        /// It names a number of the former system and is not dated after the opening day, so the opening balance may contain it.
+        case beforeOpening
     }
 
     /// The payments that can be credited together.
@@ -32,7 +36,9 @@ struct PaymentQueue: Sendable {
         var debts: [String: Money] = [:]
         for account in try tx.accounts(.children(leavers), at: now) { debts[account.number] = try tx.debt(of: account) }
         for payment in waiting {
-            if !payable.contains(payment.account) {
+            if payment.hasDoubtfulFormerNumber {
+                unclear.append((payment, payment.formerAccounts.count > 1 ? .sharedFormerNumber : .beforeOpening))
+            } else if !payable.contains(payment.account) {
                 unclear.append((payment, payment.account.isEmpty ? .noAccount : .unknownAccount))
             } else if payment.hasTwin {
                 unclear.append((payment, .maybeCredited))

@@ -8,7 +8,7 @@ struct PaymentRow: Encodable, Sendable, Equatable {
     /// «№ 17 of 20 November, Sberbank».
     let document: String
     let partnerName: String
-    /// The account as it was written; empty where none was.
+    /// The account as it was written, or as a former number means it; empty where none was.
     let account: String
     let amount: Money
     let amountText: String
@@ -73,6 +73,8 @@ struct PaymentRow: Encodable, Sendable, Equatable {
             visit.tr("the pupil has left, and his debt was written off; if you credit it, it covers that debt first")
         case .maybeCredited:
             visit.tr("its account has got this sum from another source in these days; if it is the same money, mark it as not ours")
+        case .sharedFormerNumber: visit.tr("its former account number fits several accounts")
+        case .beforeOpening: visit.tr("it is not later than the opening day, so the opening balance may contain it")
         case nil: ""
         }
     }

@@ -21,7 +21,17 @@ struct RegisterBringer: Sendable {
             let moved: [String] = found.map(\.0).filter { owners[$0] == nil }
             for number in try tx.payable(moved, at: desk) { owners[number] = desk }
         }
-        return owners
+        // A number of a school's former system is that school's matter, even if another school's account has it today.
+        let former: [(String, UUID)] = try tx.rows(
+            """
+            select written.number, b.school_id from unnest(\(numbers)) as written (number)
+            cross join lateral (
+                select school_id from opening_balance
+                where school_id = any(\(school.map { [$0] } ?? desks ?? [])) and ltrim(former_number, '0') = ltrim(written.number, '0')
+                limit 1
+            ) b
+            """, as: String.self, UUID.self)
+        return owners.merging(former) { $1 }
     }
 }
 

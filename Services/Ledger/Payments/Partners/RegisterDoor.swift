@@ -102,7 +102,10 @@ extension ListDoor {
             var remarks: [Sentence] = try review.remarks(paying: found.orders, in: tx) + found.remarks
             if left.ready > 0 { remarks.append(Sentence("Loading credits nothing. After it, press «Credit all».")) }
             var outcome: ListOutcome = try answer(counts, isNews: isNews || marked > 0 || review.hasAddedFacts(in: tx), remarks)
-            outcome.withdrawn = found.withdrawn
+            outcome.withdrawn =
+                found.withdrawn
+                + zip(register.lines, statement.lineKeys).filter { $0.0.account.isEmpty && left.byFormerNumber.contains($0.1) }
+                .map { PaymentMention($0.0).namesNoAccount }
             let creditAll: String = Routes.address("/ledger/schools/{school}/register-credits", context.school)
             if left.ready > 0 { outcome.nextStep = ListOutcome.Step(Sentence("Credit all"), action: creditAll) }
             return outcome

@@ -148,6 +148,7 @@ extension UnclearPaymentPage.Proposal {
     fileprivate init(_ proposal: LikelyAccounts.Proposal, for payment: ListedPayment, _ visit: Visit, in tx: borrowing Transaction) throws {
         let reasons: [String] = proposal.reasons.map { reason in
             switch reason {
+            case .formerNumber: visit.tr("the payment names its former or present number")
             case .named: visit.tr("the payment names it")
             case .samePayer: visit.tr("a payer of this name has paid to it before")
             case .oneDigitOff: visit.tr("the number differs by one slip")

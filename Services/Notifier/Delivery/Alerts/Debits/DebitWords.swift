@@ -69,7 +69,7 @@ struct DebitWords: Sendable {
         case .cashOut: words.tr("The family has asked to withdraw money from this account.")
         case .familyTransfer: words.tr("Money from this account was moved to another child.")
         case .paymentMoved: words.tr("The accountant has moved a payment from this account to another.")
-        case .topUpCancelled: words.tr("A top-up of this account was cancelled.")
+        case .topUpCancelled: words.tr("A credit to this account was cancelled or lowered.")
         case .stoppedBySchool: words.tr("The school's accountant has stopped it.")
         }
     }

@@ -1,0 +1,35 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Stores a list of opening balances for the accountant. A list that is known already changes nothing.
+enum WhenOpeningListIsSent {
+    static let hearing: Hearing = Hearing(
+        queue: "ledger.opening-balances", [.each(OpeningListSent.self) { heard, tx, outbox in try remember(heard.event, in: tx, outbox) }])
+
+    static func remember(_ list: OpeningListSent, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let people: [UUID] = list.balances.map(\.personID)
+        let amounts: [Money] = list.balances.map(\.amount)
+        let numbers: [String] = list.balances.map { $0.formerNumber ?? "" }
+        guard Set(people).count == people.count, amounts.allSatisfy({ $0.absolute <= .mostWritten }) else {
+            throw Unacceptable("opening list \(list.listID.text) names a pupil twice or has an impossible sum")
+        }
+        let added: Int = try tx.execute(
+            """
+            insert into opening_list (id, school_id, day, total, set_aside, sent_by, sent_at)
+            values (\(list.listID), \(list.schoolID), \(list.day), \(amounts.total + list.setAside), \(list.setAside), \(list.sentBy),
+                \(list.sentAt))
+            on conflict (id) do nothing
+            """)
+        guard added == 1 else { return }
+        try tx.execute(
+            """
+            insert into opening_line (list_id, person_id, amount, former_number)
+            select \(list.listID)::uuid, person_id, amount, nullif(number, '')
+            from unnest(\(people), \(amounts), \(numbers)) as new (person_id, amount, number)
+            """)
+        try OpeningList.publish(list.listID, in: tx, outbox)
+    }
+}

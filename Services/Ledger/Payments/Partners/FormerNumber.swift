@@ -1,0 +1,35 @@
+import Directory
+import Postgres
+
+/// Finds accounts by the numbers that they had in their school's former system (IN-5).
+///
+/// A line keeps the number as it was written and is resolved on every reading, so a statement may be loaded before the balances.
+enum FormerNumber {
+    /// Joins a line `l`, whose statement is `s`, to the row `former`:
+    /// `accounts` has all accounts that a former number fits, and `account` the one to credit, if that is beyond doubt.
+    static let join: SQL = """
+        cross join lateral (
+            select accounts, case when cardinality(accounts) = 1 and day < least(l.day, s.dated) then accounts[1] end as account
+            from (
+                select max(b.day) as day, coalesce(array_agg(m.number order by m.number), '{}') || case when count(*) > 0 then array(
+                    select own.number from meals_account own
+                    where own.number = l.account_number and own.id <> all(array_agg(b.account_id)) and (own.school_id = l.school_id
+                        or exists (select from \(Directory.allStays) stay
+                            where stay.person_id = own.person_id and stay.school_id = l.school_id))
+                ) end as accounts
+                from opening_balance b cross join lateral (select number from meals_account where id = b.account_id offset 0) m
+                where b.school_id = l.school_id
+                    and ltrim(b.former_number, '0') = ltrim(coalesce(nullif(l.account_number, ''), \(inPurpose)), '0')
+            ) fits offset 0
+        ) former
+        """
+
+    /// The reader of statements takes only ten digits for an account. A number of another length counts if the purpose calls it an
+    /// account and has no other long number, and the payment has surely come to the statement's own bank account.
+    private static let inPurpose: SQL = """
+        case when s.purpose !~ '[0-9]{5}[^0-9].*[0-9]{5}' and s.purpose !~ '(^|[^0-9])[0-9]{10}([^0-9]|$)'
+                and (s.payee_account = ''
+                    or exists (select from bank_period own where own.school_id = l.school_id and own.account = s.payee_account))
+            then substring(s.purpose from '(?:[лЛ][/. ]?[сС][чЧ]?|[сС][чЧ][еЕёЁ][тТ][уУ]?)[ .:№N]*([0-9]{5,})') end
+        """
+}
