@@ -34,7 +34,7 @@ import Web
             DirectoryParts.hearing(queue: "identity.directory", groups: true), WhenPartIsTransferred.hearing,
             WhenChildrenAreLookedAt.hearing,
             WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
-            WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing,
+            WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing, WhenOpeningListIsReviewed.hearing,
             WhenYearIsFollowed.hearing, MailSetting.hearing, ClosingPreview.hearing,
         ]
     }

@@ -10,6 +10,23 @@ import Testing
 @Suite("Files and categories in the school's log", .database(School.migrations)) struct FileLogTests {
     private let school = School(database: TestDatabase.current.database)
 
+    @Test("IN-1: the log names who loaded opening balances and who confirmed them, once each") func openingBalances() async throws {
+        try await school.office { office in
+            let (head, accountant) = try await (school.id("S1"), school.id("S3"))
+            let list: UUID = .v7()
+            let confirmed: OpeningReviewChanged.Decision = .init(isConfirmed: true, by: accountant, at: school.now + 1)
+            for decision in [confirmed, nil, confirmed] {
+                let review: OpeningReviewChanged = OpeningReviewChanged(
+                    listID: list, schoolID: office.id, day: office.today, total: Money(roubles: 222), sentBy: head, sentAt: school.now,
+                    decision: decision)
+                try await school.database.transaction { try WhenOpeningListIsReviewed.record(review, in: $0) }
+            }
+            try await expectEqual(
+                school.database.rows("select by_person_id from audit where action like 'opening-%' order by at", as: UUID.self),
+                [head, accountant])
+        }
+    }
+
     @Test("The director reads who took which paper and who gave a category; the curator reads no category") func page() async throws {
         try await school.office { office in
             try await school.open([("staff.csv", "school,staff_number,surname,given_name,gender,role\ndemo,S9,Главная,Нина,f,director\n")])
