@@ -25,6 +25,9 @@ public struct LearningDay: Sendable, Equatable {
     /// The class's usual week if it has no timetable on this day. A day without known lessons is then no day without lessons (BS-3).
     public internal(set) var routine: ClassRoutine?
 
+    /// Whether the class has lessons, at school or remote, that no timetable lists.
+    public var isTaughtWithoutTimetable: Bool { routine != nil && (lessons == .atSchool || lessons == .remote) }
+
     /// Whether a pupil is taught at home and has no individual subject yet, so that he only follows his class's topics and homework.
     public var followsClassFromHome: Bool { lessons == .atHome && !hasOwnLessons }
 

@@ -72,6 +72,9 @@ public struct SchoolDays: Sendable, Equatable {
         routines[schoolClass]?.last { $0.holds(on: day) }
     }
 
+    /// Returns the classes that have no timetable on a day, whether they learn on it or not.
+    public func classesWithoutTimetable(on day: Day) -> Set<UUID> { Set(routines.keys.filter { routine(of: $0, on: day) != nil }) }
+
     /// Returns the shift in which a class learns on a day, counted from 1.
     public func shift(of schoolClass: UUID, on day: Day) -> Int {
         shifts.last { $0.holds(for: schoolClass, on: day) }?.shift ?? 1

@@ -104,7 +104,8 @@ public struct DayOfPupil<Lesson: ClassLesson>: Sendable {
         var ordered: Part? = next.map { Self.part(of: places, in: $0.place, $0.facts, noted) }
         if let began, let left = former {
             let isNotedInNew: Bool = next?.facts.lessons.contains { $0.outline.id.map(noted.contains) == true } == true
-            if began.move == .correction || places.opensSchoolYear || began.move == .classChange && left.lessons.isEmpty {
+            let isFree: Bool = left.lessons.isEmpty && !left.learning.isTaughtWithoutTimetable
+            if began.move == .correction || places.opensSchoolYear || began.move == .classChange && isFree {
                 former?.isOwn = false
             } else if began.move != .classChange {
                 ordered?.isOwn = isNotedInNew

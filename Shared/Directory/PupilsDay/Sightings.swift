@@ -34,11 +34,14 @@ public struct Sightings: Sendable, Equatable {
     public let records: [PresenceRecord]
     /// When his own lessons and groups end.
     public let dayEndsAt: TimeOfDay?
+    /// Until when lessons that no timetable lists may keep him at school. He is in doubt until then, and not counted as present.
+    public let mayStayUntil: TimeOfDay?
 
     /// - Parameter records: of two records of one second, the later in this list happened later.
-    public init(_ records: [PresenceRecord], dayEndsAt: TimeOfDay?) {
+    public init(_ records: [PresenceRecord], dayEndsAt: TimeOfDay?, mayStayUntil: TimeOfDay? = nil) {
         self.records = records.enumerated().sorted { ($0.element.second, $0.offset) < ($1.element.second, $1.offset) }.map(\.element)
         self.dayEndsAt = dayEndsAt
+        self.mayStayUntil = mayStayUntil
     }
 
     public func state(at second: Int) -> State { judge(at: second).state }
@@ -73,7 +76,7 @@ public struct Sightings: Sendable, Equatable {
         if since.contains(where: { $0.kind == .release }) { return (.over(seen), second) }
         let dayEnd: Int = (dayEndsAt?.minutes ?? 0) * 60
         let presentUntil: Int = max(dayEnd, seen.second + Self.margin)
-        let expectedUntil: Int = awaited == nil ? max(presentUntil, dayEnd + Self.margin) : Self.night
+        let expectedUntil: Int = awaited == nil ? max(presentUntil, dayEnd + Self.margin, (mayStayUntil?.minutes ?? 0) * 60) : Self.night
         guard second < expectedUntil else { return (.over(seen), second) }
         let isPresent: Bool = second < presentUntil && !since.contains { $0.kind == .absence || $0.kind == .absenceWithMark }
         return (isPresent ? .inside(seen) : .inDoubt(seen), expectedUntil)

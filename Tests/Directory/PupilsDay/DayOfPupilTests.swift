@@ -53,6 +53,17 @@ import Testing
         }
     }
 
+    @Test("BS-3: a pupil finishes a school day in his former class, although it has no timetable") func withoutTimetable() {
+        for (weekdays, isFinished) in [([friday.weekday], true), ([(friday - 1).weekday], false)] {
+            let routines: [ClassRoutine] = [ClassRoutine(classID: homes[0].classID, weekdays: weekdays)]
+            let calendar = SchoolDays(SchoolDaysChanged(schoolID: homes[0].schoolID, version: 1, terms: [], routines: routines))
+            let day = DayOfPupil<LessonOutline>(moved(to: 1, on: friday)) { _, _ in
+                .init(lessons: [], groups: [UUID: String](), calendar: calendar)
+            }
+            expectEqual([day.former?.isOwn, day.ordered?.isOwn], [isFinished, !isFinished])
+        }
+    }
+
     @Test("a pupil in no subgroup has the lessons of all of them, and a former class keeps his groups of the day before") func groups() {
         let groups: [UUID] = [.v7(), .v7()]
         let lessons: [LessonOutline] = groups.map { LessonOutline(id: $0, subject: "Труд", groupID: $0) }
