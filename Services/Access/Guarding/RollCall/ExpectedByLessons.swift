@@ -12,19 +12,22 @@ struct ExpectedByLessons: Sendable {
         case noGate
         case silentGate
         case noCard
-
-        func words(for visit: Visit) -> String {
-            switch self {
-            case .noGate: visit.tr("by the timetable")
-            case .silentGate: visit.tr("by the timetable: no turnstile data")
-            case .noCard: visit.tr("by the timetable: has no card")
-            }
-        }
     }
 
     struct Entry: Sendable {
         let reason: Reason
         let hours: [Range<Date>]
+        /// Whether the school day of a class without a timetable places the person here (BS-3).
+        let isWithoutTimetable: Bool
+
+        func words(for visit: Visit) -> String {
+            switch reason {
+            case .noGate: isWithoutTimetable ? visit.tr("a school day") : visit.tr("by the timetable")
+            case .silentGate:
+                isWithoutTimetable ? visit.tr("a school day: no turnstile data") : visit.tr("by the timetable: no turnstile data")
+            case .noCard: isWithoutTimetable ? visit.tr("a school day: has no card") : visit.tr("by the timetable: has no card")
+            }
+        }
     }
 
     /// The people of each building.
@@ -39,15 +42,18 @@ struct ExpectedByLessons: Sendable {
             where school_id = \(school.id) and day = \(day) and (lessons <> '[]' or meetings <> '[]')
             """, as: UUID.self, JSON<[PupilsDay.Lesson]>.self, Bool.self)
         let hasMeetings: Bool = hours.contains(where: \.2)
-        guard !hours.isEmpty else { return }
         let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
+        let unlisted: [UUID: Range<TimeOfDay>] = calendar.classesWithoutTimetable(on: day).reduce(into: [:]) { found, id in
+            if !hours.contains(where: { $0.0 == id }) { found[id] = calendar.learningDay(day, of: id).unlistedHours }
+        }
+        guard !hours.isEmpty || !unlisted.isEmpty else { return }
         let lessons: [UUID: [PupilsDay.Lesson]] = hours.reduce(into: [:]) { found, row in
             if !calendar.learningDay(day, of: row.0).isAtHome { found[row.0] = row.1.value }
         }
         let moves: [UUID: DayPlaces] = try Directory.moves(at: school.id, on: day, in: tx).reduce(into: [:]) { $0[$1.pupilID] = $1 }
         let attending: [ChildRecord] = try Attending.pupils(at: school.id, on: day, in: tx)
         let pupils: [ChildRecord] = attending.filter { pupil in
-            guard let home = pupil.classID, hasMeetings || lessons[home] != nil else { return false }
+            guard let home = pupil.classID, hasMeetings || lessons[home] != nil || unlisted[home] != nil else { return false }
             return moves[pupil.id]?.finishing(at: school.id)?.move != .earlierDeparture
                 && !calendar.learningDay(day, of: home, pupil: pupil.id).isAtHome
         }
@@ -60,6 +66,7 @@ struct ExpectedByLessons: Sendable {
         }
 
         var minutes: [UUID: [UUID: [Range<Int>]]] = [:]
+        var withoutTimetable: Set<UUID> = []
         let unseen: [ChildRecord] = pupils.filter { reason(for: $0.id, in: school.buildingID(of: $0)) != nil }
         let afternoons: [UUID: Afternoon] = try Afternoon.of(hasMeetings ? pupils.map(\.id) : [], at: school.id, on: day, in: tx)
         var places: [UUID: DayPlaces] = moves
@@ -70,6 +77,7 @@ struct ExpectedByLessons: Sendable {
         let known = LessonsOfDay(school: school.id, day: day, byClass: byClass, calendar: calendar)
         for part in try known.minutes(of: Array(places.values), afternoons, in: tx) {
             minutes[school.buildingID(ofClass: part.classID), default: [:]][part.pupil, default: []] += part.minutes
+            if part.isWithoutTimetable, !part.minutes.isEmpty { withoutTimetable.insert(part.pupil) }
         }
         let groups: Set<UUID> = Set(afternoons.values.flatMap(\.meetings).compactMap(\.groupID))
         let leaders: [UUID: [GroupTeacher]] = try Directory.teachers(of: Array(groups), on: day, in: tx)
@@ -78,6 +86,11 @@ struct ExpectedByLessons: Sendable {
                 let spans: [Range<Int>] = held.part(taughtBy: teacher, leaders, at: school.id).minutesAtSchool()
                 if !spans.isEmpty { minutes[building, default: [:]][teacher.id] = spans }
             }
+        }
+        let attended: [UUID: Range<TimeOfDay>] = unlisted.filter { id, _ in pupils.contains { $0.classID == id } }
+        for duty in try Self.duties(of: staff, in: attended, at: school, isWholeSchool: lessons.values.allSatisfy(\.isEmpty), in: tx) {
+            minutes[duty.building, default: [:]][duty.teacher, default: []] += PupilsDay(lessons: []).minutesAtSchool(within: duty.hours)
+            withoutTimetable.insert(duty.teacher)
         }
         guard !minutes.isEmpty else { return }
 
@@ -91,9 +104,34 @@ struct ExpectedByLessons: Sendable {
                 let exit: Whereabouts.Last? = passed.last[person].flatMap { $0.hasLeft && $0.time >= midnight ? $0 : nil }
                 if let exit, school.buildingID(named: exit.building) == building, exit.isByHand || reason == .noCard { continue }
                 let hours: [Range<Date>] = spans.map { date($0.lowerBound)..<date($0.upperBound) }
-                if !hours.isEmpty { people[building, default: [:]][person] = Entry(reason: reason, hours: hours) }
+                let entry = Entry(reason: reason, hours: hours, isWithoutTimetable: withoutTimetable.contains(person))
+                if !hours.isEmpty { people[building, default: [:]][person] = entry }
             }
         }
+    }
+
+    /// Returns where and when teachers may be with the classes that have no timetable.
+    ///
+    /// A class teacher is with her class. Nothing says where a subject teacher is, unless the school has only one building.
+    ///
+    /// - Parameter isWholeSchool: whether no class has lessons by a timetable, which would say who works on this day.
+    private static func duties(
+        of staff: [PersonRecord], in classes: [UUID: Range<TimeOfDay>], at school: SchoolRecord, isWholeSchool: Bool,
+        in tx: borrowing Transaction
+    ) throws -> [(teacher: UUID, building: UUID, hours: Range<TimeOfDay>)] {
+        guard let first = classes.values.map(\.lowerBound).min(), let last = classes.values.map(\.upperBound).max() else { return [] }
+        var found: [(teacher: UUID, building: UUID, hours: Range<TimeOfDay>)] = []
+        for (teacher, roles) in try Directory.roles(of: Set(staff.map(\.id)), in: tx) {
+            let held: [RoleHeld] = roles.filter { $0.schoolID == school.id }
+            if isWholeSchool, school.buildings.count < 2, held.contains(where: { $0.role == .subjectTeacher }) {
+                found.append((teacher, school.id, first..<last))
+                continue
+            }
+            for id in held.filter({ $0.role == .classTeacher }).compactMap(\.classID) {
+                if let hours = classes[id] { found.append((teacher, school.buildingID(ofClass: id), hours)) }
+            }
+        }
+        return found
     }
 
     /// Returns the lessons and meetings that are held in each building.
@@ -154,8 +192,10 @@ extension RollCall {
             let due: [(key: UUID, value: ExpectedByLessons.Entry)] = all.filter { $0.value.hours.contains { $0.contains(call.beganAt) } }
             try tx.execute(
                 """
-                insert into roll_call_expected (school_id, start_id, person_id, reason)
-                select \(school.id), \(call.id), * from unnest(\(due.map(\.key))::uuid[], \(due.map(\.value.reason.rawValue))::text[])
+                insert into roll_call_expected (school_id, start_id, person_id, reason, is_without_timetable)
+                select \(school.id), \(call.id), * from unnest(
+                    \(due.map(\.key))::uuid[], \(due.map(\.value.reason.rawValue))::text[],
+                    \(due.map(\.value.isWithoutTimetable))::boolean[])
                 on conflict do nothing
                 """)
         }
@@ -164,10 +204,11 @@ extension RollCall {
     /// Returns whom lessons placed in the building at the start, each for the whole of the roll call.
     func expected(at school: UUID, in tx: borrowing Transaction) throws -> [UUID: ExpectedByLessons.Entry] {
         try tx.rows(
-            "select person_id, reason from roll_call_expected where school_id = \(school) and start_id = \(id)", as: UUID.self, String.self
+            "select person_id, reason, is_without_timetable from roll_call_expected where school_id = \(school) and start_id = \(id)",
+            as: UUID.self, String.self, Bool.self
         ).reduce(into: [:]) { found, row in
             found[row.0] = ExpectedByLessons.Reason(rawValue: row.1).map {
-                ExpectedByLessons.Entry(reason: $0, hours: [beganAt..<beganAt + Self.longest])
+                ExpectedByLessons.Entry(reason: $0, hours: [beganAt..<beganAt + Self.longest], isWithoutTimetable: row.2)
             }
         }
     }

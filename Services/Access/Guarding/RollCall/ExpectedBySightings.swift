@@ -28,11 +28,14 @@ struct ExpectedBySightings: Sendable {
             moves = try Directory.moves(at: school.id, on: day, in: tx)
         }
         let midnight: Date = school.zone.start(of: day)
+        let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
         for person in seen {
+            let end: TimeOfDay? = person.classID.flatMap { calendar.learningDay(day, of: $0, pupil: person.id).unlistedHours?.upperBound }
             // No record names a building. A pupil is in that of his class, and anybody else may be in any.
             let classes: Set<UUID>? = person.classID.map { id in moves.first { $0.pupilID == person.id }?.classIDs.union([id]) ?? [id] }
             for building in classes.map({ Set($0.map { school.buildingID(ofClass: $0) }) }) ?? buildings {
-                let sightings: Sightings = person.sightings(in: building, of: school, isWatched: !unwatched.contains(building))
+                let sightings: Sightings = person.sightings(
+                    in: building, of: school, isWatched: !unwatched.contains(building), mayStayUntil: end)
                 guard let (evidence, until) = sightings.expectation(at: school.zone.second(of: moment)) else { continue }
                 // `Whereabouts` answers for those whom the gates have inside.
                 guard evidence.kind != .entry else { continue }

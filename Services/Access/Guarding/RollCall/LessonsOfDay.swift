@@ -10,6 +10,8 @@ struct LessonsOfDay {
         let pupil: UUID
         let classID: UUID
         let minutes: [Range<Int>]
+        /// Whether the class's school day stands in for its timetable.
+        var isWithoutTimetable: Bool = false
     }
 
     private struct Mark {
@@ -43,7 +45,8 @@ struct LessonsOfDay {
         let marks: [UUID: [Mark]] = try marks(of: pupils.map(\.pupilID), in: tx)
         return pupils.flatMap { places -> [Part] in
             let pupil: UUID = places.pupilID
-            let his = DayOfPupil<PupilsDay.Lesson>(places.limited(to: school), notes: notes.filter { $0.0 == pupil }.map(\.1.value)) {
+            let ownNotes: [ExcusedHours.Note] = notes.filter { $0.0 == pupil }.map(\.1.value)
+            let his = DayOfPupil<PupilsDay.Lesson>(places.limited(to: school), notes: ownNotes) {
                 .init(lessons: byClass[$0.classID] ?? [], groups: groups[$1]?[pupil] ?? [:], calendar: calendar)
             }
             guard let first = his.former ?? his.ordered else { return [] }
@@ -56,10 +59,19 @@ struct LessonsOfDay {
             if let next = his.ordered, !whole.laterLessons.isEmpty {
                 days.append((next.place.classID, PupilsDay(lessons: whole.laterLessons, absences: whole.absences, trips: whole.trips)))
             }
-            return days.map { classID, own in
+            let attended: [DayOfPupil<PupilsDay.Lesson>.Part?] = [
+                first, his.former != nil && his.ordered?.isOwn == true ? his.ordered : nil,
+            ]
+            let unlisted: [Part] = attended.compactMap { part in
+                guard let part, part.lessons.isEmpty, let hours = part.learning.unlistedHours else { return nil }
+                let minutes: [Range<Int>] = whole.minutesAtSchool(within: hours, notes: ownNotes)
+                return Part(pupil: pupil, classID: part.place.classID, minutes: minutes, isWithoutTimetable: true)
+            }
+            let listed: [Part] = days.map { classID, own in
                 let absences: [Int: Bool] = Self.absences(marks[pupil] ?? [], in: his.former == nil ? nil : own.lessons)
                 return Part(pupil: pupil, classID: classID, minutes: own.minutesAtSchool(marks: absences))
             }
+            return listed + unlisted
         }
     }
 

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 
@@ -24,9 +25,30 @@ extension PupilsDay {
                 spans.append(from..<until)
             }
         }
-        spans = Self.joined(spans + minutesInGroups(after: spans))
-        for trip in trips { spans = Self.without(trip.leaves?.minutes ?? .min, trip.returns?.minutes ?? .max, in: spans) }
-        return spans
+        return withoutTrips(Self.joined(spans + minutesInGroups(after: spans)))
+    }
+
+    /// Returns the minutes in which lessons that no timetable lists may place the pupil at school, until somebody picks him up (BS-3).
+    ///
+    /// A note for a part of the day takes out the hours that its form showed. If it showed none, he is expected all day.
+    func minutesAtSchool(within hours: Range<TimeOfDay>, notes: [ExcusedHours.Note] = []) -> [Range<Int>] {
+        guard !notes.contains(where: { $0.first == nil && $0.last == nil }) else { return [] }
+        var spans: [Range<Int>] = [max(0, hours.lowerBound.minutes - Self.minutesAroundLessons)..<hours.upperBound.minutes]
+        for note in notes {
+            guard let missed = MissedHours(firstLesson: note.first, from: note.from, lastLesson: note.last, until: note.until) else {
+                continue
+            }
+            spans = Self.without(missed.from?.minutes ?? .min, missed.until?.minutes ?? .max, in: spans)
+        }
+        // A group of the morning releases a pupil of the second shift to his lessons.
+        if let pickup = afternoon.pickups.values.filter({ hours.lowerBound < $0 }).min() {
+            spans = Self.without(pickup.minutes, .max, in: spans)
+        }
+        return withoutTrips(spans)
+    }
+
+    private func withoutTrips(_ spans: [Range<Int>]) -> [Range<Int>] {
+        trips.reduce(spans) { Self.without($1.leaves?.minutes ?? .min, $1.returns?.minutes ?? .max, in: $0) }
     }
 
     /// Returns the minutes of his groups until he is released. A short wait after his lessons goes with the group.

@@ -35,7 +35,7 @@ struct Roll: Sendable {
 
         /// Returns the evidence by which the person is on the roll.
         func reason(for visit: Visit, _ zone: SchoolZone) -> String? {
-            guard isInside else { return bySighting?.evidence.words(for: visit) ?? byLessons?.reason.words(for: visit) }
+            guard isInside else { return bySighting?.evidence.words(for: visit) ?? byLessons?.words(for: visit) }
             if isInAnyBuilding { return visit.tr("may be in another building") }
             return entry.map { entry in
                 let words: String = PresenceRecord(.entry, at: entry.time, zone).words(for: visit)

@@ -59,16 +59,22 @@ struct SeenPerson: Sendable {
     ///
     /// Who goes out of another building may be on his way to this one, so that exit counts only if this one's gates would see him come.
     ///
-    /// - Parameter isWatched: whether the building's gates work.
-    func sightings(in building: UUID, of school: SchoolRecord, isWatched: Bool) -> Sightings {
-        sightings(with: passes.filter { school.buildingID(named: $0.building) == building || !$0.isEntry && (isWatched || $0.isByHand) })
+    /// - Parameters:
+    ///   - isWatched: whether the building's gates work.
+    ///   - mayStayUntil: the latest end of his day, if his class has no timetable.
+    func sightings(in building: UUID, of school: SchoolRecord, isWatched: Bool, mayStayUntil: TimeOfDay? = nil) -> Sightings {
+        sightings(
+            with: passes.filter { school.buildingID(named: $0.building) == building || !$0.isEntry && (isWatched || $0.isByHand) },
+            mayStayUntil: mayStayUntil)
     }
 
     /// Returns his sightings at the whole school.
     var sightings: Sightings { sightings(with: passes) }
 
-    private func sightings(with passes: [Pass]) -> Sightings {
-        Sightings(passes.map { PresenceRecord(kind: $0.isEntry ? .entry : .exit, second: $0.second) } + records, dayEndsAt: dayEndsAt)
+    private func sightings(with passes: [Pass], mayStayUntil: TimeOfDay? = nil) -> Sightings {
+        Sightings(
+            passes.map { PresenceRecord(kind: $0.isEntry ? .entry : .exit, second: $0.second) } + records, dayEndsAt: dayEndsAt,
+            mayStayUntil: mayStayUntil)
     }
 }
 

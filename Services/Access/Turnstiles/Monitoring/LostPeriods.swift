@@ -42,19 +42,22 @@ struct LostPeriods: Sendable {
         }
     }
 
-    /// Returns from the first lesson to the last lesson or meeting of each building that has any on a day.
+    /// Returns from the first lesson to the last lesson or meeting of each building that has any on a day, listed or not.
     private static func schoolMinutes(of school: SchoolRecord, on day: Day, in tx: borrowing Transaction) throws -> [UUID: Range<Int>] {
         let rows: [(UUID, JSON<[PupilsDay.Lesson]>, JSON<[PupilsDay.Lesson]>)] = try tx.rows(
             "select class_id, lessons, meetings from class_hours where school_id = \(school.id) and day = \(day)",
             as: UUID.self, JSON<[PupilsDay.Lesson]>.self, JSON<[PupilsDay.Lesson]>.self)
         let buildings: Set<UUID> = Set(school.buildings.map(\.id) + [school.id])
         let isKnown: Bool = rows.contains { !$0.1.value.isEmpty }
-        let isUsual: Bool = try !isKnown && Directory.schoolDays(of: school.id, in: tx).isSchoolDay(day)
+        let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
+        let isUsual: Bool = !isKnown && calendar.isSchoolDay(day)
         return buildings.reduce(into: [:]) { found, building in
             // A group's meeting names no building.
             let held: [PupilsDay.Lesson] = rows.flatMap { (school.buildingID(ofClass: $0.0) == building ? $0.1.value : []) + $0.2.value }
             let ends: [Int] = held.flatMap { [$0.starts.minutes, $0.ends.minutes] }
-            let all: [Int] = ends + (isUsual ? [usualMinutes.lowerBound, usualMinutes.upperBound] : [])
+            let unlisted: [Int] = calendar.classesWithoutTimetable(on: day).filter { school.buildingID(ofClass: $0) == building }
+                .compactMap { calendar.learningDay(day, of: $0).unlistedHours }.flatMap { [$0.lowerBound.minutes, $0.upperBound.minutes] }
+            let all: [Int] = ends + unlisted + (isUsual ? [usualMinutes.lowerBound, usualMinutes.upperBound] : [])
             if let first = all.min(), let last = all.max() { found[building] = first..<last }
         }
     }

@@ -61,7 +61,8 @@ extension PermissionsPage {
                 for: visit, in: tx)
             var page = PermissionsPage(
                 form, section: "attendance", subject: PermissionRow.name(child),
-                enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) : nil, permissions: rows,
+                enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) { $0.id == child.classID } : nil,
+                permissions: rows,
                 giving: applies && mayGive && !isRestricted
                     ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil, lastDay: lastDay) : nil)
             page.overruled = try PermissionRow.overruled(of: applies ? [child] : [], for: visit, in: tx)
@@ -90,7 +91,7 @@ extension PermissionsPage {
             let who = form.field(EarlyLeaveForms.who, among: choices, blank: "—")
             var page = PermissionsPage(
                 form, section: "early-leave", subject: schoolClass.name.description,
-                enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) : nil,
+                enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) { $0.id == id } : nil,
                 permissions: try PermissionRow.linked(others + rows, for: visit, in: tx),
                 giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
             page.overruled = try PermissionRow.overruled(of: pupils, for: visit, in: tx)

@@ -38,7 +38,9 @@ extension SchoolLeavePage {
             return (
                 lastGrade: lastGrade,
                 today: readsPupils ? try Self.today(at: school, lastGrade, for: visit, in: tx) : nil,
-                enforcement: try Enforcement(at: school, for: visit, in: tx),
+                enforcement: try Enforcement(at: school, for: visit, in: tx) {
+                    EarlyLeaveRule.covers(grade: $0.name.grade, lastGrade: lastGrade)
+                },
                 maySet: try Self.may(.setEarlyLeaveRule, at: school, visit, in: tx),
                 classes: try PermissionsPage.ownClasses(of: visit.viewer.at(school), in: tx)
             )
