@@ -37,6 +37,8 @@ struct DayModel: Sendable {
         case home(pupil: Int, day: Int, lessons: [Int])
         case heldAtGate(pupil: Int, day: Int, minute: Int)
         case onRoll(pupil: Int, day: Int, minute: Int)
+        /// The head's first page counts some pupils under one of its figures.
+        case counted(day: Int, as: String, Int)
     }
 
     /// What has been entered about a class's day.

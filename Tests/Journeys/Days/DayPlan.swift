@@ -89,6 +89,7 @@ struct DayPlan: Sendable {
     private(set) var isEverybodyPlaced: Bool = false
     /// A pupil who comes without his card on one day, and gets a mark in the first lesson.
     private(set) var cardAtHome: (pupil: Int, day: Int)?
+    private(set) var classesWithoutTimetable: [Int] = []
 
     init(using dice: inout SeededGenerator) {
         let seniors: [Int] = [3, 4, 5].shuffled(using: &dice)
@@ -194,7 +195,17 @@ struct DayPlan: Sendable {
     }
 
     /// Whether the weekly timetable has lessons for a class on a day.
-    func isInTimetable(_ schoolClass: Int, on day: Int) -> Bool { day % 7 < (sixDayClasses.contains(schoolClass) ? 6 : 5) }
+    func isInTimetable(_ schoolClass: Int, on day: Int) -> Bool {
+        !classesWithoutTimetable.contains(schoolClass) && day % 7 < (sixDayClasses.contains(schoolClass) ? 6 : 5)
+    }
+
+    /// Returns the same buildings and cards with one shift and an empty week, in which only some classes have a timetable.
+    func withTimetable(onlyFor listed: [Int]) -> DayPlan {
+        var plain: DayPlan = self
+        (plain.steps, plain.lateClasses, plain.lateOnce, plain.divided, plain.cardAtHome) = ([], [], nil, nil, nil)
+        plain.classesWithoutTimetable = Self.classes.filter { !listed.contains($0) }
+        return plain
+    }
 
     /// Returns the same school and week without one of its oddities.
     func without(_ shape: Shape) -> DayPlan {

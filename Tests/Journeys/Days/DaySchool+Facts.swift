@@ -103,6 +103,14 @@ extension DaySchool {
         }
     }
 
+    /// Reads the figures of pupils on the head's first page.
+    func headsFigures() async throws -> [DayModel.Fact] {
+        let presence: Object = try await head().json("\(journal)/today")["presence"] as? Object ?? [:]
+        return ["here", "excused", "missing", "others", "atHome"].compactMap { name in
+            (presence[name] as? Int).flatMap { $0 == 0 ? nil : .counted(day: today, as: name, $0) }
+        }
+    }
+
     func portions(on day: Int) async throws -> [DayModel.Fact] {
         let page: Object = try await head().json("/canteen/kitchen/portions?day=\(monday + day)")
         return try objects((page["now"] as? Object)?["classes"]).map { row in

@@ -43,7 +43,7 @@ struct DaySchool: Sendable {
     }
 
     private init(_ plan: DayPlan, _ portal: SixPortal, _ clock: Clock) async throws {
-        let ids: [String: UUID] = try await portal.enrol(Self.roster)
+        let ids: [String: UUID] = try await portal.enrol(Self.roster(withClassTeachers: !plan.classesWithoutTimetable.isEmpty))
         var monday: Day = Self.zone.day(of: Date()).monday + 14
         while (5...8).contains(monday.month) { monday = monday + 7 }
         self.portal = portal
@@ -79,19 +79,21 @@ struct DaySchool: Sendable {
 
     static let names: [String] = ["Анна", "Вера", "Дина", "Ева", "Зоя", "Инна", "Кира", "Лада", "Майя", "Нина", "Ольга", "Рита"]
 
-    private static var roster: KeyValuePairs<String, [String]> {
+    private static func roster(withClassTeachers: Bool) -> KeyValuePairs<String, [String]> {
         let pupils: [String] = DayPlan.pupils.map {
             "demo,\(name(of: DayPlan.schoolClass(of: $0))),P\($0),Агеева,\(names[$0]),f,2015-03-04"
         }
         let offices: [String] = ["curator", "deputyHead", "kitchen"].map { "demo,HEAD,Зуева,Вера,f,\($0)," }
         let teachers: [String] = (0...DayPlan.classes.count).map { "demo,T\($0),Громова,\(names[$0]),f,subjectTeacher,Математика" }
+        let leaders: [String] = DayPlan.classes.map { "demo,C\($0),Лескова,\(names[$0]),f,classTeacher,,\(name(of: $0))" }
         return [
             "school.csv": ["school,name,time_zone,modules", "demo,Школа № 1,Europe/Moscow,"],
             "classes.csv": ["school,class"] + DayPlan.classes.map { "demo,\(name(of: $0))" },
             "pupils.csv": ["school,class,pupil_number,surname,given_name,gender,birth_date"] + pupils,
             "guardians.csv": ["pupil_number,guardian_number,relation,surname,given_name,gender"]
                 + DayPlan.pupils.map { "P\($0),MOTHER,мать,Агеева,Софья,f" },
-            "staff.csv": ["school,staff_number,surname,given_name,gender,role,subject"] + offices + teachers,
+            "staff.csv": ["school,staff_number,surname,given_name,gender,role,subject,class"] + (offices + teachers).map { $0 + "," }
+                + (withClassTeachers ? leaders : []),
         ]
     }
 
@@ -117,17 +119,19 @@ struct DaySchool: Sendable {
             }
         }
         let timetable: NamedRows = try NamedRows("class,day,number,subject,teacher,room,group", lines)
+        let hasLines: Bool = !lines.isEmpty
         try await portal.at("journal") { tx, outbox in
-            let reports = [
+            var reports = [
                 try ImportBells(table: bells).run(school: school, in: tx), try ImportTerms(table: terms).run(school: school, in: tx),
-                try ImportTimetable(table: timetable).run(school: school, at: now, in: tx),
             ]
+            if hasLines { reports.append(try ImportTimetable(table: timetable).run(school: school, at: now, in: tx)) }
             expectEqual(reports.flatMap(\.bad), [])
             let groups: [UUID] = try tx.rows("select id from study_group where kind = 'subgroup' order by title", as: UUID.self)
             if let home = plan.divided?.schoolClass { _ = try GroupPeople.join(pupils[home * 2], groups[1], from: monday - 7, in: tx) }
             try GroupStates.changed(Set(groups), in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
         }
+        guard !plan.lateClasses.isEmpty else { return }
         try await head().submit("\(journal)/school-year/shifts", Self.field("late", plan.lateClasses.map { classes[$0] }))
         guard let (schoolClass, day) = plan.lateOnce else { return }
         try await head().submit(
@@ -166,7 +170,9 @@ struct DaySchool: Sendable {
     }
 
     /// Returns a field with several values. `Browser` sends a name as it is, so all values but the last travel in it.
-    private static func field(_ name: String, _ values: [UUID]) -> [String: String] {
-        [values.dropLast().map { "\(name)=\($0.text)&" }.joined() + name: values.last?.text ?? ""]
+    static func field(_ name: String, texts values: [String]) -> [String: String] {
+        [values.dropLast().map { "\(name)=\($0)&" }.joined() + name: values.last ?? ""]
     }
+
+    private static func field(_ name: String, _ values: [UUID]) -> [String: String] { field(name, texts: values.map(\.text)) }
 }
