@@ -112,5 +112,6 @@ import Web
 
     static let commands: [any AsyncParsableCommand.Type] = [
         ImportMenuCommand.self, ImportProductsCommand.self, RegisterTillCommand.self, TillsCommand.self, CompareSalesCommand.self,
+        CopyMenuCommand.self,
     ]
 }

@@ -3,6 +3,7 @@ import Directory
 import Foundation
 import JournalCore
 import Kernel
+import Lists
 import Postgres
 import Service
 import Tables
@@ -81,6 +82,19 @@ struct ImportCalendarCommand: AsyncParsableCommand {
     func run() async throws {
         let table = try list.table(ListKind.calendar)
         try await list.take { try ImportCalendar(table: table).run(school: $1, in: $2) }
+    }
+}
+
+/// `journal copy-year --from SCHOOL --to SCHOOL …`
+struct CopyYearCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "copy-year", abstract: "Copy terms, holidays and bells from one school to others.",
+        discussion: "The parts are terms, holidays and bells. A school keeps what it has, unless --replace names the part.")
+    @OptionGroup var options: ServiceOptions
+    @OptionGroup var copying: CopyOptions
+
+    func run() async throws {
+        try await withParts(of: JournalService.self, options) { try await copying.run($0.database, $0.outbox, read: YearTemplate.read) }
     }
 }
 

@@ -88,6 +88,6 @@ import Web
     static let commands: [any AsyncParsableCommand.Type] = [
         ImportBellsCommand.self, ImportTermsCommand.self, ImportCalendarCommand.self, ImportTimetableCommand.self, ImportXHSTTCommand.self,
         ImportLessonsCommand.self, ImportMarksCommand.self, ImportAbsencesCommand.self, ImportRemarksCommand.self,
-        ImportResultsCommand.self,
+        ImportResultsCommand.self, CopyYearCommand.self,
     ]
 }

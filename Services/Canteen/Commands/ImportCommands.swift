@@ -2,6 +2,7 @@ import ArgumentParser
 import Directory
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Service
 import Tables
@@ -49,5 +50,19 @@ struct ImportProductsCommand: AsyncParsableCommand {
         print("\(changed) products new or changed, \(bad.count) bad lines")
         for line in account.lines { print(line) }
         for line in bad { FileHandle.standardError.write(Data("line \(line.line): \(line.reason)\n".utf8)) }
+    }
+}
+
+/// `canteen copy-menu --from SCHOOL --to SCHOOL …`
+struct CopyMenuCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "copy-menu", abstract: "Copy products with their prices and the cyclic menu from one school to others.",
+        discussion: "The parts are products and cycle. A school keeps what it has, unless --replace names the part.")
+
+    @OptionGroup var options: ServiceOptions
+    @OptionGroup var copying: CopyOptions
+
+    func run() async throws {
+        try await withParts(of: CanteenService.self, options) { try await copying.run($0.database, $0.outbox, read: MenuTemplate.read) }
     }
 }

@@ -11,14 +11,17 @@ public struct SchoolOption: ParsableArguments, Sendable {
     public init() {}
 
     /// Returns the school that the option means. It waits half a minute for a school that is just arriving from Identity.
-    public func chosen(in database: Database) async throws -> UUID {
+    public func chosen(in database: Database) async throws -> UUID { try await Self.school(typed, option: "--school", in: database) }
+
+    /// Does the same for the value of another option, which a refusal then names.
+    public static func school(_ typed: String?, option: String, in database: Database) async throws -> UUID {
         let deadline: ContinuousClock.Instant = .now + .seconds(30)
         while true {
             let choice: SchoolChoice = try await database.read { try SchoolChoice(in: $0) }
             do {
                 return try choice.school(typed)
             } catch {
-                guard error.isUnknown, .now < deadline else { throw ValidationError(error.description) }
+                guard error.isUnknown, .now < deadline else { throw ValidationError(error.description.replacing("--school", with: option)) }
             }
             try await Task.sleep(for: .milliseconds(250))
         }

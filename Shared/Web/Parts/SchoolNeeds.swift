@@ -43,6 +43,7 @@ public struct SchoolNeeds: Page {
         fileprivate let sentence: String
         fileprivate let address: String?
         fileprivate let permission: Permission?
+        fileprivate var copyAddress: String?
 
         /// - Parameters:
         ///   - address: the page that sets it up; nil while an earlier line has to be done first.
@@ -51,6 +52,13 @@ public struct SchoolNeeds: Page {
             self.sentence = sentence
             self.address = address
             self.permission = permission
+        }
+
+        /// Returns the gap with a page that fills it from another school, which is offered to a reader who administers both.
+        public func orCopied(at address: String) -> Gap {
+            var gap: Gap = self
+            gap.copyAddress = address
+            return gap
         }
     }
 
@@ -68,6 +76,8 @@ public struct SchoolNeeds: Page {
         public let whose: String?
         /// Where the reader goes on; nil where he can do nothing about it.
         public let address: String?
+        /// Where the reader copies it from another school of his; nil where he cannot.
+        public let copyAddress: String?
     }
 
     /// The roles at a school that reach all of it: the reader's own, and anybody's.
@@ -104,12 +114,14 @@ public struct SchoolNeeds: Page {
             let found: [(kind: Kind, gap: Gap?)] = try find(school, tx)
             guard !found.isEmpty else { return [] }
             let posts = try Posts(at: id, reader: visit.viewer.personID, in: tx)
-            return found.map { Self.line($0.kind, $0.gap, posts, visit) }
+            var mayCopy: Bool = found.contains { $0.gap?.copyAddress != nil }
+            if mayCopy { mayCopy = try !visit.schoolsToCopy(into: id, in: tx).isEmpty }
+            return found.map { Self.line($0.kind, $0.gap, posts, mayCopy: mayCopy, visit) }
         }
     }
 
     /// Returns a line that leads only to a page which the reader may open.
-    private static func line(_ kind: Kind, _ gap: Gap?, _ posts: Posts, _ visit: Visit) -> Line {
+    private static func line(_ kind: Kind, _ gap: Gap?, _ posts: Posts, mayCopy: Bool, _ visit: Visit) -> Line {
         var address: String? = gap?.address
         var whose: String?
         if let permission: Permission = gap?.permission {
@@ -126,6 +138,6 @@ public struct SchoolNeeds: Page {
         }
         return Line(
             key: kind.rawValue, place: Kind.allCases.firstIndex(of: kind) ?? 0, title: kind.title(visit),
-            isDone: gap == nil, missing: gap?.sentence, whose: whose, address: address)
+            isDone: gap == nil, missing: gap?.sentence, whose: whose, address: address, copyAddress: mayCopy ? gap?.copyAddress : nil)
     }
 }

@@ -24,7 +24,14 @@ enum CanteenNeeds {
         let today: Day = visit.today
         let last: Day? = try tx.first(
             "select day from menu where school_id = \(school) order by day desc limit 1", as: Day.self)
-        guard let last else { return gap(visit.tr("No menu has been published yet.")) }
+        guard let last else {
+            let missing: SchoolNeeds.Gap = gap(visit.tr("No menu has been published yet."))
+            let hasBoth: Bool? = try tx.first(
+                """
+                select exists (select from cycle_day where school_id = \(school)) and exists (select from product where school_id = \(school))
+                """, as: Bool.self)
+            return hasBoth == true ? missing : missing.orCopied(at: Routes.address("/canteen/schools/{school}/menu-copy", school))
+        }
         guard last < today else { return nil }
         let calendar: MealCalendar = try MealCalendar.of(school, from: today, through: today + daysAhead, in: tx)
         return (today...(today + daysAhead)).first(where: calendar.hasMeals).map {

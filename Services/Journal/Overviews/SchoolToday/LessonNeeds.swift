@@ -44,7 +44,8 @@ struct LessonNeeds {
             let coming: String = Routes.address("/journal/schools/{school}/school-year/next", school)
             return .init(
                 isComing ? visit.tr("Enter the terms of the new school year.") : visit.tr("Check and save the terms."),
-                at: isComing ? coming : present, needing: .manageTimetable)
+                at: isComing ? coming : present, needing: .manageTimetable
+            ).orCopied(at: Routes.address("/journal/schools/{school}/year-copy", school))
         }
         // The Mondays that stand for holidays are left to the school: the government moves them in some years.
         let open: [Day] = PublicHolidays(within: calendar.general, calendar, today: today).days
@@ -59,7 +60,8 @@ struct LessonNeeds {
         return .init(
             visit.tr("Check and save when lessons begin and end."),
             at: Routes.address("/journal/schools/{school}/school-year", school, fragment: "bells"),
-            needing: .manageTimetable)
+            needing: .manageTimetable
+        ).orCopied(at: Routes.address("/journal/schools/{school}/year-copy", school))
     }
 
     /// The classes that have no lessons from today on.

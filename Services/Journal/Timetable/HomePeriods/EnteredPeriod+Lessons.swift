@@ -19,6 +19,13 @@ extension EnteredPeriod {
     ///
     /// - Parameter snapshot: the school before this period is saved.
     func sortingRecordedLessons(_ snapshot: TimetableSnapshot, _ visit: Visit, in tx: borrowing Transaction) throws -> EnteredPeriod {
+        try sortingRecordedLessons(snapshot, at: visit.now, visit.zone, in: tx)
+    }
+
+    /// Does the same outside a request.
+    func sortingRecordedLessons(_ snapshot: TimetableSnapshot, at now: Date, _ zone: SchoolZone, in tx: borrowing Transaction) throws
+        -> EnteredPeriod
+    {
         guard ClosedDays.Closure(kind) != nil else { return self }
         let timetable: SchoolTimetable = snapshot.timetable()
         let closed: ClosedDays = timetable.closedDays
@@ -35,8 +42,8 @@ extension EnteredPeriod {
                 if closed.dropped(on: day).contains(lesson.id) { sorted.droppedLessons.insert(lesson.id) }
                 continue
             }
-            let begins: Date = visit.zone.date(day, timetable.bell(at: lesson.place, of: lesson.group)?.starts ?? .midnight)
-            if lesson.hasMarks || begins <= visit.now {
+            let begins: Date = zone.date(day, timetable.bell(at: lesson.place, of: lesson.group)?.starts ?? .midnight)
+            if lesson.hasMarks || begins <= now {
                 sorted.heldLessons.insert(lesson.id)
             } else {
                 sorted.droppedLessons.insert(lesson.id)
