@@ -178,7 +178,8 @@ let sharedModules: [Target] = [
     .shared("Paper", ["CPango", "Executors", "Kernel", "Spreadsheet", "Web"]),
     .shared("Tables", ["CExpat", "CZip", "Kernel"], resources: [.copy("xls.py")]),
     .shared(
-        "Lists", ["Kernel", "Postgres", "Messaging", "Directory", "Web", "Service", "Spreadsheet", "Tables", .httpTypes, .logging, .argumentParser],
+        "Lists",
+        ["Kernel", "Postgres", "Messaging", "Directory", "Web", "Service", "Spreadsheet", "Tables", .httpTypes, .logging, .argumentParser],
         resources: [.copy("Migrations")]),
 ]
 

@@ -118,7 +118,10 @@ private struct CopyInputs: Sendable {
 
     func modes(in reader: FormReader) throws -> [TemplatePart: TemplatePart.Mode] {
         var modes: [TemplatePart: TemplatePart.Mode] = [:]
-        for (part, mode) in parts { modes[part] = try reader.read(mode) ?? .add }
+        for (part, mode) in parts {
+            let chosen: TemplatePart.Mode? = try reader.read(mode)
+            modes[part] = chosen
+        }
         return modes
     }
 

@@ -38,7 +38,8 @@ public struct CopyOptions: ParsableArguments, Sendable {
         for school in schools {
             let target = TemplateTarget(school, modes: modes, by: nil, at: now, isPreview: dryRun, outbox: outbox)
             let apply: @Sendable (borrowing Transaction) throws -> [TemplateOutcome] = { try template.apply(to: target, in: $0) }
-            let outcomes: [TemplateOutcome] = if dryRun { try await database.dryRun(apply) } else { try await database.transaction(apply) }
+            let outcomes: [TemplateOutcome] =
+                if dryRun { try await database.dryRun(apply) } else { try await database.transaction { try apply($0) } }
             say("«\(school.name)»: \(outcomes.flatMap(\.changes).count) changes\(dryRun ? " would be made" : "")")
             for line in outcomes.flatMap(\.lines) { say("  \(line)") }
         }

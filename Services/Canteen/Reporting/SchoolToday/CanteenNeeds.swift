@@ -28,7 +28,8 @@ enum CanteenNeeds {
             let missing: SchoolNeeds.Gap = gap(visit.tr("No menu has been published yet."))
             let hasBoth: Bool? = try tx.first(
                 """
-                select exists (select from cycle_day where school_id = \(school)) and exists (select from product where school_id = \(school))
+                select exists (select from cycle_day where school_id = \(school))
+                    and exists (select from product where school_id = \(school))
                 """, as: Bool.self)
             return hasBoth == true ? missing : missing.orCopied(at: Routes.address("/canteen/schools/{school}/menu-copy", school))
         }

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Directory
 import Events
 import Foundation
@@ -6,6 +7,7 @@ import Kernel
 import Lists
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
