@@ -44,7 +44,9 @@ create table directory_school (
     -- When that day begins at the school. The server may not know the school's time zone.
     closed_at timestamptz,
     -- The earlier names as SchoolChanged has them, the oldest first; null for none.
-    former_names jsonb
+    former_names jsonb,
+    -- The name and address of the system in which the school keeps its marks.
+    outside_gradebook jsonb
 );
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;

@@ -799,6 +799,8 @@ create table roll_call_expected (
     start_id uuid not null,
     person_id uuid not null,
     reason text not null,
+    -- A roll call expects the people of a class without a timetable by its school days, and its result says so.
+    is_without_timetable boolean not null default false,
     primary key (school_id, start_id, person_id),
     foreign key (school_id, start_id) references roll_call_start (school_id, id) on delete cascade,
     constraint roll_call_reason_known check (reason in ('noGate', 'silentGate', 'noCard'))

@@ -761,6 +761,8 @@ create table booked_month (
     closed_at timestamptz,
     -- What school, classes and categories were called at the closing.
     titles jsonb,
+    -- The children's days of an open month for which the accountant has decided who pays, as Ledger has published them.
+    decided_days jsonb not null default '[]',
     primary key (school_id, month)
 );
 
@@ -1139,6 +1141,42 @@ create table shift_review (
     reviewed_by uuid not null,
     reviewed_at timestamptz not null,
     primary key (school_id, shift_id, difference_kopecks, float_difference_kopecks)
+);
+
+-- ---- Migrations/2010-opening-balances.sql -----------------------------------------------------------------------------------------------
+
+-- One row is one list of the balances that pupils had in the school's former system.
+create table opening_list (
+    id uuid primary key,
+    school_id uuid not null,
+    loaded_by uuid not null,
+    loaded_at timestamptz not null,
+    -- of the former operator's act; null until the list is sent
+    day date,
+    sent_at timestamptz,
+    -- as Ledger has said; null while the list waits
+    is_confirmed boolean,
+    review_version bigint not null default 0,
+    constraint opening_list_sent_with_day check ((day is null) = (sent_at is null))
+);
+create index opening_list_of_school on opening_list (school_id);
+create unique index opening_list_one_draft on opening_list (school_id) where sent_at is null;
+
+-- One row is one row of a list of opening balances, with the pupil whom it matches.
+create table opening_row (
+    list_id uuid not null references opening_list (id) on delete cascade,
+    line integer not null,
+    -- null for a row that is set aside
+    person_id uuid,
+    -- as written; empty for a row that has its pupil
+    name text not null,
+    -- as written
+    class_name text not null,
+    former_number text,
+    -- below zero for a debt
+    amount_kopecks bigint not null,
+    primary key (list_id, line),
+    constraint opening_row_one_for_pupil unique (person_id, list_id)
 );
 
 -- ---- Diners/Categories/entitled.sql -----------------------------------------------------------------------------------------------------

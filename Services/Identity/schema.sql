@@ -41,7 +41,12 @@ create table school (
     has_chosen_second_step boolean not null default false,
     -- The first day on which the school is closed. Unlike ended, it leaves the staff their access.
     closed_on date,
+    -- The system in which the school keeps its marks while its modules have no-gradebook.
+    gradebook_name text,
+    -- The https address of that system.
+    gradebook_address text,
     constraint school_code_once unique (code),
+    constraint school_gradebook_is_whole check ((gradebook_name is null) = (gradebook_address is null)),
     constraint school_municipality_lies_in_none check (not is_municipality or municipality_id is null),
     constraint school_name_not_empty check (name <> '')
 );

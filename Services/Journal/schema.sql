@@ -3524,6 +3524,22 @@ create table listed_phone (
 );
 create index listed_phone_by_person on listed_phone (person_id);
 
+-- ---- Migrations/1997-class-routines.sql -------------------------------------------------------------------------------------------------
+
+-- One row is the weekdays and usual start of a class from a day until its next row. It counts only on days without a timetable.
+create table class_routine (
+    school_id uuid not null,
+    class_id uuid not null,
+    from_on date not null,
+    -- The weekdays on which the class learns, with 1 for Monday.
+    weekdays integer[] not null,
+    -- When the day usually begins; null if the school has not said, and no missing entry is reported.
+    starts_at time,
+    primary key (school_id, class_id, from_on),
+    constraint class_routine_weekdays check (weekdays <> '{}'::integer[] and weekdays <@ '{1,2,3,4,5,6,7}'::integer[])
+);
+create trigger stamps_timetable after insert or delete or update on class_routine for each row execute function stamp_timetable();
+
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 
 -- Keeps the name in school_words the same as Directory's, so that a search need not read and stem every organisation's name.

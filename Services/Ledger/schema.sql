@@ -38,7 +38,7 @@ create table account (
     -- The comment on `kind` explains the values.
     constraint account_kind_known
         check (kind in ('meals', 'subsidy', 'supplier', 'cashDesk', 'acquiring', 'terminal', 'bankRegister', 'payouts', 'municipality',
-        'provider', 'writeOffs', 'till')),
+        'provider', 'writeOffs', 'till', 'formerSystem')),
     constraint account_person_only_of_child check ((person_id is not null) = (kind in ('meals', 'subsidy')))
 );
 create index account_of_organisation on account (school_id) where person_id is null;
@@ -1436,6 +1436,8 @@ create table meal_entitlement (
     ended boolean not null,
     version bigint not null
 );
+-- The reminder to close a month looks for the pupils who are compensated at home.
+create index meal_entitlement_of_category on meal_entitlement (category_id);
 create index meal_entitlement_of_person on meal_entitlement (person_id);
 
 -- What a category paid for a meal; below zero what a reversal or refund gave back. A month is its first day.
@@ -1513,6 +1515,8 @@ create table told_month (
     -- The sums of the movements made before settled_until, to which the next count adds later ones; null before the first such count.
     settled_sums jsonb,
     settled_until timestamptz,
+    -- A digest of the decided days that were last published with the month; null if there were none.
+    decided_digest text,
     constraint told_month_settled_whole check ((settled_sums is null) = (settled_until is null))
 );
 create index told_month_of_school on told_month (school_id, month);
@@ -2549,6 +2553,57 @@ create table shop_flow (
     amount bigint not null,
     primary key (shop, thing)
 );
+
+-- ---- Migrations/2011-opening-balances.sql -----------------------------------------------------------------------------------------------
+
+-- One row is one list of opening balances that a head has sent, with the accountant's decision.
+create table opening_list (
+    id uuid primary key,
+    school_id uuid not null,
+    -- of the former operator's act
+    day date not null,
+    -- of the act, with the rows that are set aside
+    total bigint not null,
+    set_aside bigint not null,
+    sent_by uuid not null,
+    sent_at timestamptz not null,
+    -- null while it waits
+    is_confirmed boolean,
+    decided_by uuid,
+    decided_at timestamptz,
+    -- what its confirmation has added to all accounts
+    posted bigint not null default 0,
+    posted_on date,
+    -- the former operator, if he held the money
+    operator jsonb,
+    constraint opening_list_takes_two check (not (is_confirmed and decided_by = sent_by))
+);
+create index opening_list_of_school on opening_list (school_id);
+
+-- One row is the balance that one list gives one pupil.
+create table opening_line (
+    list_id uuid not null references opening_list (id),
+    person_id uuid not null,
+    amount bigint not null,
+    former_number text,
+    primary key (list_id, person_id)
+);
+create index opening_line_of_person on opening_line (person_id);
+
+-- One row is the confirmed opening balance of one account at one school, with its former number.
+create table opening_balance (
+    account_id uuid not null,
+    school_id uuid not null,
+    -- the sum of its entries; below zero for a debt
+    amount bigint not null,
+    -- the latest day of its lists
+    day date not null,
+    former_number text,
+    -- of the list that has set it
+    sent_at timestamptz not null,
+    primary key (account_id, school_id)
+);
+create index opening_balance_of_former_number on opening_balance (school_id, ltrim(former_number, '0'));
 
 -- ---- Bookkeeping/Books/account_line.sql -------------------------------------------------------------------------------------------------
 
