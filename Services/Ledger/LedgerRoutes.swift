@@ -70,6 +70,7 @@ struct LedgerRoutes {
         addPartners(to: &book)
         PaymentRoutes(database: database, outbox: outbox).add(to: &book)
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
+        CatererActRoutes(database: database).add(to: &book)
         HolderRoutes(database: database, outbox: outbox).add(to: &book)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)

@@ -61,7 +61,7 @@ import Testing
             "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CardPayments", "PayingIn", "AutoTopUps"],
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange"],
             "Certificates": [],
-            "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "BankLines", "Settlement"],
+            "MonthEnd": ["MealMonth", "Supplier", "CatererActs", "Payouts", "HolderDebts", "BankLines", "Settlement"],
             "Overviews": ["SchoolToday", "Waiting", "Export", "Closing"],
             "Commands": [],
         ],

@@ -75,6 +75,8 @@ struct MealMonthPage: Page {
     let refusal: String?
     let documents: [Document]
     let supplier: String?
+    /// The page that links contracts to caterers; only for the director of a school that has admitted or linked one.
+    let catererLinks: String?
     let signersAddress: String
     let closingAddress: String
 }
@@ -94,6 +96,7 @@ extension MealMonthPage {
         let schools: [SchoolRecord]
         let name: String
         let mayClose: Bool
+        let mayLink: Bool
         let firstOpen: Month?
         /// The months with which the school's first closing may begin; empty once it has closed one.
         var firstMonths: [Month] = []
@@ -113,7 +116,14 @@ extension MealMonthPage {
             closed = try transaction.closedMealMonth(month, of: school)
             signers = try closed?.signers ?? transaction.signers(of: school)
             schools = try Directory.schools(of: visit.viewer, .seeMealMonth, in: transaction)
-            name = try Directory.school(school, in: transaction)?.name ?? ""
+            let record: SchoolRecord? = try Directory.school(school, in: transaction)
+            name = record?.name ?? ""
+            if record?.admissions.isEmpty == false || terms.contracts.contains(where: { $0.caterer != nil }) {
+                mayLink =
+                    try Directory.decide(visit.viewer, .admitCaterers, about: .school(school), on: visit.today, in: transaction) == .allowed
+            } else {
+                mayLink = false
+            }
             mayClose =
                 try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: transaction) == .allowed
             differing = try mayClose ? Recount(of: school, month: month, today: visit.today, in: transaction).undecidedAccounts : 0
@@ -179,6 +189,7 @@ extension MealMonthPage {
         closing = isEditable ? Self.closing(of: shown, read, visit) : nil
         documents = Self.documents(of: id, query, visit) + Self.acts(of: shown, read, visit)
         supplier = read.mayClose ? Routes.address("/ledger/schools/{school}/supplier", id) : nil
+        catererLinks = read.mayLink ? Routes.address("/ledger/schools/{school}/supplier/caterers", id) : nil
         signersAddress = Routes.address("/ledger/schools/{school}/month/signers", id)
         closingAddress = Routes.address("/ledger/schools/{school}/month/closing", id)
     }

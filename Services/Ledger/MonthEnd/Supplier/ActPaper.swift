@@ -13,16 +13,16 @@ struct ActPaper: Sendable {
     let contracts: [MealContract]
 
     static func of(_ visit: Visit, _ database: Database) async throws -> ActPaper {
-        let month = visit.mealMonth
-        return try await database.read { tx in
-            let contract = try SupplyContract(for: visit, month: month, in: tx)
-            let lines: [UUID: [MealLine]] = Dictionary(grouping: try tx.mealLines(of: contract.school, in: month)) {
-                contract.owner(of: $0.day, in: month)
-            }
-            return ActPaper(
-                act: SupplierAct(lines[contract.chosen.id] ?? [], month: month, holders: contract.holders), contract: contract,
-                contracts: contract.terms.contracts.filter { $0.overlaps(month) || lines[$0.id] != nil || $0 == contract.chosen })
+        try await database.read { try of(SupplyContract(for: visit, month: visit.mealMonth, in: $0), month: visit.mealMonth, in: $0) }
+    }
+
+    static func of(_ contract: SupplyContract, month: Month, in tx: borrowing Transaction) throws -> ActPaper {
+        let lines: [UUID: [MealLine]] = Dictionary(grouping: try tx.mealLines(of: contract.school, in: month)) {
+            contract.owner(of: $0.day, in: month)
         }
+        return ActPaper(
+            act: SupplierAct(lines[contract.chosen.id] ?? [], month: month, holders: contract.holders), contract: contract,
+            contracts: contract.terms.contracts.filter { $0.overlaps(month) || lines[$0.id] != nil || $0 == contract.chosen })
     }
 
     func unfinished(_ visit: Visit) -> String? { contract.isClosed ? nil : visit.tr("The month is not closed: the act may still change.") }

@@ -30,7 +30,11 @@ struct ContractForm {
                 try checkRepeat(of: party, from: first)
             }
         } else {
-            if isAnother { try checkReplacing(in: contract, tx) }
+            if isAnother {
+                try checkReplacing(in: contract, tx)
+                // The director has linked the contract of the organisation that it named before.
+                contract.caterer = nil
+            }
             if let before = contract.startsOn, let startsOn, startsOn != before {
                 guard try !tx.isClosed(before, at: terms.school) else {
                     throw FieldErrors(inputs.startsOn, visit.tr("The contract has a closed month, so its first day stays."))
@@ -45,9 +49,9 @@ struct ContractForm {
         }
         try tx.execute(
             """
-            insert into supply_contract (id, school_id, starts_on, ends_on)
-            values (\(contract.id), \(terms.school), \(contract.startsOn), \(contract.endsOn))
-            on conflict (id) do update set starts_on = excluded.starts_on, ends_on = excluded.ends_on
+            insert into supply_contract (id, school_id, starts_on, ends_on, caterer_id)
+            values (\(contract.id), \(terms.school), \(contract.startsOn), \(contract.endsOn), \(contract.caterer))
+            on conflict (id) do update set starts_on = excluded.starts_on, ends_on = excluded.ends_on, caterer_id = excluded.caterer_id
             """)
         return contract
     }

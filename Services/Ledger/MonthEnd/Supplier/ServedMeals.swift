@@ -9,6 +9,26 @@ struct ServedMeals: Sendable {
         let since: Day
     }
 
+    /// SQL for the school whose closed months are read: bound values for one school, columns for many.
+    private struct Scope {
+        let school: SQL
+        let supplier: SQL
+        /// The first month that is not read.
+        let counted: SQL
+        let changes: SQL
+        /// The condition on which subsidies are read; nil if no school needs them.
+        let needsSubsidies: SQL?
+    }
+
+    /// One of many schools, as the statement gets it.
+    private struct Place: Codable, Sendable {
+        let id: UUID
+        let supplier: UUID
+        let counted: Day
+        let changes: [Day]
+        let hasHolder: Bool
+    }
+
     let month: Month
     /// The day of the last change of contract or holder before these meals.
     let since: Day
@@ -26,26 +46,71 @@ struct ServedMeals: Sendable {
             "select month from told_month where school_id = \(school) and is_closed order by month desc limit 1", as: Day.self)
         guard withOpenMonths || lastSummed != nil else { return [] }
         let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: tx)
-        let closed: [(Day, Bool)] = budgets.closedMonths
         let counted: Day = lastSummed.map { Month(of: $0).next.first } ?? SupplyTerms.beginning
-        let changes: [Day] = terms.changes
+        let always: SQL = "true"
+        let scope: Scope = Scope(
+            school: "\(school)", supplier: "\(OrganisationAccount.supplier.id(of: school))", counted: "\(counted)",
+            changes: "\(terms.changes)::date[]", needsSubsidies: terms.hasOutsideHolder ? always : nil)
         let open: SQL = withOpenMonths ? "union all (\(openSums(of: school, since: counted)))" : ""
-        let rows: [(Key, Shares)] = try tx.records(
+        let rows: [(Key, Shares)] = try tx.records(sums(in: scope, besides: open)) { try read($0, budgets) }
+        return served(rows, under: terms, closed: budgets.closedMonths)
+    }
+
+    /// Reads the closed months of any number of schools in four statements. A school without a closed month has no entry.
+    static func closed(under all: [SupplyTerms], in tx: borrowing Transaction) throws -> [UUID: (last: Month, served: [ServedMeals])] {
+        let schools: [UUID] = all.map(\.school)
+        let summed: [(UUID, Day)] = try tx.rows(
+            "select school_id, max(month) from told_month where school_id = any(\(schools)) and is_closed group by school_id",
+            as: UUID.self, Day.self)
+        let lastMonths: [UUID: Month] = summed.reduce(into: [:]) { $0[$1.0] = Month(of: $1.1) }
+        let budgets: [UUID: CategoryBudgets] = try CategoryBudgets.all(of: schools, in: tx)
+        let places: [Place] = all.compactMap { terms in
+            guard let last = lastMonths[terms.school] else { return nil }
+            return Place(
+                id: terms.school, supplier: OrganisationAccount.supplier.id(of: terms.school), counted: last.next.first,
+                changes: terms.changes, hasHolder: terms.hasOutsideHolder)
+        }
+        let hasHolder: SQL = #"place."hasHolder""#
+        let scope: Scope = Scope(
+            school: "place.id", supplier: "place.supplier", counted: "place.counted", changes: "place.changes", needsSubsidies: hasHolder)
+        let rows: [(UUID, (Key, Shares))] = try tx.records(
             """
-            select month, coalesce((\(changes)::date[])[width_bucket(day, \(changes)::date[])], \(SupplyTerms.beginning)) as since,
-                category_id, sum(amount)::bigint as amount, sum(budget)::bigint as budget, sum(subsidies)::bigint as subsidies,
-                sum(cash)::bigint as cash
-            from (\(closedSums(under: terms, before: counted)) \(open)) sums (month, day, category_id, amount, budget, subsidies, cash)
-            group by 1, 2, 3
+            select place.id as school_id, own.*
+            from jsonb_to_recordset(\(JSON(places))) place (id uuid, supplier uuid, counted date, changes date[], "hasHolder" boolean)
+            cross join lateral (\(sums(in: scope, besides: ""))) own
             """
         ) { row in
-            let key: Key = try Key(month: row["month"], since: row["since"])
-            var shares: Shares = try Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidies"], cash: row["cash"])
-            if let category = try row["category_id", as: UUID?.self] {
-                shares.attribute(shares.budget, to: budgets.budget(of: category, in: Month(of: key.month)))
-            }
-            return (key, shares)
+            let school: UUID = try row["school_id"]
+            return (school, try read(row, budgets[school]))
         }
+        let ofSchools: [UUID: [(Key, Shares)]] = rows.reduce(into: [:]) { $0[$1.0, default: []].append($1.1) }
+        return all.reduce(into: [:]) { found, terms in
+            guard let last = lastMonths[terms.school] else { return }
+            let closed: [(Day, Bool)] = budgets[terms.school]?.closedMonths ?? []
+            found[terms.school] = (last, served(ofSchools[terms.school] ?? [], under: terms, closed: closed))
+        }
+    }
+
+    private static func sums(in scope: Scope, besides open: SQL) -> SQL {
+        """
+        select month, coalesce((\(scope.changes))[width_bucket(day, \(scope.changes))], \(SupplyTerms.beginning)) as since,
+            category_id, sum(amount)::bigint as amount, sum(budget)::bigint as budget, sum(subsidies)::bigint as subsidies,
+            sum(cash)::bigint as cash
+        from (\(closedSums(in: scope)) \(open)) sums (month, day, category_id, amount, budget, subsidies, cash)
+        group by 1, 2, 3
+        """
+    }
+
+    private static func read(_ row: DatabaseRow, _ budgets: CategoryBudgets?) throws -> (Key, Shares) {
+        let key: Key = try Key(month: row["month"], since: row["since"])
+        var shares: Shares = try Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidies"], cash: row["cash"])
+        if let category = try row["category_id", as: UUID?.self] {
+            shares.attribute(shares.budget, to: budgets?.budget(of: category, in: Month(of: key.month)))
+        }
+        return (key, shares)
+    }
+
+    private static func served(_ rows: [(Key, Shares)], under terms: SupplyTerms, closed: [(Day, Bool)]) -> [ServedMeals] {
         let signedAsOne: Set<Day> = Set(closed.filter(\.1).map(\.0))
         return Dictionary(rows) { $0 + $1 }.map { key, shares in
             ServedMeals(
@@ -56,12 +121,11 @@ struct ServedMeals: Sendable {
     }
 
     /// A closed month keeps its cash as one sum, which stands on its last day. What was sold before a change is taken out of it.
-    private static func closedSums(under terms: SupplyTerms, before counted: Day) -> SQL {
-        let school: UUID = terms.school
-        let months: SQL = "c.school_id = \(school) and c.month < \(counted)"
+    private static func closedSums(in scope: Scope) -> SQL {
+        let months: SQL = "c.school_id = \(scope.school) and c.month < \(scope.counted)"
         let lastDay: SQL = "(c.month + interval '1 month')::date - 1"
         let lines: SQL = """
-            meal_line l where l.supplier_id = \(OrganisationAccount.supplier.id(of: school)) and l.month = c.month
+            meal_line l where l.supplier_id = \(scope.supplier) and l.month = c.month
                 and l.made_at >= c.month - 2 and l.made_at < c.closed_at + interval '1 day'
             """
         let subsidies: SQL = """
@@ -70,7 +134,7 @@ struct ServedMeals: Sendable {
             from closed_month c, jsonb_each_text(coalesce(c.subsidies, \(MonthBooks.subsidiesByDay(among: lines)))) s where \(months)
             """
         let shares: SQL = CashShares.sumsByDay(where: "school_id = c.school_id and month = c.month")
-        let nothing: SQL = ""
+        let wanted: SQL = scope.needsSubsidies.map { "\(subsidies) and \($0)" } ?? ""
         return """
             select c.month, s.day, s."categoryID", s.amount, case when s."categoryID" is null then 0 else s.amount end, 0, 0
             from told_month c, jsonb_to_recordset(c.sums) s (day date, "categoryID" uuid, amount bigint) where \(months) and c.is_closed
@@ -81,13 +145,13 @@ struct ServedMeals: Sendable {
                 select part.day, part.sign * earlier.cash from (
                     select day, \(CashSales.signedAmount) as cash from cash_movement
                     where school_id = c.school_id and month = c.month
-                        and day < (select max(change) from unnest(\(terms.changes)::date[]) change where change <= \(lastDay))
+                        and day < (select max(change) from unnest(\(scope.changes)) change where change <= \(lastDay))
                 ) earlier, lateral (values (earlier.day, 1), (\(lastDay), -1)) part (day, sign)
             ) sold (day, cash) where \(months)
             union all
             select c.month, s.key::date, null, 0, 0, 0, s.value::bigint
             from closed_month c, jsonb_each_text(coalesce(c.cash_shares, \(shares))) s where \(months)
-            \(terms.hasOutsideHolder ? subsidies : nothing)
+            \(wanted)
             """
     }
 

@@ -14,6 +14,22 @@ struct SupplierAccounts: Sendable {
         payments = try tx.supplierPayments(under: terms)
     }
 
+    private init(terms: SupplyTerms, served: [ServedMeals], payments: [SupplierPayment]) {
+        self.terms = terms
+        self.served = served
+        self.payments = payments
+    }
+
+    /// Reads the closed acts and all payments of any number of schools, each with its last closed month.
+    static func closed(under all: [SupplyTerms], in tx: borrowing Transaction) throws -> [(accounts: SupplierAccounts, last: Month?)] {
+        let months: [UUID: (last: Month, served: [ServedMeals])] = try ServedMeals.closed(under: all, in: tx)
+        let payments: [UUID: [SupplierPayment]] = try tx.supplierPayments(underEach: all)
+        return all.map { terms in
+            let served: [ServedMeals] = months[terms.school]?.served ?? []
+            return (SupplierAccounts(terms: terms, served: served, payments: payments[terms.school] ?? []), months[terms.school]?.last)
+        }
+    }
+
     /// Returns the account of one contract, or for nil the sums of all together.
     func account(of contract: UUID?) -> SupplierAccount {
         let months: [Day: [ServedMeals]] = Dictionary(grouping: served.filter { contract == nil || $0.contract == contract }) {
@@ -53,16 +69,23 @@ extension Transaction {
 
     /// Returns the payments, oldest first. One that was stored without its contract or sides gets those of its time.
     func supplierPayments(under terms: SupplyTerms) throws -> [SupplierPayment] {
-        let agents: [String] = terms.separateHolders.compactMap(\.agent?.inn)
-        return try records(
+        try supplierPayments(underEach: [terms])[terms.school] ?? []
+    }
+
+    fileprivate func supplierPayments(underEach all: [SupplyTerms]) throws -> [UUID: [SupplierPayment]] {
+        let known: [UUID: SupplyTerms] = all.reduce(into: [:]) { $0[$1.school] = $1 }
+        let rows: [(UUID, SupplierPayment?)] = try records(
             """
             select p.id, case p.target when 'supplier' then p.amount else -p.amount end as amount, p.paid_on, p.number, p.month,
                 p.reverses, p.reason, o.fund, o.is_return, o.contract_id, o.payer, o.payee, o.made_at, o.is_advance,
-                coalesce(o.month, o.paid_on) as about
+                coalesce(o.month, o.paid_on) as about, p.school_id
             from supplier_payment p cross join lateral (select * from supplier_payment where id = coalesce(p.reverses, p.id) offset 0) o
-            where p.school_id = \(terms.school) order by p.paid_on, p.made_at, p.reverses is not null, p.number
+            where p.school_id = any(\(all.map(\.school))) order by p.paid_on, p.made_at, p.reverses is not null, p.number
             """
         ) { row in
+            let school: UUID = try row["school_id"]
+            guard let terms = known[school] else { return (school, nil) }
+            let agents: [String] = terms.separateHolders.compactMap(\.agent?.inn)
             let madeAt: Date = try row["made_at"]
             let named: UUID? = try row["contract_id"]
             let contract: MealContract = try terms.contracts.first { $0.id == named } ?? terms.contract(on: row["about"])
@@ -74,12 +97,16 @@ extension Transaction {
             let dueFrom: MoneyHolder? = fund == .agent ? agentSince.map { terms.holder(on: $0) } ?? terms.itself : nil
             if fund == .accounts, let payer, agents.contains(payer.details.inn) { fund = .agent }
             if fund == .agent, agents.isEmpty || agentSince == nil { fund = .accounts }
-            return try SupplierPayment(
+            let payment: SupplierPayment = try SupplierPayment(
                 id: row["id"], amount: row["amount"], paidOn: row["paid_on"], number: row["number"],
                 month: row["month", as: Day?.self].map(Month.init(of:)), reverses: row["reverses"], reason: row["reason"], fund: fund,
                 isReturn: row["is_return"], contract: contract.id, payer: payer,
                 payee: row["payee", as: JSON<SupplyParty>?.self]?.value ?? ofItsTime ?? contract.versions.first?.party, dueFrom: dueFrom,
                 isAdvance: row["is_advance"])
+            return (school, payment)
+        }
+        return rows.reduce(into: [:]) { found, row in
+            if let payment = row.1 { found[row.0, default: []].append(payment) }
         }
     }
 }

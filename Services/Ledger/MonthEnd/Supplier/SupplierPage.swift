@@ -120,7 +120,7 @@ extension SupplierPage {
         debtText = visit.money(debt.absolute)
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
-        acts = Self.acts(of: account, at: school, contract: link, visit)
+        acts = Self.acts(of: account, visit) { ActPage.address(school, $0, contract: link) }
         payments = Self.payments(of: account, differing, at: school, visit)
         bankDifferences = differing.filter { order in account.payments.contains { $0.id == order.id } }.compactMap { $0.warning(visit) }
         action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
@@ -150,7 +150,7 @@ extension SupplierPage {
         nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
     }
 
-    private static func acts(of account: SupplierAccount, at school: UUID, contract: UUID?, _ visit: Visit) -> [Row] {
+    static func acts(of account: SupplierAccount, _ visit: Visit, address: (Month) -> String) -> [Row] {
         let dues: [SupplierAccount.Due] = account.dues.open
         return account.unpaid.reversed().map { act, left in
             let parts: [String] = dues.reversed().filter { $0.month == act.month }.map {
@@ -160,7 +160,7 @@ extension SupplierPage {
             var paid: String = left == .zero ? visit.tr("nothing left to pay") : owed
             for words in setOffs(in: act.shares, visit) { paid += " · " + words }
             return Row(
-                title: visit.title(ofAct: act.month), address: ActPage.address(school, act.month, contract: contract),
+                title: visit.title(ofAct: act.month), address: address(act.month),
                 words: act.isClosed ? paid : "\(visit.tr("not closed")) · \(paid)", amount: act.total, amountText: visit.money(act.total))
         }
     }
@@ -189,7 +189,7 @@ extension SupplierPage {
         }
     }
 
-    private static func days(of contract: MealContract, _ visit: Visit) -> String {
+    static func days(of contract: MealContract, _ visit: Visit) -> String {
         visit.term(from: contract.startsOn, through: contract.replacedOn.map { $0 - 1 } ?? contract.endsOn) ?? ""
     }
 

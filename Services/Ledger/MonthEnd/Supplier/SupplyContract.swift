@@ -28,8 +28,9 @@ struct SupplyContract: Sendable {
 
     var isClosed: Bool { closedOn != nil }
 
-    init(for visit: Visit, month: Month, in tx: borrowing Transaction) throws {
-        school = try visit.uuid("school")
+    /// - Parameter place: the school, for a route whose path names none.
+    init(for visit: Visit, month: Month, at place: UUID? = nil, in tx: borrowing Transaction) throws {
+        school = try place ?? visit.uuid("school")
         let closed = try tx.closedMealMonth(month, of: school)
         closedOn = closed?.closedOn
         isBySource = closed == nil || closed?.wording.isActBySource == true

@@ -1,0 +1,64 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// One contract's acts, payments and debt for the caterer's office, with the figures that the school's accountant sees (CT-6).
+struct CatererContractPage: Page {
+    struct Payment: Encodable, Sendable, Equatable {
+        let title: String
+        let words: String
+        let amount: Money
+        let amountText: String
+    }
+
+    static let template: String = "caterer/contract"
+    /// The school's name.
+    let title: String
+    let section: String = CatererDebtsPage.section
+    let back: String
+    let term: String
+    /// What the caterer is owed with the open months; negative after an advance.
+    let debt: Money
+    let debtTitle: String
+    let debtText: String
+    let unfinished: String?
+    /// The acts, newest first, like `payments`.
+    let acts: [SupplierPage.Row]
+    let payments: [Payment]
+    let nothing: StateBlock
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let caterer: UUID = try visit.uuid("caterer")
+        let (id, all): (UUID, SupplierAccounts) = try await database.read { tx in
+            let linked: LinkedContract = try LinkedContract(for: visit, in: tx)
+            return (linked.id, try SupplierAccounts(of: linked.school, in: tx))
+        }
+        guard let contract = try all.terms.contract(id) else { throw Problem.notFound }
+        let account: SupplierAccount = all.account(of: id)
+        title = all.terms.schoolName
+        back = Routes.address("/ledger/caterers/{caterer}/acts", caterer)
+        term = Self.term(of: contract, visit)
+        debt = account.debt()
+        debtTitle = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
+        debtText = visit.money(debt.absolute)
+        unfinished =
+            account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
+        acts = SupplierPage.acts(of: account, visit) {
+            Routes.address("/ledger/caterers/{caterer}/act", caterer, query: ["month": $0.iso, "contract-id": id])
+        }
+        payments = account.payments.reversed().map { payment in
+            let object: String = visit.object(of: payment)
+            return Payment(
+                title: visit.title(of: payment),
+                words: account.reversal(of: payment.id) == nil ? object : "\(object) · \(visit.tr("reversed by a later entry"))",
+                amount: payment.amount, amountText: visit.money(payment.amount))
+        }
+        nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
+    }
+
+    /// Returns a contract's number and days.
+    static func term(of contract: MealContract, _ visit: Visit) -> String {
+        [contract.supplier?.contractTitle ?? "", SupplierPage.days(of: contract, visit)].filter { !$0.isEmpty }.joined(separator: " · ")
+    }
+}

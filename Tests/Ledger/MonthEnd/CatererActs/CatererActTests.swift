@@ -1,0 +1,192 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+@testable import Postgres
+
+/// Two caterers, of whom the school has admitted the first until the end of October, and the people who read their acts.
+private struct Office: Sendable {
+    let caterer: UUID = .v7()
+    let rival: UUID = .v7()
+    let director: Browser
+    let accountant: Browser
+    let manager: Browser
+    let rivalManager: Browser
+    let schoolPath: String
+
+    var path: String { "/ledger/caterers/\(caterer.text)" }
+
+    init(_ cabinet: Cabinet) async throws {
+        let school: SchoolOfTests = cabinet.school
+        let admission: CatererAdmission = CatererAdmission(
+            catererID: caterer, first: school.october.first, last: school.october.next.first - 1)
+        let places: [SchoolChanged] = [
+            Self.place(school.school, "Школа", admissions: [admission]), Self.place(caterer, "Щи", isCaterer: true),
+            Self.place(rival, "Каша", isCaterer: true),
+        ]
+        let roles: [(UUID, Role)] = [(school.school, .director), (caterer, .catererManager), (rival, .catererManager)]
+        let rights: [RightsChanged] = roles.map {
+            RightsChanged(personID: .v7(), version: 1, roles: [RoleHeld(schoolID: $0.0, role: $0.1)], children: [])
+        }
+        try await school.database.transaction { tx in
+            try Directory.apply(places.map { Told($0) }, in: tx)
+            try Directory.apply(rights.map { Told($0) }, in: tx)
+        }
+        director = try await cabinet.reader(rights[0].personID)
+        manager = try await cabinet.reader(rights[1].personID)
+        rivalManager = try await cabinet.reader(rights[2].personID)
+        accountant = try await cabinet.accountant()
+        schoolPath = "/ledger/schools/\(school.school.text)"
+        _ = try await accountant.post("\(schoolPath)/supplier/details", SupplierPaymentTests.supplier)
+    }
+
+    static func place(_ id: UUID, _ name: String, isCaterer: Bool? = nil, admissions: [CatererAdmission]? = nil) -> SchoolChanged {
+        SchoolChanged(
+            schoolID: id, version: 1, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [], isCaterer: isCaterer,
+            admissions: admissions)
+    }
+
+    @discardableResult
+    func link(_ contract: UUID, to caterer: UUID?, by reader: Browser? = nil) async throws -> HTTPResponse.Status {
+        let form: [String: String] = ["contract-id": contract.text, "caterer-id": caterer?.text ?? ""]
+        return try await (reader ?? director).post("\(schoolPath)/supplier/caterers", form).status
+    }
+
+    func debts() async throws -> Debts { try await JSONDecoder().decode(Debts.self, from: manager.bytes("\(path)/acts.json")) }
+}
+
+private struct Debts: Decodable {
+    let debt: Int64?
+    let ahead: Int64
+    let lacking: String?
+}
+
+@Suite("A caterer's acts and debts", .database(LedgerService.migrations)) struct CatererActTests {
+    let school = SchoolOfTests()
+
+    @Test("CT-6, CT-10: only the director's link opens a contract's acts, also after the admission, and never an account")
+    func link() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            let query: String = "month=2026-10&contract-id=\(school.school.text)"
+            let pages: [String] = ["contract?contract-id=\(school.school.text)", "act?\(query)", "act.pdf?\(query)", "act.xlsx?\(query)"]
+            func statuses(_ reader: Browser, of caterer: UUID) async throws -> Set<Int> {
+                var codes: Set<Int> = []
+                for page in pages { try await codes.insert(reader.get("/ledger/caterers/\(caterer.text)/\(page)").status.code) }
+                return codes
+            }
+            try await school.lunch(school.masha, on: school.october.first, "все", 11_000, rate: 11_000)
+            try await school.closeOctober()
+            try await expectEqual(statuses(office.manager, of: office.caterer), [404])
+            try await expect(office.director.get("\(office.schoolPath)/month").body.contains("/supplier/caterers"))
+            try await expect(office.director.get("\(office.schoolPath)/supplier/caterers").body.contains(office.caterer.text))
+            try await expect(office.link(school.school, to: office.caterer, by: office.accountant) != .seeOther)
+            try await expectEqual(office.link(school.school, to: office.rival), .unprocessableContent)
+            try await expectEqual(office.link(.v7(), to: office.caterer), .notFound)
+            for _ in 1...2 { try await expectEqual(office.link(school.school, to: office.caterer), .seeOther) }
+            try await expectEqual(statuses(office.manager, of: office.caterer), [200])
+            try await expectEqual(statuses(office.rivalManager, of: office.rival), [404])
+            try await expect(!statuses(office.rivalManager, of: office.caterer).contains(200))
+            try await expect(office.manager.get("/ledger/caterer").location?.hasPrefix("\(office.path)/acts") == true)
+            let act: String = try await office.manager.get("\(office.path)/act.json?\(query)").body
+            expect(act.contains(#""total":11000"#) && !act.contains("0270000001") && !act.contains("lines"))
+            try await expect(office.manager.get("\(office.schoolPath)/act/lines?month=2026-10").status != .ok)
+            try await office.link(school.school, to: nil)
+            try await expectEqual(statuses(office.manager, of: office.caterer), [404])
+        }
+    }
+
+    @Test("CT-6: a school's debt is unknown until a month is closed, and has neither a successor's meals nor an advance in it")
+    func debts() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            _ = try await office.accountant.post("\(office.schoolPath)/supplier/details", SupplierPaymentTests.payer)
+            try await office.link(school.school, to: office.caterer)
+            for (day, kopecks) in [(school.october.first, 100_000), (school.today - 11, 20_000), (school.today, 3_000)] as [(Day, Int64)] {
+                try await school.lunch(school.masha, on: day, "все", kopecks, rate: kopecks)
+            }
+            let unknown: Debts = try await office.debts()
+            expect(unknown.debt == nil && unknown.lacking?.contains("Школа") == true)
+            try await school.closeOctober()
+            _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
+            for (month, amount) in [("2026-10", "400"), ("2026-11", "50")] {
+                let form: [String: String] = [
+                    "amount": amount, "day": "20.11.2026", "number": amount, "source": "municipal", "month": month,
+                    "contract-id": school.school.text,
+                ]
+                try await expectEqual(office.accountant.post("\(office.schoolPath)/supplier/payments", form).status, .seeOther)
+            }
+            let known: Debts = try await office.debts()
+            expectEqual([known.debt, known.ahead], [60_000, 5_000])
+            expect(known.lacking == nil)
+            let query: String = "contract-id=\(school.school.text)"
+            try await expect(office.manager.get("\(office.path)/contract.json?\(query)").body.contains(#""debt":75000"#))
+            try await expect(office.accountant.get("\(office.schoolPath)/supplier.json?\(query)").body.contains(#""debt":75000"#))
+            try await expect(office.manager.get("\(office.path)/act.json?month=2026-11&\(query)").body.contains(#""total":20000"#))
+            try await expectEqual(office.manager.get("\(office.path)/act?month=2026-12&\(query)").status, .notFound)
+        }
+    }
+
+    @Test("CT-6: a caterer holds the money on the days of his linked contract, and a corrected supplier ends the link")
+    func holding() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            func holders() async throws -> [UUID?] {
+                let terms: SupplyTerms = try await school.database.read { try SupplyTerms(of: school.school, in: $0) }
+                return [school.today - 11, school.today - 10].map { terms.holdingCaterer(on: $0) }
+            }
+            try await office.link(school.school, to: office.caterer)
+            try await expectEqual(holders(), [nil, nil])
+            _ = try await office.accountant.post("\(office.schoolPath)/holders", ["kind": "supplier"])
+            _ = try await office.accountant.post("\(office.schoolPath)/supplier/details", SupplierPaymentTests.supplier)
+            try await expectEqual(holders(), [office.caterer, office.caterer])
+            _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
+            try await expectEqual(holders(), [office.caterer, nil])
+            let corrected: [String: String] = ContractTests.successor.merging(["contract-id": school.school.text, "mistake": "yes"]) { $1 }
+            try await expectEqual(office.accountant.post("\(office.schoolPath)/supplier/details", corrected).status, .seeOther)
+            try await expectEqual(holders(), [nil, nil])
+        }
+    }
+
+    @Test("CT-8: the debts of a hundred schools take as many statements as those of two")
+    func statements() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            func add(_ count: Int) async throws -> Int {
+                let ids: [UUID] = (1...count).map { _ in .v7() }
+                let month: Day = school.october.first
+                try await school.database.transaction { tx in
+                    try Directory.apply(ids.map { Told(Office.place($0, "Лицей")) }, in: tx)
+                    for id in ids { try tx.openBooks(of: id, version: 1, zone: .moscow, at: school.now) }
+                    try tx.pipeline([
+                        "insert into supply_contract (id, school_id, caterer_id) select id, id, \(office.caterer) from unnest(\(ids)::uuid[]) id",
+                        "insert into closed_month (school_id, month, closed_at) select id, \(month), now() from unnest(\(ids)::uuid[]) id",
+                        """
+                        insert into told_month (id, school_id, month, version, sums, until, is_over, is_closed)
+                        select id, id, \(month), 1, '[{"day": "2026-10-06", "amount": 1000}]', now(), true, true
+                        from unnest(\(ids)::uuid[]) id
+                        """,
+                    ])
+                }
+                _ = try await office.debts()
+                let log = StatementLog()
+                try await expectEqual(log.noting { try await office.manager.get("\(office.path)/acts") }.status, .ok)
+                return log.statements.count
+            }
+            let few: Int = try await add(2)
+            try await expectEqual(add(98), few)
+            expect(few <= 25)
+            try await expectEqual(office.debts().debt, 100_000)
+        }
+    }
+}
