@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What each school owes a caterer by its closed acts (CT-6). It reads stored sums, and as many statements for any number of schools (CT-8).
+/// What each school owes a caterer by its closed acts (CT-6). It reads stored sums of all schools together (CT-8).
 struct CatererDebtsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let school: UUID

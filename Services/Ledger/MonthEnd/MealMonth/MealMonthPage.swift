@@ -120,7 +120,8 @@ extension MealMonthPage {
             name = record?.name ?? ""
             if record?.admissions.isEmpty == false || terms.contracts.contains(where: { $0.caterer != nil }) {
                 mayLink =
-                    try Directory.decide(visit.viewer, .admitCaterers, about: .school(school), on: visit.today, in: transaction) == .allowed
+                    try Directory.decide(visit.viewer, .admitCaterers, about: .school(school), on: visit.today, in: transaction)
+                    == .allowed
             } else {
                 mayLink = false
             }

@@ -169,7 +169,10 @@ private struct Debts: Decodable {
                     try Directory.apply(ids.map { Told(Office.place($0, "Лицей")) }, in: tx)
                     for id in ids { try tx.openBooks(of: id, version: 1, zone: .moscow, at: school.now) }
                     try tx.pipeline([
-                        "insert into supply_contract (id, school_id, caterer_id) select id, id, \(office.caterer) from unnest(\(ids)::uuid[]) id",
+                        """
+                        insert into supply_contract (id, school_id, caterer_id)
+                        select id, id, \(office.caterer) from unnest(\(ids)::uuid[]) id
+                        """,
                         "insert into closed_month (school_id, month, closed_at) select id, \(month), now() from unnest(\(ids)::uuid[]) id",
                         """
                         insert into told_month (id, school_id, month, version, sums, until, is_over, is_closed)
