@@ -185,7 +185,7 @@ let sharedModules: [Target] = [
 /// The folders of Journal that need neither its portfolio, tests and courses nor supplementary education.
 let journalCoreFolders = [
     "School", "Timetable", "Teaching", "Assessment", "Family", "Extracurricular/Clubs", "Overviews/SchoolToday", "Placement/NewYear",
-    "Extracurricular/ExtendedDay", "ImportExport/Lists",
+    "Extracurricular/ExtendedDay", "ImportExport/Lists", "Overviews/Department",
 ]
 let foldersOverJournalCore = ["Quizzes", "Extracurricular/Portfolio", "Extracurricular/Courses", "Extracurricular/Supplementary"]
 
@@ -238,7 +238,7 @@ let executables: [Target] = [
         ]),
     .service("Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled"]),
     .service(
-        "Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Turnstiles/Gates/Lists/note_list_change"]),
+        "Access", ["Curl", "Lists", "Spreadsheet", "Tables", .crypto], functions: ["Turnstiles/Gates/Lists/note_list_change"]),
     .service(
         "Journal", journalParts + ["Files", "Lists", "Tables"],
         functions: [

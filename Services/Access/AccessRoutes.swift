@@ -52,6 +52,7 @@ struct AccessRoutes {
         LibraryRoutes(parts: parts).add(to: &book)
         WardrobeForm(database: database).add(to: &book)
         VisitorRoutes(parts: parts).add(to: &book)
+        TownGates.add(to: &book, database)
         let (ofSchool, export) = (RouteSubject.school(parameter: "school"), SchoolExport(database: database))
         book.page("/access/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
             try await EntranceNeeds.page(for: $0, database)

@@ -113,6 +113,7 @@ struct JournalRoutes {
         AbsenceRoutes.add(to: &book, database, outbox, pages)
         AttendanceRoutes.add(to: &book, database, outbox, pages)
         SchoolTodayRoutes.add(to: &book, database)
+        DepartmentRoutes.add(to: &book, database)
         RemindTeachers.add(to: &book, database, outbox)
         StatisticsRoutes.add(to: &book, database, pages)
         ClubRoutes.add(to: &book, database, outbox)

@@ -64,7 +64,7 @@ extension JournalService {
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file listed_phone
             cleared_attendance cleared_owed_mark assignment_mark published_submission submission_check
             mark_sum stale_mark_sum school_letterhead till_purchase presence_report stale_presence
-            gate_card gate_silence gate_coverage attendance_check sighting exit_alarm home_reason meeting_number
+            gate_card gate_silence gate_coverage attendance_check sighting exit_alarm home_reason meeting_number school_attendance
             """,
         ])
 }

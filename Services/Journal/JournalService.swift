@@ -78,7 +78,7 @@ import Web
             HourlyRound(context: context), DiscrepancyRound(context: context), TypedCertificateRound(context: context),
             SweepSubmittedFiles(context: context), PublishSubmissions(context: context),
             ArchiveRound(context: context, pages: parts.pages), StandingRound(context: context), PublishAverages(context: context),
-            ComposerRound(context: context), ReportPresence(context: context),
+            ComposerRound(context: context), ReportPresence(context: context), CountAttendance(context: context),
             SumMarks(context: context), WarnOfTermRisks(context: context), ReminderRound(context: context),
             PublishYearResults(context: context), CloseOldYears(context: context), CourseRound(context: context),
             ExportRound(context: context), ContractRound(context: context), DeleteOldLists(context: context),

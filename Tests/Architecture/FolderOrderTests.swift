@@ -47,7 +47,7 @@ import Testing
             "Family": [],
             "Quizzes": [],
             "Extracurricular": ["Clubs", "ExtendedDay", "Portfolio", "Courses", "Supplementary"],
-            "Overviews": ["MyClass", "SchoolToday"],
+            "Overviews": ["MyClass", "SchoolToday", "Department"],
             "Placement": ["GroupPages", "NewYear", "Moves"],
             "ImportExport": ["Lists", "Exchange"],
         ],

@@ -1,0 +1,105 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A school's attendance on one day, in numbers.
+struct AttendanceCount: Sendable, Equatable {
+    /// The pupils who have a school day, at school or at home; nil if the school has no calendar or no pupils.
+    var pupils: Int?
+    var expected: Int = 0
+    /// The expected pupils of whom it is known whether they have come.
+    var recorded: Int = 0
+    var present: Int = 0
+    var ill: Int = 0
+    var classesAtHome: Int = 0
+
+    /// Whether nobody has a school day.
+    var isFree: Bool { pupils == 0 }
+    var isAttendanceKnown: Bool { pupils != nil && (recorded > 0 || expected == 0) }
+    /// Having no ill pupil means something only in a school that has recorded the day.
+    var isIllnessKnown: Bool { isAttendanceKnown || ill > 0 }
+}
+
+extension AttendanceCount {
+    /// Counts a day up to a moment, by the rules of the class's page.
+    init(of school: SchoolRecord, on day: Day, at now: Date, in tx: borrowing Transaction) throws {
+        let classes: [ClassRecord] = try Directory.classes(ofSchool: school.id, in: tx)
+        let days: [ClassToday] = try ClassToday.of(classes, on: day, school.zone, in: tx)
+        let time: TimeOfDay = school.zone.timeOfDay(of: min(now, school.zone.date(day + 1, .midnight) - 1))
+        self.init(pupils: 0)
+        for today in days where !today.pupils.isEmpty {
+            let learning: LearningDay = today.timetable.schoolDays.learningDay(day, of: today.classID)
+            let isSentHome: Bool = learning.homePeriod.map { $0.kind != .mayStayHome } ?? (learning.lessons == .cancelled)
+            add(today.pupils.map(\.day), isSentHome: isSentHome, at: time)
+        }
+        let isKnownAsFree: Bool = days.contains { !$0.members.isEmpty && $0.timetable.schoolDays.byCalendar(day) != nil }
+        if isFree, !isKnownAsFree { pupils = nil }
+    }
+
+    /// Adds the pupils of one class.
+    mutating func add(_ days: [PupilDay], isSentHome: Bool, at time: TimeOfDay) {
+        let learning: [PupilDay] = days.filter { $0.isTaught || $0.staysHome }
+        let due: [PupilDay] = learning.filter { $0.isTaught && $0.isExpected }
+        pupils = (pupils ?? 0) + learning.count
+        expected += due.count
+        ill += learning.count { $0.isReportedIll && !$0.hasAttended(by: time) }
+        if isSentHome, !learning.isEmpty { classesAtHome += 1 }
+        // Notes and early arrivals are known long before the rest of a class, and would distort the share if they counted alone.
+        let starts: TimeOfDay? = due.compactMap { $0.lessons.first?.starts ?? $0.usualStart }.min()
+        let known: [PupilDay] = due.filter { $0.hasAttended(by: time) || $0.place(at: time) != .unknown }
+        guard starts.map({ $0 <= time }) ?? true, known.count * 2 > due.count else { return }
+        recorded += known.count
+        present += known.count { $0.hasAttended(by: time) }
+    }
+}
+
+extension PupilDay {
+    fileprivate var isReportedIll: Bool { notes.contains { $0.reason == .illness } || lessons.contains { $0.reason == .illness } }
+
+    /// Whether he has been at school by a time, wherever he is then.
+    fileprivate func hasAttended(by time: TimeOfDay) -> Bool {
+        switch place(at: time) {
+        case .here, .left, .finished: true
+        case .excused, .missing, .atHome, .unknown: hasCome(by: time)
+        }
+    }
+}
+
+/// A row of `school_attendance`.
+struct StoredAttendance: Sendable, Equatable {
+    let school: UUID
+    let day: Day
+    let count: AttendanceCount
+    let countedAt: Date
+
+    /// Returns the rows of some schools from a day on, in one statement.
+    static func all(of schools: [UUID], from first: Day, in tx: borrowing Transaction) throws -> [StoredAttendance] {
+        try tx.records(
+            """
+            select school_id, day, pupils, expected, recorded, present, ill, classes_at_home, counted_at from school_attendance
+            where school_id = any(\(schools)::uuid[]) and day >= \(first)
+            """
+        ) { row in
+            let count: AttendanceCount = try AttendanceCount(
+                pupils: row["pupils"], expected: row["expected"], recorded: row["recorded"], present: row["present"], ill: row["ill"],
+                classesAtHome: row["classes_at_home"])
+            return try StoredAttendance(school: row["school_id"], day: row["day"], count: count, countedAt: row["counted_at"])
+        }
+    }
+
+    /// Stores the count, unless another replica has stored a later one.
+    func save(in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into school_attendance as known (school_id, day, pupils, expected, recorded, present, ill, classes_at_home, counted_at)
+            values (\(school), \(day), \(count.pupils), \(count.expected), \(count.recorded), \(count.present), \(count.ill),
+                \(count.classesAtHome), \(countedAt))
+            on conflict (school_id, day) do update set pupils = excluded.pupils, expected = excluded.expected,
+                recorded = excluded.recorded, present = excluded.present, ill = excluded.ill, classes_at_home = excluded.classes_at_home,
+                counted_at = excluded.counted_at
+            where excluded.counted_at >= known.counted_at
+            """)
+    }
+}

@@ -1,0 +1,56 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Access
+
+@Suite("The silent turnstiles of a municipality", .serialized, .database(AccessService.migrations)) struct TownGatesTests {
+    private let site: SchoolWithLibrary = SchoolWithLibrary()
+    private let town: UUID = .v7()
+
+    private func join(_ school: UUID, _ name: String, in tx: borrowing Transaction) throws {
+        let record: SchoolChanged = SchoolChanged(
+            schoolID: school, version: 2, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [], municipalityID: town)
+        try Directory.apply([Told(record)], in: tx)
+        try Directory.apply([Told(ClassChanged(classID: .v7(), schoolID: school, version: 1, grade: 1, letter: "Я"))], in: tx)
+    }
+
+    @Test("CT-2, CT-8: devices that were never heard are no zero, and more schools need no more statements") func rows() async throws {
+        try await site.story { [self] client in
+            let address: String = "/access/municipalities/\(town.text)/today"
+            try await site.database.transaction { [self] tx in
+                let record: SchoolChanged = SchoolChanged(
+                    schoolID: town, version: 1, name: "Округ", timeZone: "Europe/Moscow", modules: [], contacts: [], isMunicipality: true)
+                let roles: [RoleHeld] = [RoleHeld(schoolID: town, role: .educationOfficer)]
+                try Directory.apply([Told(record)], in: tx)
+                try Directory.apply([Told(RightsChanged(personID: site.secretary, version: 2, roles: roles, children: []))], in: tx)
+                try join(site.school, "Набережная", in: tx)
+            }
+            for name in ["gate-1", "gate-2"] { try await site.openGate(name) }
+            let officer: Browser = try await site.browser(client, site.secretary)
+            try await expect(officer.get(address).body.contains("на связь: Набережная."))
+            let few: StatementLog = StatementLog()
+            _ = try await few.noting { try await officer.get(address + "/line") }
+
+            try await site.database.transaction { [self] tx in
+                for number in 1...99 { try join(.v7(), "Школа \(number)", in: tx) }
+                try tx.execute("update device set last_seen_at = \(site.now - 7200)")
+                try tx.execute(
+                    "insert into device_silence (device_id, id, since) select id, id, last_seen_at from device where name = 'gate-2'")
+            }
+            let many: StatementLog = StatementLog()
+            let line: String = try await many.noting { try await officer.get(address + "/line") }.body.replacing("\u{A0}", with: " ")
+            expectEqual(many.statements.count, few.statements.count)
+            expect(line.contains("data-row=\"\(site.school.text)\"") && line.contains("1 из 2") && line.contains("нет турникетов"))
+            expect(!line.contains("<html") && !line.contains("на связь"))
+            try await expectEqual(officer.get(address + ".xlsx").status, .ok)
+            try await expect(site.browser(client, site.gateGuard).get(address).status != .ok)
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+@Suite("Sums of schools' attendance") struct AttendanceSumTests {
+    @Test("CT-2: a school without data is in no share") func unknown() {
+        let known: AttendanceCount = AttendanceCount(pupils: 400, expected: 400, recorded: 400, present: 372, ill: 20)
+        let sum: AttendanceSum = AttendanceSum([known, AttendanceCount(pupils: 250, expected: 250), nil, AttendanceCount()])
+        expectEqual([sum.presentShare, sum.illShare], [930, 50])
+        expectEqual([sum.expected, sum.unrecorded, sum.withAttendance], [650, 0, 1])
+        let withFreeSchool: AttendanceSum = AttendanceSum([AttendanceCount(pupils: 0), nil])
+        expect(!withFreeSchool.hasAttendance && !withFreeSchool.hasIllness && !withFreeSchool.isFree)
+    }
+
+    @Test("CT-1: a sum is the same whichever hidden number a school has") func hidden() {
+        func sum(_ ill: Int) -> AttendanceSum {
+            AttendanceSum([46, ill].map { AttendanceCount(pupils: 400, expected: 400, recorded: 400, present: 350, ill: $0) })
+        }
+        for ill in 2...4 { expectEqual(sum(ill), sum(1)) }
+        expectEqual([0, 1, 5].map { [sum($0).leastIll, sum($0).mostIll] }, [[46, 46], [47, 50], [51, 51]])
+    }
+}
+
+@Suite("The education officer's first page", .serialized, .database(JournalService.migrations))
+struct DepartmentTests: ClassChangeSuite {
+    let school: School = School()
+    let otherClass: UUID = .v7()
+    let lyceum: UUID = .v7()
+    let theirClass: UUID = .v7()
+    private let town: UUID = .v7()
+
+    private var address: String { "/journal/municipalities/\(town.text)/today" }
+
+    private func member(_ id: UUID, _ name: String, zone: String = "Europe/Moscow") -> Told<SchoolChanged> {
+        Told(SchoolChanged(schoolID: id, version: 2, name: name, timeZone: zone, modules: [], contacts: [], municipalityID: town))
+    }
+
+    /// Puts the school, a lyceum without pupils and a provider without classes into a town, whose officer the stranger becomes.
+    private func openTown() async throws {
+        try await open()
+        let named: SchoolChanged = SchoolChanged(
+            schoolID: town, version: 1, name: "Округ", timeZone: "Europe/Moscow", modules: [], contacts: [], isMunicipality: true)
+        let all: [Told<SchoolChanged>] = [
+            Told(named), member(school.school, "Набережная"), member(lyceum, "Лицей"), member(.v7(), "Дом творчества"),
+        ]
+        try await school.database.transaction { try Directory.apply(all, in: $0) }
+        try await school.setOnlyRole(.educationOfficer, of: school.stranger, at: town)
+    }
+
+    @discardableResult private func count(at now: Date = School.noon, on date: Int = 20) async throws -> AttendanceCount? {
+        try await CountAttendance(context: JobContext(school.database, school.outbox)).round(at: now)
+        let wanted: Day = try day(date)
+        let rows: [StoredAttendance] = try await school.database.read { [school] in
+            try StoredAttendance.all(of: [school.school], from: wanted, in: $0)
+        }
+        return rows.first { $0.day == wanted }?.count
+    }
+
+    @Test("CT-1, CT-2: a row has no zero for what is unknown, hides a few ill pupils and names nobody") func morning() async throws {
+        try await openTown()
+        try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2))
+        try await school.serve { [self] client in
+            let officer: Browser = try await school.reader(school.stranger, client)
+            try await expectEqual(officer.get("/journal/department").location, address)
+            let early: String = try await School.opened(address, by: officer)
+            expect(early.contains("Нет данных о посещаемости и болеющих: Набережная.") && !early.contains("0 из 2"))
+
+            try await write([school.masha: "н", school.egor: "5"], on: 20, number: 3)
+            let tick: [String: String] = ["day": "2026-11-20", "reason": "illness", "pupil": school.masha.text]
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            try await expectEqual(teacher.post("/journal/classes/\(school.schoolClass.text)/day-absences", tick).status, .seeOther)
+            try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, recorded: 2, present: 1, ill: 1))
+            let page: String = try await School.opened(address, by: officer)
+            for words in ["1 из 2, 50,0 %; нет данных по одной школе", "меньше 5 из 2", "не входят: Лицей.", "Заболеваемость"] {
+                expect(page.contains(words), "\(words)")
+            }
+            for words in ["Белова", "7 «Б»", "Дом творчества"] { expect(!page.contains(words), "\(words)") }
+            try await expectEqual(officer.get(address + ".xlsx").status, .ok)
+            try await expect(officer.get("/journal/classes/\(school.schoolClass.text)/today").status != .ok)
+            try await expect(school.reader(school.director, client).get(address).status != .ok)
+        }
+    }
+
+    @Test("CT-8: a school outside a municipality is not counted") func outside() async throws {
+        try await open()
+        try await expectEqual(count(), nil)
+    }
+
+    @Test("CT-8: a late entry reaches its day on the next one, unless the class has changed since") func lateEntry() async throws {
+        try await openTown()
+        try await expectEqual(count(on: 18)?.recorded, 0)
+        try await write([school.masha: "н", school.egor: "5"], on: 18)
+        let final: AttendanceCount = AttendanceCount(pupils: 2, expected: 2, recorded: 2, present: 1)
+        try await expectEqual(count(at: School.noon + 86_400, on: 18), final)
+        try await expectEqual(count(at: School.noon + 86_400, on: 21), AttendanceCount(pupils: 0))
+        try await tell(school.masha, in: theirClass, since: 20)
+        try await expectEqual(count(at: School.noon + 2 * 86_400, on: 18), final)
+    }
+
+    @Test("CT-8: a hundred schools need as many statements as two, and each has the day of its own zone") func many() async throws {
+        try await openTown()
+        // At 21:47 in Moscow it is Saturday in Kamchatka.
+        let evening: Date = School.noon + 9 * 3600
+        try await school.serve(at: evening) { [self] client in
+            let officer: Browser = try await school.reader(school.stranger, client)
+            let few: Int = try await School.countStatements(of: address, by: officer)
+            let saturday: Day = try day(21)
+            try await school.database.transaction { [self] tx in
+                for number in 1...98 {
+                    let id: UUID = .v7()
+                    try Directory.apply([member(id, "Школа \(number)", zone: "Asia/Kamchatka")], in: tx)
+                    try Directory.apply([Told(ClassChanged(classID: .v7(), schoolID: id, version: 1, grade: 1, letter: "А"))], in: tx)
+                    let count = AttendanceCount(pupils: 10, expected: 10, recorded: 10, present: 9, classesAtHome: 1)
+                    try StoredAttendance(school: id, day: saturday, count: count, countedAt: evening).save(in: tx)
+                }
+            }
+            try await expectEqual(School.countStatements(of: address, by: officer), few)
+            try await expect(School.opened(address, by: officer).contains("882 из 980, 90,0 %; нет данных по 2 школам"))
+        }
+    }
+}
