@@ -10,7 +10,7 @@ import Testing
     private static let jobs: Set<String> = [
         "EndTemporaryCards", "EraseVisitors", "RemindOfBooks", "RemindOfMenu", "OwedCompensation", "DueOrders", "DueYearChanges",
         "CloseOldYears", "DiscrepancyRound", "PublishMealMonths", "PublishBookedDays", "CountDownNominals", "SettleEvenings",
-        "TellOfUnusualDays",
+        "TellOfUnusualDays", "CountAttendance",
     ]
 
     private static func seeds() throws -> [RoundSeed] { try RoundSeed.all().filter { jobs.contains($0.round) } }

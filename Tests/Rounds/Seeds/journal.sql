@@ -35,6 +35,10 @@ select put('term_standing', 'better', '0', 'among', '1', 'has_other_schools', 'f
 -- served: count(*) = 0 from gate_passage where school_id = own()
 select put('gate_passage');
 
+-- round CountAttendance fails in school_attendance
+-- served: count(*) = 14 from school_attendance where school_id = own()
+update directory_school set municipality_id = own(2) where id = own();
+
 -- round CloseOldYears fails in closed_year
 -- served: count(*) = 1 from closed_year where school_id = own() and year = 2019
 select put('term');

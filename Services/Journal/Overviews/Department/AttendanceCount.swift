@@ -25,8 +25,15 @@ struct AttendanceCount: Sendable, Equatable {
 extension AttendanceCount {
     /// Counts a day up to a moment, by the rules of the class's page.
     init(of school: SchoolRecord, on day: Day, at now: Date, in tx: borrowing Transaction) throws {
-        let classes: [ClassRecord] = try Directory.classes(ofSchool: school.id, in: tx)
-        let days: [ClassToday] = try ClassToday.of(classes, on: day, school.zone, in: tx)
+        let days: [ClassToday]
+        if day < school.zone.day(of: now) {
+            let members: [UUID: [ChildRecord]] = try Directory.pupils(ofSchool: school.id, on: day, in: tx).reduce(into: [:]) {
+                if let home = $1.classID { $0[home, default: []].append($1) }
+            }
+            days = try ClassToday.of(Directory.classes(members.keys.sorted(), in: tx), on: day, school.zone, members: members, in: tx)
+        } else {
+            days = try ClassToday.of(Directory.classes(ofSchool: school.id, in: tx), on: day, school.zone, in: tx)
+        }
         let time: TimeOfDay = school.zone.timeOfDay(of: min(now, school.zone.date(day + 1, .midnight) - 1))
         self.init(pupils: 0)
         for today in days where !today.pupils.isEmpty {

@@ -48,23 +48,14 @@ package struct CountAttendance: ScheduledJob {
     private static func dueDays(
         of school: SchoolRecord, at now: Date, in tx: borrowing Transaction
     ) throws -> [(day: Day, before: AttendanceCount?)] {
-        let classes: [UUID] = try Directory.classes(ofSchool: school.id, in: tx).map(\.id)
-        guard !classes.isEmpty else { return [] }
+        guard try !Directory.classes(ofSchool: school.id, in: tx).isEmpty else { return [] }
         let today: Day = school.zone.day(of: now)
         let rows: [StoredAttendance] = try StoredAttendance.all(of: [school.id], from: today - recountedDays, in: tx)
         let stored: [Day: StoredAttendance] = Dictionary(rows.map { ($0.day, $0) }) { $1 }
         let isBusy: Bool = busyMinutes.contains(school.zone.timeOfDay(of: now).minutes)
         let isFresh: Bool = stored[today].map { now < $0.countedAt + idlePause && (!isBusy || $0.count.isFree) } ?? false
-        // A day is counted with the classes' present pupils, so a day before the last change of them keeps the count that it has.
-        let settled: Day? = try tx.first(
-            """
-            select changed_on from study_group_member, lateral (values (from_on), (until_on + 1)) changes (changed_on)
-            where group_id = any(\(classes)) and changed_on <= \(today) order by changed_on desc limit 1
-            """, as: Day.self)
         let midnight: Date = school.zone.date(today, .midnight)
-        let past: [Day] = (1...recountedDays).map { today - $0 }.filter { day in
-            (settled ?? day) <= day && (stored[day]?.countedAt ?? .distantPast) < midnight
-        }
+        let past: [Day] = (1...recountedDays).map { today - $0 }.filter { (stored[$0]?.countedAt ?? .distantPast) < midnight }
         return ((isFresh ? [] : [today]) + past).map { ($0, stored[$0]?.count) }
     }
 }

@@ -95,14 +95,14 @@ struct DepartmentTests: ClassChangeSuite {
         try await expectEqual(count(), nil)
     }
 
-    @Test("CT-8: a late entry reaches its day on the next one, unless the class has changed since") func lateEntry() async throws {
+    @Test("CT-8: a late entry reaches its day on the next one, and a pupil who has left since still counts") func lateEntry() async throws {
         try await openTown()
         try await expectEqual(count(on: 18)?.recorded, 0)
         try await write([school.masha: "н", school.egor: "5"], on: 18)
         let final: AttendanceCount = AttendanceCount(pupils: 2, expected: 2, recorded: 2, present: 1)
         try await expectEqual(count(at: School.noon + 86_400, on: 18), final)
         try await expectEqual(count(at: School.noon + 86_400, on: 21), AttendanceCount(pupils: 0))
-        try await tell(school.masha, in: theirClass, since: 20)
+        try await tell(school.masha, since: 20)
         try await expectEqual(count(at: School.noon + 2 * 86_400, on: 18), final)
     }
 

@@ -51,13 +51,16 @@ package struct ClassToday: Sendable {
     }
 
     /// Returns the day of each class, in the given order, with no more SQL statements than one class takes.
-    package static func of(_ records: [ClassRecord], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws
-        -> [ClassToday]
-    {
+    ///
+    /// - Parameter members: the pupils of each class on a past day, by class ID; nil takes the present ones.
+    package static func of(
+        _ records: [ClassRecord], on day: Day, _ zone: SchoolZone, members: [UUID: [ChildRecord]]? = nil,
+        in transaction: borrowing Transaction
+    ) throws -> [ClassToday] {
         guard !records.isEmpty else { return [] }
         let snapshots = try TimetableSnapshot.of(schools: Set(records.map(\.schoolID)), in: transaction)
         let timetables: [UUID: SchoolTimetable] = records.reduce(into: [:]) { $0[$1.id] = snapshots[$1.schoolID]?.timetable(only: $1.id) }
-        let facts = try Facts(timetables, on: day, zone, in: transaction)
+        let facts = try Facts(timetables, on: day, zone, members: members, in: transaction)
         return records.compactMap { record in timetables[record.id].map { facts.today(of: record.id, $0) } }
     }
 
@@ -104,9 +107,16 @@ package struct ClassToday: Sendable {
         let finished: [UUID: FinishedClass]
 
         /// - Parameter timetables: the timetable of each class, by class ID.
-        init(_ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws {
+        init(
+            _ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, members: [UUID: [ChildRecord]]? = nil,
+            in transaction: borrowing Transaction
+        ) throws {
             self.day = day
-            children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)
+            if let members {
+                children = members
+            } else {
+                children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)
+            }
             let ids = children.values.joined().map(\.id)
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
             let sent: [AbsenceNote] = try AbsenceNote.standingOrRestricted(
