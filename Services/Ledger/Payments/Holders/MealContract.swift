@@ -28,6 +28,8 @@ struct MealContract: Sendable, Equatable {
     var replacedOn: Day?
     /// The supplier's details with the contract's number and VAT, oldest first.
     var versions: [PartyVersion] = []
+    /// The caterer to whom the director has linked the contract, and whose office reads its acts (CT-6).
+    var caterer: UUID?
 
     var supplier: SupplyParty? { versions.last?.party }
 

@@ -22,14 +22,39 @@ struct SupplyTerms: Sendable {
     let paidInto: BankParty?
 
     init(of school: UUID, in tx: borrowing Transaction) throws {
-        let versions: [PartyVersion] = try tx.records(
+        try self.init(
+            school: school, name: Directory.school(school, in: tx)?.name ?? "", versions: Self.versions(of: [school], in: tx)[school] ?? [],
+            entries: Entry.all(of: [school], in: tx))
+    }
+
+    /// Returns the terms of the schools that have linked a contract to a caterer, by name. It takes four statements for any number.
+    static func all(ofCaterer caterer: UUID, in tx: borrowing Transaction) throws -> [SupplyTerms] {
+        let linked: [UUID] = try tx.rows(
+            "select distinct school_id from supply_contract where caterer_id = \(caterer) and not is_cancelled", as: UUID.self)
+        guard !linked.isEmpty else { return [] }
+        let versions: [UUID: [PartyVersion]] = try versions(of: linked, in: tx)
+        let entries: [UUID: [Entry]] = try Dictionary(grouping: Entry.all(of: linked, in: tx), by: \.school)
+        return try Directory.schools(linked, in: tx).map {
+            SupplyTerms(school: $0.id, name: $0.name, versions: versions[$0.id] ?? [], entries: entries[$0.id] ?? [])
+        }
+    }
+
+    private static func versions(of schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: [PartyVersion]] {
+        let rows: [(UUID, PartyVersion)] = try tx.records(
             """
-            select side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, signer, contract, vat_percent,
+            select school_id, side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, signer, contract, vat_percent,
                 expense_codes, income_code, contract_id, changed_at
-            from supply_party where school_id = \(school) order by number
+            from supply_party where school_id = any(\(schools)) order by number
             """
-        ) { try PartyVersion(party: SupplyParty(row: $0), contract: $0["contract_id"], changedAt: $0["changed_at"]) }
-        let entries: [Entry] = try Entry.all(of: school, in: tx)
+        ) { row in
+            let version: PartyVersion = try PartyVersion(
+                party: SupplyParty(row: row), contract: row["contract_id"], changedAt: row["changed_at"])
+            return (try row["school_id", as: UUID.self], version)
+        }
+        return rows.reduce(into: [:]) { $0[$1.0, default: []].append($1.1) }
+    }
+
+    private init(school: UUID, name: String, versions: [PartyVersion], entries: [Entry]) {
         var rows: [(UUID, Day?, Day?, String?)] = entries.compactMap(\.contract)
         if rows.first?.0 != school { rows.insert((school, nil, nil, nil), at: 0) }
         let suppliers: [PartyVersion] = versions.filter { $0.party.side == .supplier }
@@ -40,11 +65,12 @@ struct SupplyTerms: Sendable {
                 if let named = version.contract { return named == id }
                 return formerINN == nil ? id == school : formerINN == version.party.details.inn
             }
-            return MealContract(id: id, startsOn: startsOn, endsOn: endsOn, replacedOn: next, versions: own)
+            let caterer: UUID? = entries.first { $0.contract?.0 == id }?.caterer
+            return MealContract(id: id, startsOn: startsOn, endsOn: endsOn, replacedOn: next, versions: own, caterer: caterer)
         }
         self.school = school
         self.suppliers = suppliers
-        schoolName = try Directory.school(school, in: tx)?.name ?? ""
+        schoolName = name
         payers = versions.filter { $0.party.side == .payer }
         holders = entries.compactMap(\.holder)
         paidInto = entries.compactMap(\.bank).first.map {
@@ -98,6 +124,9 @@ struct SupplyTerms: Sendable {
         return MoneyHolder(school: school, kind: setting.kind, name: details?.name ?? "", details: details)
     }
 
+    /// Returns the caterer who holds the parents' money on a day: the supplier is its holder, and that day's contract is linked to him.
+    func holdingCaterer(on day: Day) -> UUID? { holders.kind(on: day) == .supplier ? contract(on: day).caterer : nil }
+
     /// Returns the first day of the agent who pays the agents' part of a month's act: the last who had begun by its end.
     func startOfAgent(in month: Month) -> Day? {
         holders.filter { $0.kind == .agent }.map { $0.startsOn ?? Self.beginning }.last { $0 < month.next.first }
@@ -121,11 +150,15 @@ struct SupplyTerms: Sendable {
 extension SupplyTerms {
     /// A contract, a holder or the bank details. Many pages need all three, so one statement reads them.
     private struct Entry: Record {
+        let school: UUID
+        let caterer: UUID?
         var contract: (UUID, Day?, Day?, String?)?
         var holder: HolderSetting?
         var bank: BankDetails?
 
         init(row: DatabaseRow) throws {
+            school = try row["school_id"]
+            caterer = try row["caterer_id"]
             switch try row["part", as: String.self] {
             case "contract":
                 contract = try (
@@ -141,20 +174,22 @@ extension SupplyTerms {
             }
         }
 
-        /// Returns a school's entries in the order of their days; of two holders for one day the later one holds.
-        static func all(of school: UUID, in tx: borrowing Transaction) throws -> [Entry] {
+        /// Returns the schools' entries in the order of their days; of two holders for one day the later one holds.
+        static func all(of schools: [UUID], in tx: borrowing Transaction) throws -> [Entry] {
             try tx.records(
                 """
                 select e.*, b.payee, b.account, b.bank, b.bic, b.correspondent, b.inn, b.kpp, b.encoding, b.kbk, b.oktmo
                 from (
-                    select 'contract' as part, id, starts_on, ends_on, former_inn, null as kind, null as agent from supply_contract
-                    where school_id = \(school) and not is_cancelled
+                    select 'contract' as part, school_id, id, starts_on, ends_on, former_inn, caterer_id, null as kind, null as agent
+                    from supply_contract where school_id = any(\(schools)) and not is_cancelled
                     union all
-                    (select distinct on (starts_on) 'holder', id, starts_on, null::date, null::text, kind, agent from money_holder
-                    where school_id = \(school) and cancelled_at is null order by starts_on nulls first, number desc)
+                    (select distinct on (school_id, starts_on)
+                        'holder', school_id, id, starts_on, null::date, null::text, null::uuid, kind, agent
+                    from money_holder where school_id = any(\(schools)) and cancelled_at is null
+                    order by school_id, starts_on nulls first, number desc)
                     union all
-                    select 'bank', null, null, null, null, null, null from bank_details where school_id = \(school)
-                ) e left join bank_details b on e.part = 'bank' and b.school_id = \(school)
+                    select 'bank', school_id, null, null, null, null, null, null, null from bank_details where school_id = any(\(schools))
+                ) e left join bank_details b on e.part = 'bank' and b.school_id = e.school_id
                 order by e.starts_on nulls first
                 """, as: Entry.self)
         }
