@@ -19,7 +19,7 @@ public struct ImportEndpoint: Sendable {
     /// The name of the field beside which a file is refused.
     let file: String
     /// What the permission is checked against.
-    public var subject = RouteSubject.school(parameter: "school")
+    public var subject: RouteSubject
     /// The size of the form that uploads, in bytes. Its file has ``maximumBytes`` at most in any case.
     public var maximumFormBytes = Self.maximumBytes
     /// The parameters that name the owner beside the path.
@@ -43,13 +43,19 @@ public struct ImportEndpoint: Sendable {
         self.permission = permission
         self.file = file.name
         uploadInputs = file
+        subject = .school(parameter: Self.ownerParameter(of: path))
     }
+
+    /// Returns the parameter of a path that names the importing organisation: a school, or a caterer.
+    static func ownerParameter(of path: String) -> String { path.contains("{caterer}") ? "caterer" : "school" }
+
+    var ownerParameter: String { Self.ownerParameter(of: path) }
 
     /// The route of one upload.
     var uploadPath: String { "\(path)/{\(parameter)}" }
 
     /// Returns the address of a school's upload page.
-    public func address(at school: UUID) -> String { path.replacing("{school}", with: school.text) }
+    public func address(at school: UUID) -> String { path.replacing("{\(ownerParameter)}", with: school.text) }
 
     /// Returns the address of an upload's preview.
     public func address(of upload: UUID, at school: UUID) -> String { "\(address(at: school))/\(upload.text)" }

@@ -39,7 +39,7 @@ extension UploadReceiver {
 
     public func owner(_ visit: Visit) async throws -> ImportOwner {
         let endpoint = endpoint
-        let school = try visit.uuid("school")
+        let school = try visit.uuid(endpoint.ownerParameter)
         return ImportOwner(
             school: school, door: endpoint.path, uploadPage: endpoint.address(at: school),
             preview: { endpoint.address(of: $0, at: school) },

@@ -175,7 +175,7 @@ public struct ListDoor: Sendable {
         let importer = ListImporter(door: self, database: database, outbox: outbox)
         importer.addRoutes(to: &book, pages)
         guard !example.isEmpty else { return }
-        book.file(path + "-example", permission, about: .school(parameter: "school"), holding: .noNames) {
+        book.file(path + "-example", permission, about: endpoint.subject, holding: .noNames) {
             try importer.example($0)
         }
     }
@@ -194,7 +194,8 @@ public struct ListDoor: Sendable {
 
     func home(of visit: Visit) throws -> Home {
         guard let home = homes.first(where: { visit.sections.contains($0.section) }) else { return Home("", "Home", "/") }
-        return Home(home.section, home.title, home.address.replacing("{school}", with: try visit.uuid("school").text))
+        let owner: UUID = try visit.uuid(endpoint.ownerParameter)
+        return Home(home.section, home.title, home.address.replacing("{school}", with: owner.text))
     }
 
     /// Stores the known columns of a list that came by another form, for this endpoint's preview.

@@ -124,14 +124,14 @@ struct ListImporter: TableImporter {
     }
 
     private func question(_ visit: Visit) async throws -> ColumnQuestion {
-        let school = try visit.uuid("school")
+        let school = try visit.uuid(endpoint.ownerParameter)
         let names = try await columnNames(visit)
         return ColumnQuestion(school: school, kinds: [.init(door.kind, door.words.title)], names: names)
     }
 
     private func choices(_ visit: Visit) async throws -> [ListDoor.Choice] {
         guard let about = door.about else { return [] }
-        let school = try visit.uuid("school")
+        let school = try visit.uuid(endpoint.ownerParameter)
         let choices = try await database.read { try about.choices(school, $0) }
         return about.isTranslated ? choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) } : choices
     }
@@ -176,7 +176,7 @@ struct ListImporter: TableImporter {
         _ list: ImportedList, _ visit: Visit, isPreview: Bool, _ done: RowsDone
     ) throws -> ListDoor.Context {
         ListDoor.Context(
-            school: try visit.uuid("school"), viewer: visit.viewer, now: visit.now, about: list.about,
+            school: try visit.uuid(endpoint.ownerParameter), viewer: visit.viewer, now: visit.now, about: list.about,
             isPreview: isPreview, done: done)
     }
 }

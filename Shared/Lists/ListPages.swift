@@ -34,7 +34,7 @@ struct ImportListPage: Page {
         back = visit.tr(home.title)
         let asked: String? = inputs.about.flatMap { form.reader?[$0] ?? visit.query($0) }
         backAddress = home.address.replacing("{about}", with: choices.first { $0.value == asked }?.value ?? "")
-        action = door.address(of: try visit.uuid("school"))
+        action = door.address(of: try visit.uuid(door.endpoint.ownerParameter))
         nothing = choices.isEmpty ? door.about.map { visit.tr($0.nothing) } : nil
         takesFiles = nothing == nil
         let unchosen = door.about?.unchosen
@@ -173,7 +173,7 @@ public struct ImportedListPage: Page {
         loading: LoadingNow?, alarm: String?
     ) throws {
         let home = try door.home(of: visit)
-        let another = door.address(of: try visit.uuid("school"))
+        let another = door.address(of: try visit.uuid(door.endpoint.ownerParameter))
         let links = Links(
             section: home.section, back: (visit.tr(home.title), home.address.replacing("{about}", with: list.about)),
             another: home.address.contains("{about}") ? "\(another)?about=\(list.about)" : another, action: "\(another)/\(list.id.text)")

@@ -16,7 +16,7 @@ extension TableImporter {
     public func addRoutes(to book: inout RouteBook, _ pages: Pages) {
         addRoutes(to: &book)
         let endpoint = endpoint
-        let school = RouteSubject.school(parameter: "school")
+        let school = RouteSubject.school(parameter: endpoint.ownerParameter)
         let refused = endpoint.uploadPath + "/refused"
         book.file(refused, endpoint.permission, about: school, holding: .refusedRows) { visit in
             try .importSheet(await withUpload(visit) { try await refusedRows(of: $0, visit) }, named: "not-loaded")
@@ -53,6 +53,6 @@ extension TableImporter {
         } else {
             try await LongLoading(upload.id, rows: rows, for: visit, database).run(failure: { explain($0) ?? failed }, work)
         }
-        return .seeOther(endpoint.address(of: upload.id, at: try visit.uuid("school")))
+        return .seeOther(endpoint.address(of: upload.id, at: try visit.uuid(endpoint.ownerParameter)))
     }
 }
