@@ -69,6 +69,7 @@ struct LedgerRoutes {
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)
         PaymentRoutes(database: database, outbox: outbox).add(to: &book)
+        CatererBankRoutes(database: database, outbox: outbox).add(to: &book, pages)
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
         HolderRoutes(database: database, outbox: outbox).add(to: &book)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)

@@ -58,7 +58,7 @@ import Testing
             "Balances": ["Statement", "Staff", "ClassBalances", "Debts"],
             "FreeMeals": ["Recounts", "Subsidies"],
             "PaidServices": [],
-            "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CardPayments", "PayingIn", "AutoTopUps"],
+            "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CatererBank", "CardPayments", "PayingIn", "AutoTopUps"],
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange"],
             "Certificates": [],
             "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "BankLines", "Settlement"],

@@ -43,6 +43,12 @@ extension Transaction {
         _ payment: ListedPayment, to account: String, part: Money? = nil, isDecided: Bool, _ outbox: Outbox, at now: Date
     ) throws -> PartnerAnswer.Credited {
         guard let partner = try anyPartner(named: payment.partnerName) else { throw PartnerRefusal.paymentNotFound }
+        // A payment of a caterer's statement lies with the holder of the school that credits it. The posting's trigger reads this.
+        try execute(
+            """
+            update statement_payment set school_id = \(payment.school)
+            where partner_id = \(partner.id) and number = \(payment.number) and caterer_id is not null and school_id is null
+            """)
         // The money is there already, however little or much it is.
         let credited = try TakePartnerPayment(
             partner: partner.taking(atLeast: Money(kopecks: 1), atMost: payment.amount),

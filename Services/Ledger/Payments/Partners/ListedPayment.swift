@@ -70,6 +70,11 @@ struct ListedPayment: Sendable, Equatable {
         try all(at: school, "d.school_id = \(school) and d.decided_at >= \(since) order by d.decided_at desc", in: tx)
     }
 
+    /// Returns the payments that a caterer's accountant has kept and that meet a condition, whoever has them now.
+    static func all(ofCaterer caterer: UUID, _ condition: SQL, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        try all(at: nil, "s.caterer_id = \(caterer) and l.school_id is not null and \(condition)", in: tx)
+    }
+
     /// Returns one payment; nil if it is not this school's.
     static func one(
         _ number: String, of partner: String, at school: UUID, in tx: borrowing Transaction
@@ -173,9 +178,10 @@ struct ListedPayment: Sendable, Equatable {
         """
 
     private static func all(
-        among lines: SQL = "register_line", at school: UUID, _ condition: SQL, in tx: borrowing Transaction
+        among lines: SQL = "register_line", at school: UUID?, _ condition: SQL, in tx: borrowing Transaction
     ) throws -> [ListedPayment] {
-        try tx.records(
+        let ofSchool: SQL = school.map { "l.school_id = \($0) and" } ?? ""
+        return try tx.records(
             """
             select l.school_id, l.partner_id, partner.name, partner.title, l.number, l.day, l.account_number, l.amount,
                 case when s.number is not null and length(l.number) = 20 then s.document::integer::text
@@ -192,7 +198,7 @@ struct ListedPayment: Sendable, Equatable {
             left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
             left join statement_payment s on s.partner_id = l.partner_id and s.number = l.number and s.amount = l.amount
             \(decision)
-            where l.school_id = \(school) and \(condition)
+            where \(ofSchool) \(condition)
             """, as: ListedPayment.self)
     }
 }

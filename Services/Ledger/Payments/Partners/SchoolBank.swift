@@ -10,7 +10,7 @@ enum SchoolBank {
     static let title = "Банк школы"
 
     /// Returns the school's partner, which is made on first use. It has no address and no password, so it cannot call.
-    static func open(_ school: UUID, in tx: borrowing Transaction, at now: Date) throws -> Partner? {
+    static func open(_ school: UUID, title: String = SchoolBank.title, in tx: borrowing Transaction, at now: Date) throws -> Partner? {
         let name: String = "school-" + school.text.replacing("-", with: "")
         try tx.execute(
             """

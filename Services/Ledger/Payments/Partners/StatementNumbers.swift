@@ -30,6 +30,8 @@ struct StatementNumbers {
         let isOfStatement: Bool
         /// Whether the partner sent the payment online; the bank then books it some days later.
         let cameOnline: Bool
+        /// Whether the bringer's caterer, or a school of that caterer, has brought it.
+        let sharesCaterer: Bool
 
         init(row: DatabaseRow) throws {
             key = try Key(partnerID: row["partner_id"], number: row["number"])
@@ -44,6 +46,7 @@ struct StatementNumbers {
             payee = try StatementPayee(account: row["payee_account"], inn: row["payee_inn"])
             isOfStatement = try row["is_of_statement"]
             cameOnline = try row["came_online"]
+            sharesCaterer = try row["shares_caterer"]
         }
     }
 
@@ -141,7 +144,7 @@ struct StatementNumbers {
             let mayBePayer: Bool =
                 known.payerDigest.isEmpty || digests.payer.isEmpty || known.payerDigest == digests.payer
             let mayBePurpose: Bool = known.purposeDigest.isEmpty || known.purposeDigest == digests.purpose
-            let isNear: Bool = isOfPartner || school != nil && known.school == school
+            let isNear: Bool = isOfPartner || known.sharesCaterer || school != nil && known.school == school
             return line.account.isEmpty && known.account.isEmpty && isNear && mayBePayer && mayBePurpose
         case .creditedByRegister:
             return line.account.isEmpty && !known.isOfStatement && isOfPartner
@@ -159,15 +162,21 @@ struct StatementNumbers {
             day = any(\(days)) and (partner_id = \(partner) or school_id = \(school)::uuid
                 or account_number = any(\(accounts)))
             """
+        let sharers: SQL = """
+            select unnest(array[c.school_id, c.caterer_id]) from supply_contract c
+            where not c.is_cancelled and c.caterer_id in (
+                select \(school)::uuid union select caterer_id from supply_contract where school_id = \(school)::uuid and not is_cancelled)
+            """
         return try tx.records(
             """
             select partner_id, number, day, dated, account_number, amount, school_id, payer_digest, purpose_digest,
-                true as is_of_statement, false as came_online, payer_number, payee_account, payee_inn
+                true as is_of_statement, false as came_online, payer_number, payee_account, payee_inn,
+                array[school_id, caterer_id] && array(\(sharers)) as shares_caterer
             from statement_payment
             where document = any(\(documents)) and day between \(first - daysOnTheWay) and \(last + daysOnTheWay)
             union all
             select o.partner_id, o.number, o.day, o.day, o.account_number, o.amount, o.school_id, '', '', false,
-                o.came_online, '', '', ''
+                o.came_online, '', '', '', false
             from (
                 select partner_id, number, day, account_number, amount, school_id, false as came_online
                 from register_decision where \(near)

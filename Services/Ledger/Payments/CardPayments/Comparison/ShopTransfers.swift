@@ -91,7 +91,9 @@ struct ShopTransfers: Sendable {
         let transferred: [(Day, Money)] = try tx.rows(
             """
             select p.day, sum(p.amount)::bigint from statement_payment p join register_decision d using (partner_id, number)
-            where d.school_id = any(\(covered.map(\.school))) and d.is_of_acquirer and \(Self.mayBelong(to: inn))
+            where d.is_of_acquirer and \(Self.mayBelong(to: inn)) and d.school_id = any(\(covered.map(\.school))::uuid[] || array(
+                    select caterer_id from supply_contract where school_id = any(\(covered.map(\.school))) and caterer_id is not null))
+                and (d.school_id = any(\(covered.map(\.school))) or p.payee_inn <> '' and p.payee_inn = \(inn))
             group by p.day
             """, as: Day.self, Money.self)
         return RunningTotals(

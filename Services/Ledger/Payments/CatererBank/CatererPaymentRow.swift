@@ -1,0 +1,52 @@
+import Foundation
+import Kernel
+import Web
+
+/// A payment of a caterer's statement as his accountant reads it. It shows nothing of a pupil but what the payer has written.
+struct CatererPaymentRow: Encodable, Sendable, Equatable {
+    let number: String
+    let partnerName: String
+    /// «№ 17 of 20 November».
+    let document: String
+    let amount: Money
+    let amountText: String
+    let payer: String
+    let purpose: String
+    /// Why it waits, or what became of it; empty for one that is ready to be credited.
+    let state: String
+    let address: String
+
+    init(_ payment: ListedPayment, doubt: CatererQueue.Doubt? = nil, _ schools: HeldSchools, _ visit: Visit) {
+        number = payment.number
+        partnerName = payment.partnerName
+        document = visit.tr("Payment no. %@ of %@", payment.shownNumber, visit.date(payment.day))
+        amount = payment.amount
+        amountText = visit.money(payment.amount)
+        payer = payment.words.payer
+        purpose = payment.words.purpose
+        state = doubt.map { Self.text(of: $0, payment, visit) } ?? Self.state(of: payment, schools, visit)
+        address = Self.address(payment.number, of: payment.partnerName, caterer: schools.caterer)
+    }
+
+    static func address(_ number: String, of partner: String, caterer: UUID) -> String {
+        Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}", caterer, number, query: ["partner": partner])
+    }
+
+    private static func state(of payment: ListedPayment, _ schools: HeldSchools, _ visit: Visit) -> String {
+        let school: String = schools.name(of: payment.school) ?? visit.tr("another school")
+        // Where the school has moved the money since is not the caterer's to read.
+        if payment.paidAccount != nil { return visit.tr("credited (%@)", school) }
+        if payment.school != schools.caterer, payment.waits { return visit.tr("waits at the school (%@)", school) }
+        if payment.school != schools.caterer, payment.isDisowned { return visit.tr("the school has not taken it (%@)", school) }
+        return PaymentRow(payment, visit).state
+    }
+
+    private static func text(of doubt: CatererQueue.Doubt, _ payment: ListedPayment, _ visit: Visit) -> String {
+        switch doubt {
+        case .noAccount: PaymentRow(payment, doubt: .noAccount, visit).state
+        case .notHeld: visit.tr("no school whose money you hold on that day has the account %@", payment.account.spacedNumber)
+        case .closedAccount: visit.tr("the account is closed; hand the payment to its school")
+        case .maybeCredited: PaymentRow(payment, doubt: .maybeCredited, visit).state
+        }
+    }
+}

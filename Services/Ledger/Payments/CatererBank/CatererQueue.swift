@@ -1,0 +1,66 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// The payments that wait with a caterer's accountant. Reading them takes as many statements for a hundred schools as for two (CT-8).
+struct CatererQueue: Sendable {
+    /// Why a payment cannot be credited as it is written.
+    enum Doubt: Sendable, Equatable {
+        case noAccount
+        /// Nobody has the account, or he does not hold its school's money on the payment's day.
+        case notHeld
+        /// Only the school knows what a leaver owes.
+        case closedAccount
+        /// See `ListedPayment.hasTwin`.
+        case maybeCredited
+    }
+
+    private(set) var ready: [(payment: ListedPayment, school: UUID)] = []
+    private(set) var unclear: [(payment: ListedPayment, doubt: Doubt)] = []
+
+    init(_ schools: HeldSchools, in tx: borrowing Transaction) throws {
+        try self.init(of: ListedPayment.waiting(at: schools.caterer, in: tx), schools, in: tx)
+    }
+
+    init(of waiting: [ListedPayment], _ schools: HeldSchools, in tx: borrowing Transaction) throws {
+        let accounts: [String: HeldSchools.Destination] = try schools.destinations(of: waiting.map(\.account), in: tx)
+        for payment in waiting {
+            guard let account = accounts[payment.account], schools.holds(account.school, on: payment.day) else {
+                unclear.append((payment, payment.account.isEmpty ? .noAccount : .notHeld))
+                continue
+            }
+            if payment.hasTwin {
+                unclear.append((payment, .maybeCredited))
+            } else if !account.isOpen {
+                unclear.append((payment, .closedAccount))
+            } else {
+                ready.append((payment, account.school))
+            }
+        }
+    }
+}
+
+extension ListedPayment {
+    var statementKey: StatementNumbers.Key { StatementNumbers.Key(partnerID: partnerID, number: number) }
+
+    /// Whether it was marked as not for pupils, and is no transfer that the books know.
+    var isDisowned: Bool { paidAccount == nil && outcome == .notOurs && !isOfAcquirer && !isDeposit && !paysOrder }
+
+    /// Whether a caterer's accountant can let it wait with her again: after her own decision, or from a school that has not settled it.
+    func canReturn(to caterer: UUID) -> Bool { school == caterer ? !waits && paidAccount == nil && !paysOrder : waits || isDisowned }
+
+    /// Returns one payment; nil unless this caterer's accountant has kept it.
+    static func one(_ number: String, of partner: String, ofCaterer caterer: UUID, in tx: borrowing Transaction) throws -> ListedPayment? {
+        try all(ofCaterer: caterer, "partner.name = \(partner) and l.number = \(number)", in: tx).first
+    }
+
+    /// Returns a caterer's uncredited payments that wait at a school, that a school has disowned, or that were set aside since a moment.
+    static func passedOn(byCaterer caterer: UUID, since: Date, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        let condition: SQL = """
+            s.person_id is null and p.number is null and (d.decided_at >= \(since) or l.school_id <> \(caterer)
+                and (d.number is null or d.outcome = 'notOurs' and not d.is_of_acquirer and d.deposit_id is null and d.order_id is null))
+            order by l.day desc, l.number
+            """
+        return try all(ofCaterer: caterer, condition, in: tx)
+    }
+}

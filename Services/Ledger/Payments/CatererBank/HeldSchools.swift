@@ -1,0 +1,44 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// The schools whose parents' money a caterer holds, has held or will hold.
+struct HeldSchools: Sendable {
+    /// A personal account, as far as a caterer's accountant may learn of it.
+    struct Destination: Sendable, Equatable {
+        let school: UUID
+        let isOpen: Bool
+    }
+
+    let caterer: UUID
+    /// In the order of the schools' names.
+    let terms: [SupplyTerms]
+
+    init(of caterer: UUID, in tx: borrowing Transaction) throws {
+        self.caterer = caterer
+        terms = try SupplyTerms.all(ofCaterer: caterer, in: tx).filter { terms in
+            ([SupplyTerms.beginning] + terms.changes).contains { terms.holdingCaterer(on: $0) == caterer }
+        }
+    }
+
+    func terms(of school: UUID) -> SupplyTerms? { terms.first { $0.school == school } }
+
+    func name(of school: UUID) -> String? { terms(of: school)?.schoolName }
+
+    func holds(_ school: UUID, on day: Day) -> Bool { terms(of: school)?.holdingCaterer(on: day) == caterer }
+
+    /// Returns the accounts of these schools by their numbers. The caller checks the payment's day with `holds`.
+    func destinations(of numbers: [String], in tx: borrowing Transaction) throws -> [String: Destination] {
+        let found: [(String, UUID, Bool)] = try tx.rows(
+            """
+            select number, school_id, is_open from meals_account
+            where number = any(\(numbers)) and school_id = any(\(terms.map(\.school)))
+            """, as: String.self, UUID.self, Bool.self)
+        return found.reduce(into: [:]) { $0[$1.0] = Destination(school: $1.1, isOpen: $1.2) }
+    }
+
+    /// Returns an account if he holds its school's money on a day.
+    func destination(of number: String, on day: Day, in tx: borrowing Transaction) throws -> Destination? {
+        try destinations(of: [number], in: tx)[number].flatMap { holds($0.school, on: day) ? $0 : nil }
+    }
+}
