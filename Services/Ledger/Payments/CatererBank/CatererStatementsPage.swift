@@ -17,7 +17,7 @@ struct CatererStatementsPage: Page {
     }
 
     static let template = "caterer-bank/statements"
-    static let menuSection: String = "catererStatements"
+    static let menuSection: String = "caterer-statements"
     let title: String
     let section: String = Self.menuSection
     /// The schools whose money he holds today.

@@ -52,7 +52,7 @@ struct SettleCatererPayment: Sendable {
                 try move(payment, to: caterer, in: tx)
                 try decide(.reopen, at: caterer, in: tx, outbox, at: now)
             }
-        } catch where error is DecidePayment.Refusal || error is PartnerRefusal {
+        } catch  where error is DecidePayment.Refusal || error is PartnerRefusal {
             throw Refusal.settledAlready
         }
     }
