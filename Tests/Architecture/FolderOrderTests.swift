@@ -58,7 +58,7 @@ import Testing
             "Balances": ["Statement", "Staff", "ClassBalances", "Debts"],
             "FreeMeals": ["Recounts", "Subsidies"],
             "PaidServices": [],
-            "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CardPayments", "PayingIn", "AutoTopUps"],
+            "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CatererBank", "CardPayments", "PayingIn", "AutoTopUps"],
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange", "Opening"],
             "Certificates": [],
             "MonthEnd": ["MealMonth", "Supplier", "CatererActs", "Payouts", "HolderDebts", "BankLines", "Settlement"],
