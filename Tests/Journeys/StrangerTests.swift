@@ -60,7 +60,8 @@ import Web
         let database = TestDatabase.current.database
         let world = World()
         try await world.settle(in: database)
-        let things = try await fill(world, database)
+        let ofService: Things = try await fill(world, database)
+        let things: Things = { ofService($0).merging(world.organisations) { own, _ in own } }
         let parts = try await S.parts(database: database)
         let book = S.routes(parts)
         let app = Application(router: try S.router(parts))

@@ -37,7 +37,7 @@ extension World {
                     "parent": this.world.mother, "child": this.world.child, "member": this.world.school,
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
                     "municipality": this.world.municipality, "offer": this.offer, "issued": this.issued,
-                    "pupil": this.world.child, "building": this.world.school,
+                    "pupil": this.world.child, "building": this.world.school, "caterer": this.world.caterer,
                     "class": this.world.ownClass,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
@@ -153,6 +153,7 @@ extension World {
                 values (\(UUID.v7()), \(world.otherClassTeacher), \(world.school), 'classTeacher', \(world.otherClass))
                 """)
             try world.foundMunicipalities(in: tx)
+            try world.foundCaterers(in: tx)
             for (role, id) in world.farStaff {
                 try person(id, "staff")
                 try tx.execute(

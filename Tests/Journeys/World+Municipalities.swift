@@ -10,6 +10,7 @@ extension World {
         [
             (authorisedBody, RoleHeld(schoolID: municipality, role: .authorisedBody)),
             (registerKeeper, RoleHeld(schoolID: municipality, role: .registerKeeper)),
+            (educationOfficer, RoleHeld(schoolID: municipality, role: .educationOfficer)),
         ] + Role.ofMunicipalities.map { (farOfficial, RoleHeld(schoolID: otherMunicipality, role: $0)) }
     }
 
@@ -44,14 +45,15 @@ extension World {
         }
     }
 
-    /// Puts the child's school into `municipality`.
+    /// Puts the child's school into `municipality`, and gives it its `admissions`.
     func joinMunicipality(in database: Database, isIdentity: Bool) async throws {
         let joined = SchoolChanged(
             schoolID: school, version: 100, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [],
-            municipalityID: municipality)
+            municipalityID: municipality, admissions: admissions)
         try await database.transaction { tx in
             try Directory.apply([Told(joined)], in: tx)
-            if isIdentity { try tx.execute("update school set municipality_id = \(municipality) where id = \(school)") }
+            guard isIdentity else { return }
+            try tx.execute("update school set municipality_id = \(municipality) where id = \(school)")
         }
     }
 }

@@ -8,7 +8,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Two municipalities, two schools, three classes, three families and everybody who works there: enough for every kind of stranger.
+/// Two municipalities, three caterers, two schools, three classes, three families and their staff: enough for every kind of stranger.
 struct World: Sendable {
     let school = UUID.v7()
     let otherSchool = UUID.v7()
@@ -43,8 +43,21 @@ struct World: Sendable {
     let otherMunicipality = UUID.v7()
     let authorisedBody = UUID.v7()
     let registerKeeper = UUID.v7()
-    /// Has both roles at the other municipality.
+    let educationOfficer: UUID = UUID.v7()
+    /// Has every role at the other municipality.
     let farOfficial = UUID.v7()
+    /// No school admits a caterer until a test calls `joinMunicipality`. Then the child's school admits this one.
+    let caterer: UUID = UUID.v7()
+    /// The child's school never admits this caterer.
+    let otherCaterer: UUID = UUID.v7()
+    /// This caterer's admission to the child's school ended in 2020.
+    let formerCaterer: UUID = UUID.v7()
+    let catererManager: UUID = UUID.v7()
+    let catererAccountant: UUID = UUID.v7()
+    /// Has both roles at `otherCaterer`.
+    let farCatererStaff: UUID = UUID.v7()
+    /// Has both roles at `formerCaterer`.
+    let formerCatererStaff: UUID = UUID.v7()
     let keyID = UUID.v7()
     let key = ES256PrivateKey()
 
@@ -77,6 +90,7 @@ struct World: Sendable {
             Stranger(name: "a second adult whose term is over", person: uncle, kids: [child]),
             Stranger(name: "an adult whose access was taken away", person: neighbour, kids: [child]),
             Stranger(name: "an official of another municipality", person: farOfficial),
+            Stranger(name: "the office of another caterer", person: farCatererStaff),
         ] + farStaff.sorted { $0.key.rawValue < $1.key.rawValue }.map { Stranger(name: "\($0.key.rawValue) of another school", person: $0.value) }
     }
 
@@ -166,6 +180,7 @@ struct World: Sendable {
                             personID: world.colleague, version: 1, roles: [RoleHeld(schoolID: world.school, role: .subjectTeacher)], children: []))
                 ], in: tx)
             try world.settleMunicipalities(in: tx)
+            try world.settleCaterers(in: tx)
             try Directory.apply(world.groups.map { Told($0) }, in: tx)
             try Directory.apply(
                 world.farStaff.map { role, person in
