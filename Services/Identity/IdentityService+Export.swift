@@ -29,7 +29,7 @@ extension IdentityService {
             year_change_newcomer year_change_step year_change_role year_change_part list_completion
             """,
             .records: "audit look merging rights_ending pickup_restriction",
-            .settings: "school former_school_name school_wording data_policy bank_details terminal post_role",
+            .settings: "school former_school_name school_wording data_policy bank_details terminal post_role caterer_admission",
             .working: "forgotten_number consent_lapse begun_day mail_setting machine_check closing_preview",
         ])
 }

@@ -73,7 +73,9 @@ import Web
         SecondFactorRoutes(cabinet: cabinet).add(to: &book)
         StaffRoutes(cabinet: cabinet).add(to: &book)
         RoleOfferRoutes(cabinet: cabinet).add(to: &book)
-        MunicipalStaffRoutes(cabinet: cabinet).add(to: &book)
+        PartnerStaffRoutes(cabinet: cabinet, kind: .municipality).add(to: &book)
+        PartnerStaffRoutes(cabinet: cabinet, kind: .caterer).add(to: &book)
+        AdmissionRoutes(cabinet: cabinet).add(to: &book)
         GuessRoutes(cabinet: cabinet).add(to: &book)
         AuditRoutes(database: parts.database).add(to: &book)
         ConsentRoutes(cabinet: cabinet).add(to: &book)
@@ -123,6 +125,6 @@ import Web
     static let commands: [any AsyncParsableCommand.Type] = [
         FoundSchoolCommand.self, ImportRosterCommand.self, InviteCommand.self, SetPasswordCommand.self,
         ImportSnilsCommand.self, ResealSecretsCommand.self, WaitingTransfersCommand.self,
-        FoundMunicipalityCommand.self, PlaceSchoolCommand.self, SchoolCommand.self,
+        FoundMunicipalityCommand.self, FoundCatererCommand.self, PlaceSchoolCommand.self, SchoolCommand.self,
     ]
 }

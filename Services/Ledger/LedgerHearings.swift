@@ -38,7 +38,7 @@ enum LedgerHearings {
         queue: "ledger.pupils",
         [
             .each(SchoolChanged.self) { school, tx, _ in
-                guard school.event.isMunicipality != true else { return }
+                guard school.event.isMunicipality != true, school.event.isCaterer != true else { return }
                 guard let zone = SchoolZone(school.event.timeZone) else {
                     throw Unacceptable("school \(school.event.schoolID.text) has the unknown time zone \(school.event.timeZone)")
                 }

@@ -64,6 +64,9 @@ public struct SchoolRecord: Sendable, Hashable {
     public internal(set) var isCaterer: Bool = false
     public internal(set) var admissions: [CatererAdmission] = []
 
+    /// Whether it is a municipality or a caterer, and so no school.
+    public var isPartner: Bool { isMunicipality || isCaterer }
+
     /// Whether a caterer's office may see the school's portions and complaints of a day (CT-6).
     public func admits(caterer: UUID, on day: Day) -> Bool { admissions.contains { $0.catererID == caterer && $0.holds(on: day) } }
 

@@ -53,8 +53,8 @@ enum Navigation {
         if !hasMarks, !work.contains("class"), !work.contains("school") { entries.removeAll { $0.section == "reports" } }
         // Who decides about arrivals finds the notices of them on the same page: one section, not two.
         if entries.contains(where: { $0.section == "transfers" }) { entries.removeAll { $0.section == "arrivals" } }
-        // Messages and letters are a school's: whoever only works at a municipality has none.
-        if !viewer.children.isEmpty || visit.schools.isEmpty || !visit.schools.allSatisfy(\.isMunicipality) {
+        // Messages and letters are a school's: whoever only works at a municipality or a caterer has none.
+        if !viewer.children.isEmpty || visit.schools.isEmpty || !visit.schools.allSatisfy(\.isPartner) {
             // Whoever works at a school reads its messages, whatever a family has given him.
             entries += talk.filter { !isClosed($0) || !work.isEmpty }
             if !viewer.isPupil { entries.append(letters) }
@@ -89,7 +89,7 @@ enum Navigation {
 
     /// Whether one of the schools has connected a module; a school that has named none has said nothing.
     static func isConnected(_ module: String?, at schools: [SchoolRecord]) -> Bool {
-        let schools = schools.filter { !$0.isMunicipality }
+        let schools = schools.filter { !$0.isPartner }
         guard let module, !schools.isEmpty else { return true }
         return schools.contains { $0.modules.isEmpty || $0.modules.contains(module) }
     }

@@ -22,6 +22,10 @@ public enum RoleSections {
         ("year-change", .changeYear),
         ("export", .exportSchool),
         ("leavers", .keepOrders), ("movement", .keepOrders), ("study", .keepOrders),
+        ("department", .seeDepartment), ("department-month", .seeDepartment),
+        ("department-categories", .setTownRules), ("department-terms", .setTownRules),
+        ("caterer", .runCatering), ("caterer-menu", .runCatering), ("caterer-complaints", .runCatering),
+        ("caterer-statements", .keepCatererBank), ("caterer-acts", .seeCatererActs), ("caterer-staff", .keepCatererStaff),
     ]
     public static let ofRegisters: [(section: String, permission: Permission)] = [
         ("certificate-desk", .keepCertificates), ("certificate-money", .seeCertificateMoney), ("certificate-terms", .setCertificateTerms),
@@ -32,6 +36,7 @@ public enum RoleSections {
         .director: "school", .deputyHead: "school", .subjectTeacher: "gradebook", .classTeacher: "class", .socialPedagogue: "class",
         .psychologist: "class", .tutor: "class-meals", .kitchen: "portions", .cashier: "till", .nurse: "diets", .accountant: "desk",
         .gateGuard: "gate", .librarian: "library-desk", .secretary: "people", .curator: "people", .operatorOfSystem: "devices",
+        .educationOfficer: "department", .catererManager: "caterer", .catererAccountant: "caterer-statements",
     ]
 
     private static let permissions: [String: Permission] = Dictionary(ofSchools + ofRegisters + ofOrganisations) { first, _ in first }

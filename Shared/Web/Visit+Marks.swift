@@ -10,7 +10,7 @@ struct SchoolTies: Sendable {
 extension [SchoolRecord] {
     /// Whether one of the schools keeps its marks in Zvonok, or none is known.
     var keepMarks: Bool {
-        let schools: [SchoolRecord] = filter { !$0.isMunicipality }
+        let schools: [SchoolRecord] = filter { !$0.isPartner }
         return schools.isEmpty || schools.contains(where: \.keepsMarks)
     }
 }

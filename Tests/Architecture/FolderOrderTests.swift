@@ -33,7 +33,7 @@ import Testing
             "Enrolment": [
                 "Orders", "Moves", "Roster", "Export", "PeoplePages", "Merging", "Buildings", "Entry", "Letterhead", "OrderPages",
             ],
-            "Staffing": ["Municipalities", "Staff"],
+            "Staffing": ["Partners", "Admissions", "Staff"],
             "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport", "Search"],
             "YearChange": [],
             "Uploads": [],

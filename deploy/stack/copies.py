@@ -22,7 +22,7 @@ def of_directory(service: str) -> list[Copy]:
         return Copy(f"{service}.directory_{kind}", f"id, version, {columns}", original.format(f"version, {columns}"))
 
     copies = [
-        same("school", "name, time_zone, modules, is_municipality, municipality_id, ended", "id, {} from identity.school"),
+        same("school", "name, time_zone, modules, is_municipality, is_caterer, municipality_id, ended", "id, {} from identity.school"),
         same("class", "school_id, grade, letter, ended", "id, {} from identity.class"),
         same("pupil", "school_id, class_id, account_number, pupil_code, ended", "person_id, {} from identity.pupil"),
         same("signing_key", "public_key, ended", "id, {} from identity.signing_key"),

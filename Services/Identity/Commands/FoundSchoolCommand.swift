@@ -55,7 +55,7 @@ extension FoundSchool {
         self.init(code: code, name: name, zone: zone, curator: first, gender: told, now: Date())
     }
 
-    /// Founds the school or municipality, and prints its first user's invitation or sign-in link.
+    /// Founds the school, municipality or caterer, and prints its first user's invitation or sign-in link.
     func runAndInvite(_ options: ServiceOptions) async throws {
         try await withParts(of: IdentityService.self, options) { parts in
             let outbox = parts.outbox
@@ -65,7 +65,7 @@ extension FoundSchool {
             do {
                 founded = try await parts.database.transaction { [founding] in try founding.run(in: $0, outbox) }
             } catch is CodeTaken {
-                throw ValidationError("«\(code)» is the code of a \(isMunicipality ? "school" : "municipality"): give another --code.")
+                throw ValidationError("«\(code)» is taken by another kind of organisation: give another --code.")
             } catch let other as OtherMunicipality {
                 throw ValidationError("«\(code)» is the code of «\(other.name)»: give another --code, or that --name.")
             } catch Refusal.otherSchool(let other) {

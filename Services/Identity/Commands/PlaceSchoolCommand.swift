@@ -45,7 +45,8 @@ struct PlaceSchoolCommand: AsyncParsableCommand {
             """
             select s.name || ' (' || s.code || '): ' || coalesce(m.name || ' (' || m.code || ')', 'no municipality')
             from school s left join school m on m.id = s.municipality_id
-            where not s.ended and not s.is_municipality and (\(codes.isEmpty) or s.code = any(\(codes))) order by s.code
+            where not s.ended and not s.is_municipality and not s.is_caterer
+                and (\(codes.isEmpty) or s.code = any(\(codes))) order by s.code
             """, as: String.self)
     }
 }

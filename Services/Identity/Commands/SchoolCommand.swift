@@ -30,7 +30,7 @@ struct SchoolCommand: AsyncParsableCommand {
                 select concat_ws(E'\\t', code, name, time_zone,
                     'pupils: ' || (select count(*) from pupil where school_id = s.id and not ended),
                     coalesce('closed from ' || to_char(closed_on, 'YYYY-MM-DD'), 'open'))
-                from school s where not ended and not is_municipality order by code
+                from school s where not ended and not is_municipality and not is_caterer order by code
                 """, as: String.self)
         }
     }
@@ -133,7 +133,7 @@ struct SchoolCommand: AsyncParsableCommand {
 
     private static func find(_ typed: String?, in tx: borrowing Transaction) throws -> Found {
         let choice = try SchoolChoice(
-            among: "select id, code, name from school where not ended and not is_municipality order by code", in: tx)
+            among: "select id, code, name from school where not ended and not is_municipality and not is_caterer order by code", in: tx)
         let id: UUID
         do { id = try choice.school(typed) } catch { throw ValidationError(error.description) }
         let row = try tx.first("select name, time_zone, closed_on from school where id = \(id)", as: String.self, String.self, Day?.self)

@@ -16,6 +16,8 @@ public struct SchoolNeeds: Page {
         case yearChange, newTerms, newTeachers, newTimetable, newGroups, clashes, clubs
         /// Stands for the timetable in a school that keeps its marks elsewhere.
         case classDays
+        /// Appears only while the director has to say which roles end with a caterer's admission.
+        case catererRoles
 
         fileprivate func title(_ visit: Visit) -> String {
             switch self {
@@ -36,6 +38,7 @@ public struct SchoolNeeds: Page {
             case .yearChange: visit.tr("Pupils' new classes")
             case .newTeachers: visit.tr("Teachers of subjects")
             case .clashes: visit.tr("Clashes in the timetable")
+            case .catererRoles: visit.tr("Cooks and cashiers")
             case .clubs: visit.tr("Clubs of the new year")
             }
         }

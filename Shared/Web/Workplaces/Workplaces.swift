@@ -70,7 +70,7 @@ struct Workplaces: Sendable {
 
     /// Returns the school to read where a request names none: the last choice, else the first that is a school and is open.
     func usual(among schools: [SchoolRecord]) -> SchoolRecord? {
-        schools.first { $0.id == last } ?? schools.first { $0.closedOn == nil && !$0.isMunicipality } ?? schools.first
+        schools.first { $0.id == last } ?? schools.first { $0.closedOn == nil && !$0.isPartner } ?? schools.first
     }
 }
 

@@ -3,7 +3,7 @@ import Events
 /// Who may give or take which role at one school: nobody above himself, nobody to himself.
 ///
 /// The operator runs the system, the director the school, the curator the accounts; each may give what stands at his height or below.
-/// The roles of a municipality are given by its authorised body alone, which gives no other.
+/// The roles of a municipality are given by its authorised body alone, and a caterer's by his manager; neither gives another.
 struct Appointment: Sendable {
     /// The roles that whoever appoints holds at this school.
     let own: Set<Role>
@@ -21,7 +21,7 @@ struct Appointment: Sendable {
 
     /// - Returns: why not; nil when he may.
     func refusal(of role: Role) -> AppointmentRefused? {
-        let givers = Role.ofMunicipalities.contains(role) ? [.authorisedBody] : Role.administering
+        let givers: [Role] = PartnerKind(holding: role).map { [$0.appointer] } ?? Role.administering
         let height = own.filter(givers.contains).map(Self.height).max()
         guard let height else { return .notYours }
         if isOneself { return .oneself }

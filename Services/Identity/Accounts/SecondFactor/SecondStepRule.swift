@@ -4,7 +4,7 @@ import Foundation
 import Postgres
 import Service
 
-/// How strictly a school or a municipality requires two-factor sign-in of its staff (SC-06).
+/// How strictly a school, a municipality or a caterer requires two-factor sign-in of its staff (SC-06).
 enum SecondStepRule: Sendable {
     case free
     /// The second step for six roles, and nothing else. No school can choose it; one that has it keeps it, so that its programs work on.
@@ -27,7 +27,7 @@ enum SecondStepRule: Sendable {
         switch self {
         case .free: []
         case .narrow: [.accountant, .cashier, .curator, .secretary, .operatorOfSystem, .director]
-        case .whole: Self.narrow.roles + [.deputyHead, .socialPedagogue, .psychologist, .nurse] + Role.ofMunicipalities
+        case .whole: Self.narrow.roles + [.deputyHead, .socialPedagogue, .psychologist, .nurse] + PartnerKind.allCases.flatMap(\.roles)
         }
     }
 }

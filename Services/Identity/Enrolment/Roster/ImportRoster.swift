@@ -289,8 +289,13 @@ struct ImportSchools: Sendable {
         var step = ImportStep()
         var touched = TouchedPeople()
         let municipalities = try transaction.rows("select code from school where is_municipality", as: String.self)
+        let caterers: [String] = try transaction.rows("select code from school where is_caterer", as: String.self)
         for line in roster.schools {
             let school = line.content
+            guard !caterers.contains(school.code) else {
+                step.report.badLines.append(line.refused("«%@» is the code of a caterer", school.code))
+                continue
+            }
             guard !municipalities.contains(school.code) else {
                 step.report.badLines.append(line.refused("«%@» is the code of a municipality", school.code))
                 continue
@@ -394,7 +399,7 @@ enum RosterKnown {
 
     static func schools(in transaction: borrowing Transaction) throws -> [String: UUID] {
         Dictionary(
-            try transaction.rows("select code, id from school where not ended and not is_municipality", as: String.self, UUID.self),
+            try transaction.rows("select code, id from school where not ended and not is_municipality and not is_caterer", as: String.self, UUID.self),
             uniquingKeysWith: { first, _ in first })
     }
 

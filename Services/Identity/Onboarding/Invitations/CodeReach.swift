@@ -26,7 +26,7 @@ enum CodeReach: Sendable {
             guard let issuer = code.issuedBy else { return .whole }
             var own = try Appointment.of(issuer, at: code.schoolID, about: nil, in: transaction).own
             // Only these print codes for staff, and their codes stay good when they leave.
-            if code.kind == .staff { own.formUnion([.curator, .authorisedBody]) }
+            if code.kind == .staff { own.formUnion([.curator] + PartnerKind.allCases.map(\.appointer)) }
             issuers.append((code.schoolID, Appointment(own: own, isOneself: false)))
         }
         for held in roles {

@@ -204,11 +204,11 @@ enum SchoolsOf {
                 as: UUID.self))
     }
 
-    /// Whether somebody works at a municipality, and has nothing to do with any school.
-    static func areOnlyMunicipalities(_ personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
+    /// Whether somebody works at a municipality or a caterer, and has nothing to do with any school.
+    static func areOnlyPartners(_ personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
         let places = try person(personID, in: transaction)
         let isSo = try transaction.first(
-            "select coalesce(bool_and(is_municipality), false) from school where id = any(\(places))", as: Bool.self)
+            "select coalesce(bool_and(is_municipality or is_caterer), false) from school where id = any(\(places))", as: Bool.self)
         return isSo ?? false
     }
 

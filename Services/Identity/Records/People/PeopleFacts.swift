@@ -27,7 +27,9 @@ enum PeopleFacts {
         try transaction.records(
             """
             select id, version, name, code, time_zone, modules, contacts, is_municipality, municipality_id, closed_on, ended,
-                gradebook_name, gradebook_address,
+                gradebook_name, gradebook_address, is_caterer,
+                (select jsonb_agg(jsonb_build_object('catererID', a.caterer_id, 'first', a.first_day, 'last', a.last_day)
+                    order by a.first_day, a.id) from caterer_admission a where a.school_id = school.id) as admissions,
                 coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording,
                 \(SchoolBuildings.ofSchool) as buildings,
                 array(select f.name from former_school_name f where f.school_id = school.id order by f.until) as former_names,
@@ -50,7 +52,9 @@ enum PeopleFacts {
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
                 isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], letterhead: letterhead,
                 buildings: buildings.count > 1 ? buildings : nil, code: row["code"], closedOn: row["closed_on"],
-                formerNames: former.isEmpty ? nil : former, outsideGradebook: gradebook, ended: row["ended"])
+                formerNames: former.isEmpty ? nil : former, outsideGradebook: gradebook,
+                isCaterer: row["is_caterer", as: Bool.self] ? true : nil,
+                admissions: row["admissions", as: JSON<[CatererAdmission]>?.self]?.value, ended: row["ended"])
         }
     }
 

@@ -4,8 +4,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A guardian writes his own full name; a pupil's is the school's (ID-22), and so is that of its staff. A municipality has no
-/// curator, so its people write their own.
+/// A guardian writes his own full name; a pupil's is the school's (ID-22), and so is that of its staff. A municipality or a
+/// caterer has no curator, so its people write their own.
 struct ChangeOwnName: Sendable {
     let personID: UUID
     let surname: String
@@ -15,7 +15,7 @@ struct ChangeOwnName: Sendable {
     /// - Throws: ``ProfileRefused`` by field.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let kind = try transaction.first("select kind from person where id = \(personID)", as: String.self)
-        guard try kind == "guardian" || SchoolsOf.areOnlyMunicipalities(personID, in: transaction) else {
+        guard try kind == "guardian" || SchoolsOf.areOnlyPartners(personID, in: transaction) else {
             throw ProfileRefused(fields: ["surname": "Only the school can change your name."])
         }
         let name = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed).withoutDash

@@ -53,7 +53,7 @@ struct ProfilePage: Page {
     let addressState: String?
     let addressWaits: Bool
     let contactPassword: FilledField
-    /// False for whoever only works at a municipality.
+    /// False for whoever only works at a municipality or a caterer.
     let hasMessages: Bool
     /// What stands under one's messages (ID-23).
     let signature: FilledField
@@ -97,7 +97,7 @@ struct ProfilePage: Page {
         isGuardian = profile.kind == .guardian || !profile.children.isEmpty || !profile.leavers.isEmpty
         addsChildren = profile.kind != .pupil
         hasMessages = visit.menuSections.contains("messages")
-        editsName = profile.kind == .guardian || !visit.schools.isEmpty && visit.schools.allSatisfy(\.isMunicipality)
+        editsName = profile.kind == .guardian || !visit.schools.isEmpty && visit.schools.allSatisfy(\.isPartner)
         fullName = profile.name.full
         birthDate = profile.birthDate.map { visit.format.date($0, thisYear: 0) }
         let places = [profile.className?.description, profile.schoolName].compactMap(\.self)

@@ -27,9 +27,8 @@ struct SentOffer: Encodable, Sendable {
         knownAs = offer.knownAs
         terms = visit.terms(of: offer)
         let action =
-            Role.ofMunicipalities.contains(offer.role)
-            ? Routes.address("/identity/municipalities/{municipality}/role-offers/{offer}/end", offer.schoolID, offer.id)
-            : Routes.address("/identity/schools/{school}/role-offers/{offer}/end", offer.schoolID, offer.id)
+            PartnerKind(holding: offer.role)?.end(ofOffer: offer.id, at: offer.schoolID)
+            ?? Routes.address("/identity/schools/{school}/role-offers/{offer}/end", offer.schoolID, offer.id)
         let question = Confirmation(
             id: "withdraw-\(offer.id.text)", button: visit.tr("Revoke"), heading: offer.knownAs,
             sentence: visit.tr("The role can no longer be accepted."), action: action, decision: visit.tr("Withdraw the offer"))

@@ -283,7 +283,8 @@ enum SchoolCurator {
             """
             select p.surname, p.given_name, p.patronymic from role_held r join person p on p.id = r.person_id
             where r.role = 'curator' and not r.ended and not p.ended
-              and (select count(*) from (select from school where not ended and not is_municipality limit 2) some_schools) = 1
+              and (select count(*) from (
+                select from school where not ended and not is_municipality and not is_caterer limit 2) some_schools) = 1
             order by r.id limit 1
             """,
             as: String.self, String.self, String?.self

@@ -4,10 +4,10 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Founds a school or a municipality with its first person, who enters everybody else in the browser.
+/// Founds a school, a municipality or a caterer with its first person, who enters everybody else in the browser.
 ///
 /// At a school he is curator, who keeps people and lists, and operator, who may name a director: nobody else is there yet who could.
-/// At a municipality he has both of its roles.
+/// At a municipality he is its authorised body and its register keeper, and at a caterer its manager.
 struct FoundSchool: Sendable {
     static let roles: [Role] = [.curator, .operatorOfSystem]
 
@@ -18,17 +18,21 @@ struct FoundSchool: Sendable {
     let gender: Gender
     let now: Date
     var isMunicipality = false
-    /// Whether an existing municipality gets ``zone``; no import or page can correct its time zone.
+    var isCaterer: Bool = false
+    /// Whether an existing municipality or caterer gets ``zone``; no import or page can correct its time zone.
     var correctsZone = false
     /// Whether a newly founded school or municipality requires two-factor sign-in.
     var requiresSecondStep = false
     /// Whether the school exists, and gets a further curator.
     var addsCurator: Bool = false
 
-    /// The code is a municipality's where a school is founded, or the other way round.
+    private var isPartner: Bool { isMunicipality || isCaterer }
+    private var firstRoles: [Role] { isCaterer ? [.catererManager] : isMunicipality ? [.authorisedBody, .registerKeeper] : Self.roles }
+
+    /// The code belongs to another kind of organisation than the one that is founded.
     struct CodeTaken: Error {}
 
-    /// The code is another municipality's, whose register the first person of this one must not get.
+    /// The code is another municipality's or caterer's, whose rights the first person of this one must not get.
     struct OtherMunicipality: Error, Equatable {
         let name: String
     }
@@ -52,30 +56,31 @@ struct FoundSchool: Sendable {
         let isNew =
             try transaction.execute(
                 """
-                insert into school (id, code, name, time_zone, password_signs, is_municipality, second_factor)
-                values (\(proposed), \(code), \(name), \(zone.identifier), true, \(isMunicipality), \(requiresSecondStep))
+                insert into school (id, code, name, time_zone, password_signs, is_municipality, is_caterer, second_factor)
+                values (\(proposed), \(code), \(name), \(zone.identifier), true, \(isMunicipality), \(isCaterer), \(requiresSecondStep))
                 on conflict (code) do nothing
                 """) == 1
         let found = try transaction.rows(
-            "select id, name from school where code = \(code) and is_municipality = \(isMunicipality)", as: UUID.self, String.self)
+            "select id, name from school where code = \(code) and is_municipality = \(isMunicipality) and is_caterer = \(isCaterer)",
+            as: UUID.self, String.self)
         guard let (school, knownName) = found.first else { throw CodeTaken() }
         if isNew, addsCurator { throw Refusal.noSchool }
-        if !isMunicipality, knownName != name { throw Refusal.otherSchool(knownName) }
+        if !isPartner, knownName != name { throw Refusal.otherSchool(knownName) }
         if isNew { try TouchedPeople(schools: [school]).publish(to: outbox, in: transaction) }
-        if !isNew, isMunicipality {
+        if !isNew, isPartner {
             guard knownName == name else { throw OtherMunicipality(name: knownName) }
             if correctsZone { try transaction.execute("update school set time_zone = \(zone.identifier) where id = \(school)") }
-            try RepublishMunicipality(id: school).run(in: transaction, outbox)
+            try RepublishPartner(id: school).run(in: transaction, outbox)
         }
         let namesakes: [UUID] = try Namesake.find(curator, kind: "staff", at: school, in: transaction).filter { !$0.hasLeft }.map(\.id)
-        if isMunicipality, let known = namesakes.first { return (school, known) }
+        if isPartner, let known = namesakes.first { return (school, known) }
         let holder: UUID? = try transaction.first(
             """
             select person_id from role_held
             where school_id = \(school) and person_id = any(\(namesakes)) and role = \(Role.curator.rawValue) and not ended limit 1
             """, as: UUID.self)
         if let holder { return (school, holder) }
-        guard isNew || isMunicipality || addsCurator else { throw Refusal.otherCurator }
+        guard isNew || isPartner || addsCurator else { throw Refusal.otherCurator }
         guard let id = try namesakes.first ?? enterCurator(at: school, in: transaction) else { return (school, proposed) }
         if !namesakes.isEmpty {
             try transaction.execute("update person set rights_number = rights_number + 1, version = version + 1 where id = \(id)")
@@ -96,7 +101,7 @@ struct FoundSchool: Sendable {
     }
 
     private func giveRoles(to id: UUID, at school: UUID, in transaction: borrowing Transaction) throws {
-        for role in isMunicipality ? Role.ofMunicipalities : Self.roles {
+        for role in firstRoles {
             try transaction.execute(
                 """
                 insert into role_held (id, person_id, school_id, role, source)

@@ -33,9 +33,22 @@ struct PeopleNeeds: Sendable {
                 return [
                     (.people, needs.people(visit)), (.invitations, needs.invitations(visit)),
                     (.secondStep, needs.signingIn(visit, isAlone: isAlone)), (.dataPolicy, needs.policy(visit)),
-                ]
+                ] + (try catererRoles(at: school.id, visit, in: transaction))
             }
         }
+    }
+
+    /// Returns a line while the question about the roles of a caterer who has left is open (CT-6).
+    private static func catererRoles(
+        at school: UUID, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> [(kind: SchoolNeeds.Kind, gap: SchoolNeeds.Gap?)] {
+        let all: [Admission] = try Admission.all(at: school, in: tx)
+        let question: RolesQuestion = try RolesQuestion(among: all, at: school, director: visit.viewer.personID, today: visit.today, in: tx)
+        guard let ended: Admission = question.admissions.first else { return [] }
+        let gap: SchoolNeeds.Gap = .init(
+            visit.tr("The admission of «%@» ends. Which roles end with it?", ended.catererName),
+            at: Routes.address("/identity/schools/{school}/admissions", school), needing: .admitCaterers)
+        return [(.catererRoles, gap)]
     }
 
     private static func read(_ id: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> PeopleNeeds? {
@@ -70,7 +83,7 @@ struct PeopleNeeds: Sendable {
                 exists (select from contact where person_id = \(visit.viewer.personID) and email_confirmed
                     and email is not null) as has_confirmed_address,
                 exists (select from data_policy where school_id = s.id) as has_policy
-            from school s where s.id = \(id) and not s.is_municipality
+            from school s where s.id = \(id) and not s.is_municipality and not s.is_caterer
             """
         ) { row in
             let founded: Day = visit.zone.day(of: id.moment ?? visit.now)

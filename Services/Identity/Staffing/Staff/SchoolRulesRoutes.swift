@@ -3,7 +3,7 @@ import Foundation
 import Postgres
 import Web
 
-/// The routes of the sign-in rules, which a school's administrators or a municipality's authorised body set (SC-06).
+/// The routes of the sign-in rules, which a school's administrators, an authorised body or a caterer's manager set (SC-06).
 struct SchoolRulesRoutes: Sendable {
     private struct Fields: Inputs {
         /// The two-factor rule: `yes` requires it and keeps a narrow rule narrow, `whole` widens it, anything else
@@ -21,26 +21,33 @@ struct SchoolRulesRoutes: Sendable {
         let municipality = RouteSubject.school(parameter: "municipality")
         book.page("/identity/schools/{school}/warnings", .administer, about: school) { try await WarningsPage(for: $0, database) }
         book.page("/identity/schools/{school}/rules", .administer, about: school, inputs: Self.done) {
-            try await show($0, of: $0.uuid("school"), isMunicipality: false)
+            try await show($0, of: $0.uuid("school"), partner: nil)
         }
         book.post("/identity/schools/{school}/rules", .administer, about: school, inputs: Fields().conditional) {
             try await save($0, of: $0.uuid("school"))
         }
         book.page("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Self.done) {
-            try await show($0, of: $0.uuid("municipality"), isMunicipality: true)
+            try await show($0, of: $0.uuid("municipality"), partner: .municipality)
         }
         book.post("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Fields().conditional) {
             try await save($0, of: $0.uuid("municipality"))
         }
+        let caterer: RouteSubject = .school(parameter: "caterer")
+        book.page("/identity/caterers/{caterer}/rules", .keepCatererStaff, about: caterer, inputs: Self.done) {
+            try await show($0, of: $0.uuid("caterer"), partner: .caterer)
+        }
+        book.post("/identity/caterers/{caterer}/rules", .keepCatererStaff, about: caterer, inputs: Fields().conditional) {
+            try await save($0, of: $0.uuid("caterer"))
+        }
     }
 
-    private func show(_ visit: Visit, of place: UUID, isMunicipality: Bool) async throws -> SchoolRulesPage {
+    private func show(_ visit: Visit, of place: UUID, partner: PartnerKind?) async throws -> SchoolRulesPage {
         let (rules, staff) = try await database.read { try (SchoolRules.read(place, in: $0), StaffMember.of(place, in: $0)) }
         guard let rules else { throw Problem.notFound }
         let without = staff.count { member in
             !member.hasSecondFactor && member.roles.contains { SecondStepRule.whole.roles.contains($0.role) }
         }
-        return SchoolRulesPage(visit, rules, isMunicipality: isMunicipality, without: without, done: visit.query(Self.done) != nil)
+        return SchoolRulesPage(visit, rules, partner: partner, without: without, done: visit.query(Self.done) != nil)
     }
 
     private func save(_ visit: Visit, of place: UUID) async throws -> Answer {

@@ -42,6 +42,8 @@ struct StaffPage: Page {
         var note: String?
         var isRefused = false
         var offers: [SentOffer] = []
+        /// The page of the school's caterers; nil for a reader who admits none.
+        var admissions: String?
     }
 
     /// A refused appointment, as it was typed.
@@ -66,7 +68,7 @@ struct StaffPage: Page {
 
     init(
         _ visit: Visit, _ schools: [(rules: SchoolRules, staff: [StaffMember], roles: [Role])], links: StaffLinks,
-        offers: [RoleOffer] = [], typed: Typed? = nil
+        offers: [RoleOffer] = [], admitting: [UUID] = [], typed: Typed? = nil
     ) {
         title = visit.tr("Staff")
         let text = visit.query(Self.query) ?? ""
@@ -105,6 +107,7 @@ struct StaffPage: Page {
                     "class", visit.tr("Class, for a class teacher or tutor"), value: typed?.className ?? "",
                     wrong: typed?.wrong["class"], placeholder: "7Б", most: 10, id: "class-\(rules.id.text)"))
             school.offers = offers.filter { $0.schoolID == rules.id }.map { SentOffer(visit, $0, givable: roles) }
+            if admitting.contains(rules.id) { school.admissions = Routes.address("/identity/schools/{school}/admissions", rules.id) }
             school.isRefused = typed != nil
             let found = school.people.filter { person in
                 // «7б» finds the teacher of 7 «Б».
@@ -221,22 +224,24 @@ struct SchoolRulesPage: Page {
     let id: UUID
     let school: String
     let address: String
+    let back: String
     let isMunicipality: Bool
+    let isCaterer: Bool
     let needsSecondFactor: Bool
     let isNarrow: Bool
     let allowsPasswordSigns: Bool
     let without: String
     let done: String?
 
-    init(_ visit: Visit, _ rules: SchoolRules, isMunicipality: Bool, without: Int, done: Bool) {
+    init(_ visit: Visit, _ rules: SchoolRules, partner: PartnerKind?, without: Int, done: Bool) {
         title = visit.tr("Rules for signing in")
         id = rules.id
         school = rules.name
-        section = isMunicipality ? "municipal-staff" : "staff"
-        address =
-            isMunicipality
-            ? Routes.address("/identity/municipalities/{municipality}/rules", rules.id) : Routes.address("/identity/schools/{school}/rules", rules.id)
-        self.isMunicipality = isMunicipality
+        section = partner?.section ?? "staff"
+        address = partner?.rules(at: rules.id) ?? Routes.address("/identity/schools/{school}/rules", rules.id)
+        back = partner?.staffPage ?? "/identity/staff"
+        isMunicipality = partner == .municipality
+        isCaterer = partner == .caterer
         isNarrow = rules.secondStep == .narrow
         needsSecondFactor = rules.needsSecondFactor
         allowsPasswordSigns = rules.allowsPasswordSigns

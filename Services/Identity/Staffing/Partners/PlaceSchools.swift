@@ -48,10 +48,10 @@ struct PlaceSchools: Sendable {
     }
 }
 
-/// Republishes a municipality, its schools and the rights of its staff under new versions.
+/// Republishes a caterer, or a municipality with its schools, and the rights of its staff under new versions.
 ///
 /// A service that consumed them before its upgrade ignored what it did not know, and never applies a version twice.
-struct RepublishMunicipality: Sendable {
+struct RepublishPartner: Sendable {
     let id: UUID
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
