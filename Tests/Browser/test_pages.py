@@ -114,7 +114,7 @@ PAGES = {
            *(f"/notifier/help/guides/{guide}"
              for guide in ("handing-in", "year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call",
                            "gradebook", "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "families",
-                           "messages", "moving-in"))],
+                           "messages", "moving-in", "department", "caterer"))],
 }
 
 # What a reader with a keyboard or a screen reader would stumble over.

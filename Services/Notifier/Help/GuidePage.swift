@@ -4,6 +4,7 @@ import Web
 enum Guide: CaseIterable, Sendable {
     case handingIn, yearChange, orders, mealMonth, certificates, timetable, archive, rollCall
     case gradebook, afternoonGroups, extendedDay, daysAtHome, ownCurricula, moves, families, messages, movingIn
+    case department, caterer
 
     /// Returns the guides to the user's work.
     static func all(for visit: Visit) -> [Guide] {
@@ -35,6 +36,8 @@ enum Guide: CaseIterable, Sendable {
         case .families: "/notifier/help/guides/families"
         case .messages: "/notifier/help/guides/messages"
         case .movingIn: "/notifier/help/guides/moving-in"
+        case .department: "/notifier/help/guides/department"
+        case .caterer: "/notifier/help/guides/caterer"
         }
     }
 
@@ -57,6 +60,8 @@ enum Guide: CaseIterable, Sendable {
         case .families: visit.tr("What families see and are asked")
         case .messages: visit.tr("Messages and the hours for them")
         case .movingIn: visit.tr("Moving in from another system")
+        case .department: visit.tr("The education department's figures")
+        case .caterer: visit.tr("The caterer and his schools")
         }
     }
 
@@ -80,6 +85,8 @@ enum Guide: CaseIterable, Sendable {
         case .families: ["gradebook", "class"]
         case .messages: ["gradebook", "class", "orders"]
         case .movingIn: ["staff"]
+        case .department: ["department"]
+        case .caterer: ["caterer", "caterer-statements"]
         }
     }
 }
@@ -106,6 +113,8 @@ struct GuidePage: Page {
     let isFamilies: Bool
     let isMessages: Bool
     let isMovingIn: Bool
+    let isDepartment: Bool
+    let isCaterer: Bool
 
     init(_ guide: Guide, for visit: Visit) {
         title = guide.title(for: visit)
@@ -126,5 +135,7 @@ struct GuidePage: Page {
         isFamilies = guide == .families
         isMessages = guide == .messages
         isMovingIn = guide == .movingIn
+        isDepartment = guide == .department
+        isCaterer = guide == .caterer
     }
 }

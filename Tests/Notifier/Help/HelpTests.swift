@@ -100,6 +100,8 @@ import Testing
             .families: ["ru": "Что семья видит о домашнем задании", "en": "What families read about homework"],
             .messages: ["ru": "Почему нет поля для ответа", "en": "Why there is no field for a reply"],
             .movingIn: ["ru": "Остатки от прежнего оператора", "en": "Balances from the former operator"],
+            .department: ["ru": "Что видит управление", "en": "What the department sees"],
+            .caterer: ["ru": "Как школа допускает организатора", "en": "How a school admits a caterer"],
         ]
         try await TalkingSchool(seed: 26).story { browsers in
             for guide in Guide.allCases {
