@@ -27,7 +27,9 @@ public struct SchoolChoice: Sendable {
     /// Reads the schools that a service knows, without the municipalities.
     public init(in tx: borrowing Transaction) throws {
         try self.init(
-            among: "select id, code, name from directory_school where not ended and not is_municipality and not is_caterer order by name, id", in: tx)
+            among:
+                "select id, code, name from directory_school where not ended and not is_municipality and not is_caterer order by name, id",
+            in: tx)
     }
 
     /// The only school, if an older Identity has not published its code.

@@ -11,17 +11,27 @@ import Testing
 @Suite("Municipalities", .database(Migrations.messaging, DirectoryParts.migrations)) struct MunicipalityTests {
     let database = TestDatabase.current.database
 
-    @Test("CE-1: the roles of a municipality open its certificates and its staff, and nothing of any school, class, group or child")
+    @Test("CE-1: the roles of a municipality open its certificates, figures and staff, and nothing of any school, class, group or child")
     func reach() {
         let own: Set<Permission> = [
             .keepCertificates, .setCertificateTerms, .seeCertificateMoney, .payCertificates, .keepMunicipalStaff,
+            .seeDepartment, .setTownRules,
         ]
+        check(Role.ofMunicipalities, open: own)
+    }
+
+    @Test("CT-10: the roles of a caterer open his own pages, and nothing of any school, class, group or child") func reachOfCaterer() {
+        check([.catererManager], open: [.runCatering, .seeCatererActs, .keepCatererStaff])
+        check([.catererAccountant], open: [.seeCatererActs, .keepCatererBank])
+    }
+
+    private func check(_ held: [Role], open own: Set<Permission>) {
         for seed in 0..<5 as Range<UInt64> {
             var dice = SeededGenerator(seed: seed)
             var world = World(&dice)
             let official = dice.uuid()
             let municipality = dice.uuid()
-            let roles = Role.ofMunicipalities.map { RoleHeld(schoolID: municipality, role: $0) }
+            let roles = held.map { RoleHeld(schoolID: municipality, role: $0) }
             world.rights[official] = Entitlement.Rights(version: 1, roles: roles, children: [])
             let viewer = world.viewer(official, number: 1, isPupil: false)
             let entitlement = Entitlement(viewer: viewer, rights: world.rights[official], on: World.today)
@@ -50,9 +60,7 @@ import Testing
         let later = String(decoding: written, as: UTF8.self).replacingOccurrences(of: "authorisedBody", with: "mayor")
         try expectEqual(
             EventCoding.decoder.decode(RightsChanged.self, from: Data(later.utf8)).roles.map(\.role),
-            Role.ofSchools + [
-                .registerKeeper
-            ])
+            Role.allCases.filter { $0 != .authorisedBody })
     }
 
     @Test("a municipality is in no list of schools, and is the register of a school for as long as that lies in it") func lists()

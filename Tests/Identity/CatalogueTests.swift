@@ -183,7 +183,8 @@ import Web
 
     @Test("No role was forgotten: each has a first page that its own permissions open")
     func everyRole() {
-        for role in Role.ofSchools { #expect(!StaffSections.of([role]).isEmpty, "\(role.rawValue)") }
+        let roles: [Role] = Role.ofSchools + Role.ofCaterers + [.educationOfficer]
+        for role in roles { #expect(!StaffSections.of([role]).isEmpty, "\(role.rawValue)") }
     }
 
     @Test("Every state that others hear can be said again")

@@ -12,14 +12,17 @@ import Testing
 
 /// CE-1: the same walk once the child's school lies in a municipality.
 extension StrangerTests {
-    /// Its staff find nothing of the school on any route but those of certificates, where they name their own register.
-    func knockAsMunicipality(_ client: TestClient, _ book: RouteBook, _ world: World, _ things: Things) async throws {
-        for (person, held) in world.municipalRoles where held.schoolID == world.municipality {
+    /// Its staff, and those of the school's present and former caterer, find nothing of the school on any route but their own.
+    func knockAsPartner(_ client: TestClient, _ book: RouteBook, _ world: World, _ things: Things) async throws {
+        let near: [UUID] = [world.municipality, world.caterer, world.formerCaterer]
+        let staff: [(person: UUID, held: RoleHeld)] = (world.municipalRoles + world.catererRoles).filter { near.contains($0.held.schoolID) }
+        for (person, own) in Dictionary(grouping: staff, by: \.person) {
+            let roles: [Role] = own.map(\.held.role)
             let token = try await world.token(person)
             for route in book.routes {
                 guard case .permitted(let permission, let about) = route.door, !Self.ofEverybody.contains(route.path) else { continue }
-                let isHis = permission.roles[held.role] != nil
-                let said = "\(held.role.rawValue) at \(route.method) \(route.path)"
+                let isHis = roles.contains { permission.roles[$0] != nil }
+                let said = "\(roles.map(\.rawValue)) at \(route.method) \(route.path)"
                 guard let real = path(route.path, about, world, things, isReal: true),
                     let imagined = path(route.path, about, world, things, isReal: false)
                 else {
@@ -63,8 +66,9 @@ extension StrangerTests {
                     Role.ofMunicipalities.contains(where: { permission.roles[$0] != nil })
                 else { continue }
                 let said = "\(person == world.farOfficial ? "another municipality" : "a school") at \(route.method) \(route.path)"
-                func knock(at register: UUID) async throws -> Seen {
+                func knock(at register: UUID, school: UUID? = nil) async throws -> Seen {
                     let pattern = route.path.replacing("{\(parameter)}", with: register.text)
+                        .replacing("{school}", with: (school ?? world.school).text)
                     let address = path(pattern, .child(parameter: "child"), world, things, isReal: true)
                     return try await self.knock(client, route.method, try #require(address), token)
                 }
@@ -77,6 +81,9 @@ extension StrangerTests {
                 if ["{child}", "{person}", "{role}"].contains(where: route.path.contains) {
                     expectEqual(own.status, .notFound, "\(said), by its own register: \(own.status)")
                 }
+                guard route.path.contains("{school}") else { continue }
+                let unknown: Seen = try await knock(at: world.otherMunicipality, school: .v7())
+                expectEqual(own, unknown, "\(said) learns that a school of another town exists")
             }
         }
     }

@@ -134,10 +134,12 @@ import Web
             try await knockAsFamily(client, book, world, things)
             try await world.joinMunicipality(in: database, isIdentity: S.name == IdentityService.name)
             let joined = try await state(of: database)
-            try await knockAsMunicipality(client, book, world, things)
-            try await expectEqual(state(of: database), joined, "a municipality's knock at a school changes nothing that is kept")
+            try await knockAsPartner(client, book, world, things)
+            try await expectEqual(state(of: database), joined, "a partner's knock at a school changes nothing that is kept")
             try await openOwnPages(client, book, world)
+            try await openPartnersPages(client, book, world, things)
             try await knockAtMunicipality(client, book, world, things)
+            try await knockAtCaterer(client, book, world, things)
         }
     }
 

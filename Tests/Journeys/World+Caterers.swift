@@ -5,8 +5,8 @@ import Kernel
 import Postgres
 
 extension World {
-    /// The samples of the path parameters that name a municipality or a caterer, in every service.
-    var organisations: [String: UUID] { ["municipality": municipality, "caterer": caterer] }
+    /// The samples of the path parameters that name a municipality, a caterer or their school, in every service.
+    var organisations: [String: UUID] { ["municipality": municipality, "caterer": caterer, "school": school] }
 
     /// The admissions of the child's school after `joinMunicipality`.
     var admissions: [CatererAdmission] {

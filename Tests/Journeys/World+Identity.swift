@@ -23,6 +23,7 @@ extension World {
         let order = UUID.v7()
         let orderLine = UUID.v7()
         let issued = UUID.v7()
+        let admission: UUID = UUID.v7()
         /// The first of the texts that every installation begins with.
         let text = UUID(uuidString: "00000000-0000-7000-8000-000000000c01") ?? UUID.v7()
 
@@ -38,7 +39,7 @@ extension World {
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
                     "municipality": this.world.municipality, "offer": this.offer, "issued": this.issued,
                     "pupil": this.world.child, "building": this.world.school, "caterer": this.world.caterer,
-                    "class": this.world.ownClass,
+                    "class": this.world.ownClass, "admission": this.admission,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }
@@ -154,6 +155,11 @@ extension World {
                 """)
             try world.foundMunicipalities(in: tx)
             try world.foundCaterers(in: tx)
+            try tx.execute(
+                """
+                insert into caterer_admission (id, school_id, caterer_id, first_day, last_day, roles_decided)
+                values (\(admission), \(world.school), \(world.formerCaterer), '2019-09-14', '2020-09-12', true)
+                """)
             for (role, id) in world.farStaff {
                 try person(id, "staff")
                 try tx.execute(

@@ -82,7 +82,8 @@ import Testing
     @Test("Whoever has every role finds every section in an area") func everything() throws {
         let sections = Navigation.staff.map(\.section)
         let all = try menu(opening(Self.worker, sections: sections, starts: ["school"]), at: "substitutions")
-        expectEqual(words(all.top), "Школа, [Уроки], Классы, Столовая, Сегодня, Месяц, Лицевой счёт, Здание, Люди")
+        expectEqual(
+            words(all.top), "Школа, [Уроки], Классы, Столовая, Сегодня, Месяц, Лицевой счёт, Здание, Люди, Управление, Организация питания")
         expectEqual(words(all.bar), "Школа, Уроки, [Замены], Классы")
         // Arrivals are told and decided in one section.
         let withoutLink: Set<String> = ["school", "arrivals", "subsidies", "transfers", "leavers", "movement"]

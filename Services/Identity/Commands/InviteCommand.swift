@@ -44,8 +44,10 @@ struct InviteCommand: AsyncParsableCommand {
         let (code, wanted, staff) = (school.typed, className, staff)
         let issued = try await withParts(of: IdentityService.self, options) { parts in
             let circle = try await parts.database.read { transaction -> IssueInvitations.Circle in
-                let schools: SQL =
-                    "select id, code, name from school where not ended and (not (is_municipality or is_caterer) or code = \(code)) order by code"
+                let schools: SQL = """
+                    select id, code, name from school
+                    where not ended and (not (is_municipality or is_caterer) or code = \(code)) order by code
+                    """
                 let school: UUID
                 do {
                     school = try SchoolChoice(among: schools, in: transaction).school(code)

@@ -23,7 +23,10 @@ struct YearDesk: Sendable {
     private let unled: [ClassName]
 
     init(of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
-        guard let name = try tx.first("select name from school where id = \(school) and not is_municipality and not is_caterer", as: String.self) else {
+        guard
+            let name = try tx.first(
+                "select name from school where id = \(school) and not is_municipality and not is_caterer", as: String.self)
+        else {
             throw Problem.notFound
         }
         schoolName = name

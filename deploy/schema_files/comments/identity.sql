@@ -1,6 +1,6 @@
 -- Comments on released tables of Identity. Only `deploy/schema` applies them, to its temporary database.
 
-comment on table school is 'One row is a school, or a municipality if `is_municipality` is set.';
+comment on table school is 'One row is a school, a municipality if `is_municipality` is set, or a caterer if `is_caterer` is.';
 comment on table class is 'One row is a class of a school, named by its grade and letter.';
 comment on table person is 'One row is a pupil, a guardian or a member of staff, whether or not that person has a login.';
 comment on table role_held is 'One row is a role that a person holds or held at a school, for some roles in one class or subject.';

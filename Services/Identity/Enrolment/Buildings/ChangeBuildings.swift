@@ -59,7 +59,8 @@ struct ChangeBuildings: Sendable {
 
     /// Raises the school's version, which makes a second change wait, and returns its buildings.
     private func locked(in tx: borrowing Transaction) throws -> [SchoolBuilding] {
-        guard try tx.execute("update school set version = version + 1 where id = \(school) and not is_municipality and not is_caterer") > 0 else {
+        guard try tx.execute("update school set version = version + 1 where id = \(school) and not is_municipality and not is_caterer") > 0
+        else {
             throw Refused.noSuchBuilding
         }
         return try SchoolBuildings.of(school, in: tx)

@@ -399,7 +399,8 @@ enum RosterKnown {
 
     static func schools(in transaction: borrowing Transaction) throws -> [String: UUID] {
         Dictionary(
-            try transaction.rows("select code, id from school where not ended and not is_municipality and not is_caterer", as: String.self, UUID.self),
+            try transaction.rows(
+                "select code, id from school where not ended and not is_municipality and not is_caterer", as: String.self, UUID.self),
             uniquingKeysWith: { first, _ in first })
     }
 

@@ -29,7 +29,8 @@ struct WhoIsMeant: Sendable {
             // A list calls its school as it likes, but not by another's name.
             return { known.others.contains($0) ? nil : known.code }
         }
-        let codes = try transaction.rows("select code from school where not ended and not is_municipality and not is_caterer", as: String.self)
+        let codes = try transaction.rows(
+            "select code from school where not ended and not is_municipality and not is_caterer", as: String.self)
         let only = codes.count == 1 ? codes.first : nil
         return { $0.isEmpty ? only ?? "" : $0 }
     }

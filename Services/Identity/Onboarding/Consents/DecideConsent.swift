@@ -81,7 +81,8 @@ struct PublishConsentText: Sendable {
             values (\(UUID.v7(at: now)), \(purpose.rawValue), \(school), \(version), \(title.trimmed), \(text.trimmed), \(now), \(by),
                 \(isFromPolicy))
             """)
-        let schools = try school.map { [$0] } ?? transaction.rows("select id from school where not ended and not is_municipality and not is_caterer", as: UUID.self)
+        let all: SQL = "select id from school where not ended and not is_municipality and not is_caterer"
+        let schools = try school.map { [$0] } ?? transaction.rows(all, as: UUID.self)
         for school in schools {
             try Audit.note(
                 .consentTextPublished, by: by, school: school, detail: ["purpose": purpose.text, "version": "\(version)"], at: now,

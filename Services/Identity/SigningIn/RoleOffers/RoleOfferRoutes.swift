@@ -21,7 +21,8 @@ struct RoleOfferRoutes: Sendable {
             try await withdraw(visit, at: visit.uuid("municipality"))
             return .seeOther("/identity/municipal-staff")
         }
-        book.post("/identity/caterers/{caterer}/role-offers/{offer}/end", .keepCatererStaff, about: .school(parameter: "caterer")) { visit in
+        book.post("/identity/caterers/{caterer}/role-offers/{offer}/end", .keepCatererStaff, about: .school(parameter: "caterer")) {
+            visit in
             try await withdraw(visit, at: visit.uuid("caterer"))
             return .seeOther("/identity/caterer-staff")
         }

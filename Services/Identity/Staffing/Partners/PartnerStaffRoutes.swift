@@ -45,8 +45,12 @@ struct PartnerStaffRoutes: Sendable {
             "/identity/municipalities/{municipality}/staff/new", .keepMunicipalStaff, about: place, inputs: inputs.ofEntry,
             again: { try await entry($0, errors: $1) }
         ) { try await enter($0) }
-        book.post("/identity/municipalities/{municipality}/staff/{person}/invitation", .keepMunicipalStaff, about: place) { try await invite($0) }
-        book.post("/identity/municipalities/{municipality}/staff/{person}/roles", .keepMunicipalStaff, about: place, inputs: role) { try await give($0) }
+        book.post("/identity/municipalities/{municipality}/staff/{person}/invitation", .keepMunicipalStaff, about: place) {
+            try await invite($0)
+        }
+        book.post("/identity/municipalities/{municipality}/staff/{person}/roles", .keepMunicipalStaff, about: place, inputs: role) {
+            try await give($0)
+        }
         book.post("/identity/municipalities/{municipality}/roles/{role}/end", .keepMunicipalStaff, about: place) { try await take($0) }
     }
 

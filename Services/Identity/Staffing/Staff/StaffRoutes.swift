@@ -50,7 +50,9 @@ struct StaffRoutes: Sendable {
         let (offers, links) = try await cabinet.database.read {
             try (RoleOffer.waiting(at: found.map(\.0.id), now: visit.now, in: $0), StaffLinks(visit, in: $0))
         }
-        let admitting: [UUID] = try await cabinet.database.read { try Directory.schools(of: visit.viewer, .admitCaterers, in: $0).map(\.id) }
+        let admitting: [UUID] = try await cabinet.database.read {
+            try Directory.schools(of: visit.viewer, .admitCaterers, in: $0).map(\.id)
+        }
         return StaffPage(
             visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, links: links, offers: offers, admitting: admitting, typed: typed)
     }
