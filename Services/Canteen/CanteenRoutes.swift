@@ -105,6 +105,7 @@ struct CanteenRoutes {
         DietRoutes(database: database).add(to: &book)
         CategoryRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         MonthRoutes(database: database, outbox: outbox).add(to: &book)
+        HotMealRoutes(database: database).add(to: &book)
         PurchaseRoutes(database: database, outbox: outbox).add(to: &book)
         YearChangeRoutes(database: database).add(to: &book)
         let export = ExportCanteen(database: database)

@@ -78,6 +78,7 @@ struct LedgerRoutes {
         ConsentRoutes(database: database, outbox: outbox).add(to: &book)
         RecountForm(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
+        TownMonthRoutes(database: database).add(to: &book)
         FundingRoutes(database: database).add(to: &book)
         addDeskDays(to: &book)
         addReceipts(to: &book)

@@ -19,7 +19,7 @@ import Testing
             "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Diets", "Bans"],
             "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
-            "Reporting": ["Comparison", "SchoolToday", "Purchases", "Month", "Export"],
+            "Reporting": ["Comparison", "SchoolToday", "Purchases", "Month", "HotMeals", "Export"],
             "Cooking": ["MenuFiles", "Kitchen"],
             "Commands": [],
         ],
@@ -62,7 +62,7 @@ import Testing
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange"],
             "Certificates": [],
             "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "BankLines", "Settlement"],
-            "Overviews": ["SchoolToday", "Waiting", "Export", "Closing"],
+            "Overviews": ["SchoolToday", "Waiting", "Export", "Closing", "TownMonth"],
             "Commands": [],
         ],
         "Notifier": [

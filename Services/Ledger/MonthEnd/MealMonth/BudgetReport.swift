@@ -92,23 +92,31 @@ extension BudgetReport {
         wording = try closed?.wording ?? MonthWording(of: school, in: transaction)
         entries = try transaction.records(
             """
-            select p.account_id, p.category_id, p.day, p.grade, p.amount,
-                case when p.day < \(month.first) then (
-                    select coalesce(sum(e.amount), 0)::bigint from budget_part e
-                    where e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id and e.month < \(month.first))
-                else 0 end as earlier
-            from (
-                select account_id, category_id, day, max(grade) as grade, sum(amount)::bigint as amount from budget_part
-                where school_id = \(school) and month = \(month.first) group by account_id, category_id, day having sum(amount) <> 0
-            ) p order by p.day, p.account_id, p.category_id
+            select account_id, category_id, day, is_primary, amount, child_days from \(Self.entries(of: "\(school)", in: month)) entry
+            order by day, account_id, category_id
             """
         ) { row in
-            let amount = try row["amount", as: Money.self]
-            let earlier = try row["earlier", as: Money.self]
-            return try Entry(
+            try Entry(
                 account: row["account_id"], category: row["category_id"], day: row["day"],
-                grades: row["grade", as: Int.self] <= 4 ? .primary : .senior, amount: amount,
-                childDays: (earlier + amount > .zero ? 1 : 0) - (earlier > .zero ? 1 : 0))
+                grades: row["is_primary", as: Bool.self] ? .primary : .senior, amount: row["amount"], childDays: row["child_days"])
         }
+    }
+
+    /// Returns a subquery of a school's entries, with the columns `account_id, category_id, day, is_primary, amount, child_days`.
+    static func entries(of school: SQL, in month: Month) -> SQL {
+        """
+        (select p.account_id, p.category_id, p.day, p.grade <= 4 as is_primary, p.amount,
+            (earlier.amount + p.amount > 0)::int - (earlier.amount > 0)::int as child_days
+        from (
+            select account_id, category_id, day, max(grade) as grade, sum(amount)::bigint as amount from budget_part
+            where school_id = \(school) and month = \(month.first) group by account_id, category_id, day having sum(amount) <> 0
+        ) p
+        cross join lateral (
+            select case when p.day < \(month.first) then (
+                select coalesce(sum(e.amount), 0)::bigint from budget_part e
+                where e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id and e.month < \(month.first))
+            else 0 end as amount
+        ) earlier)
+        """
     }
 }

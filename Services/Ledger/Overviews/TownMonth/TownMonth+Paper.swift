@@ -1,0 +1,123 @@
+import Events
+import Foundation
+import Kernel
+import Paper
+import Postgres
+import Spreadsheet
+import Web
+
+extension TownMonth {
+    /// Reads the municipality and the month that a request names.
+    static func asked(in visit: Visit, _ database: Database) async throws -> TownMonth {
+        let id: UUID = try visit.uuid("municipality")
+        let month: Month = visit.mealMonth
+        return try await database.read { try TownMonth(of: id, month: month, in: $0) }
+    }
+
+    /// Returns the sentences that name the schools which the sums lack, and those whose month is open.
+    func warnings(_ visit: Visit) -> [String] {
+        func names(_ state: School.State) -> String? {
+            let found: [String] = schools.filter { $0.state == state }.map(\.name)
+            return found.isEmpty ? nil : found.joined(separator: ", ")
+        }
+        let warnings: [String?] = [
+            schools.isEmpty ? visit.tr("The municipality has no schools in this month.") : nil,
+            names(.unknown).map { visit.tr("The sums lack the schools that have booked no meals in this month: %@.", $0) },
+            names(.open).map { visit.tr("The month is still open, so the figures may change: %@.", $0) },
+        ]
+        return warnings.compactMap(\.self)
+    }
+
+    static func title(of budget: MealBudget?, _ visit: Visit) -> String {
+        budget.map { visit.tr("From the %@ budget, ₽", visit.words(ofBudget: $0)) } ?? visit.tr("Budget not known yet, ₽")
+    }
+
+    func paper(for visit: Visit) -> Paper {
+        let notices: [Paper.Block] = warnings(visit).map { .notice($0) }
+        var parts: [Paper.Part] = []
+        if let own {
+            let facts: [Paper.Block] = budgets.map { .fact(Self.title(of: $0, visit), .money(lines.amount(from: $0))) }
+            let blocks: [Paper.Block] = notices + [.table(categoryTable(own, visit))] + facts
+            parts.append(Paper.Part(visit.tr("By category"), orientation: .landscape, blocks: blocks))
+        }
+        parts.append(Paper.Part(visit.tr("By school"), orientation: .landscape, blocks: notices + [.table(schoolTable(visit))]))
+        if own != nil { parts.append(Paper.Part(visit.tr("Schools' rows"), orientation: .landscape, blocks: [.table(lineTable(visit))])) }
+        return Paper(
+            title: visit.tr("Report on free meals"), school: name, period: visit.monthWithYear(month), asOf: visit.today, parts: parts)
+    }
+
+    private func figureColumns(_ visit: Visit) -> [TableColumn] {
+        [visit.tr("Children fed"), visit.tr("Mean cost of a day, ₽"), visit.tr("Child-days"), visit.tr("Sum, ₽")].map { .init($0, .figure) }
+    }
+
+    private func lineColumns(_ visit: Visit) -> [TableColumn] {
+        [.init(visit.tr("Category")), .init(visit.tr("Budget")), .init(visit.tr("Grades"), .mark)] + figureColumns(visit)
+    }
+
+    private func cells(_ figures: Figures, hasMean: Bool = true) -> [TableCell] {
+        let mean: TableCell? = hasMean ? figures.mean.map(TableCell.money) : nil
+        return [.number(figures.children), mean ?? .empty, .number(figures.childDays), .money(figures.amount)]
+    }
+
+    private func cells(of line: Line, _ visit: Visit) -> [TableCell] {
+        let named: [TableCell] = [
+            .text(line.subject.title ?? visit.tr("Category")), .text(line.subject.budget.map(visit.words(ofBudget:)) ?? ""),
+            .text(line.subject.grades.text),
+        ]
+        return named + cells(line.figures, hasMean: !line.isCorrection)
+    }
+
+    private func categoryTable(_ own: Figures, _ visit: Visit) -> DataTable {
+        var body: [TableRow] = rows(areCorrections: false).map { TableRow(cells(of: $0, visit)) }
+        body.append(TableRow([.text(visit.tr("Total of the month")), .empty, .empty] + cells(own), .total))
+        let corrections: [Line] = rows(areCorrections: true)
+        if !corrections.isEmpty {
+            let all = Figures(adding: lines.map(\.figures))
+            body.append(TableRow([.text(visit.tr("Corrections of closed months"))], .heading))
+            body += corrections.map { TableRow(cells(of: $0, visit)) }
+            let title: TableCell = .text(visit.tr("Total with corrections"))
+            body.append(TableRow([title, .empty, .empty, .empty, .empty, .number(all.childDays), .money(all.amount)], .total))
+        }
+        return DataTable(name: visit.tr("By category"), columns: lineColumns(visit), rows: body)
+    }
+
+    private func schoolTable(_ visit: Visit) -> DataTable {
+        let budgets: [MealBudget?] = budgets
+        func sums(_ own: Figures, _ lines: [Line]) -> [TableCell] {
+            let totals: [Money] = [lines.filter(\.isCorrection).amount, lines.amount] + budgets.map { lines.amount(from: $0) }
+            return cells(own) + totals.map(TableCell.money)
+        }
+        var body: [TableRow] = schools.map { school in
+            let named: [TableCell] = [.text(school.name), .text(school.state.words(visit))]
+            return TableRow(school.state == .unknown ? named : named + sums(school.own, school.lines))
+        }
+        if let own { body.append(TableRow([.text(visit.tr("All schools")), .empty] + sums(own, lines), .total)) }
+        let titles: [String] = [visit.tr("Corrections, ₽"), visit.tr("With corrections, ₽")] + budgets.map { Self.title(of: $0, visit) }
+        let named: [TableColumn] = [.init(visit.tr("School")), .init(visit.tr("Month"))]
+        return DataTable(
+            name: visit.tr("By school"), columns: named + figureColumns(visit) + titles.map { TableColumn($0, .figure) }, rows: body)
+    }
+
+    /// Every school's own rows, from which the other tables can be recounted.
+    private func lineTable(_ visit: Visit) -> DataTable {
+        let body: [TableRow] = schools.flatMap { school -> [TableRow] in
+            let alone = TownMonth(id: id, name: name, month: month, schools: [school])
+            return (alone.rows(areCorrections: false) + alone.rows(areCorrections: true)).map { line in
+                let days: String = line.isCorrection ? visit.tr("Corrections of closed months") : visit.monthWithYear(month)
+                return TableRow([.text(school.name), .text(days)] + cells(of: line, visit))
+            }
+        }
+        let named: [TableColumn] = [.init(visit.tr("School")), .init(visit.tr("Month"))]
+        return DataTable(name: visit.tr("Schools' rows"), columns: named + lineColumns(visit), rows: body)
+    }
+}
+
+extension TownMonth.School.State {
+    func words(_ visit: Visit) -> String {
+        switch self {
+        case .closed: visit.tr("month closed")
+        case .open: visit.tr("month open")
+        case .unknown: visit.tr("no data")
+        }
+    }
+}

@@ -1,0 +1,119 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+@Suite("The month of a municipality's schools", .database(LedgerService.migrations)) struct TownMonthTests {
+    let school = SchoolOfTests()
+    private let town: UUID = .v7()
+    private let officer: UUID = .v7()
+
+    private var address: String { "/ledger/municipalities/\(town.text)/month" }
+
+    /// Puts a school with one class into the town, and appoints the town's officer.
+    private func join(_ id: UUID, _ name: String) async throws {
+        let places: [SchoolChanged] = [
+            SchoolChanged(
+                schoolID: town, version: 1, name: "Озёрск", timeZone: "Europe/Moscow", modules: [], contacts: [], isMunicipality: true),
+            SchoolChanged(schoolID: id, version: 9, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [], municipalityID: town),
+        ]
+        let rights = RightsChanged(personID: officer, version: 1, roles: [RoleHeld(schoolID: town, role: .educationOfficer)], children: [])
+        try await school.database.transaction { tx in
+            try Directory.apply(places.map { Told($0) }, in: tx)
+            try Directory.apply([Told(ClassChanged(classID: .v7(), schoolID: id, version: 1, grade: 5, letter: "Я"))], in: tx)
+            try Directory.apply([Told(rights)], in: tx)
+        }
+    }
+
+    /// Adds a school whose one pupil had a regional lunch for 90 roubles, under the title of the first school's category.
+    private func addSecondSchool() async throws {
+        let second = SchoolOfTests()
+        let pupil: PupilChanged = second.pupil(second.masha, number: 7)
+        try await school.database.transaction { tx in
+            try tx.openBooks(of: second.school, version: 1, zone: .moscow, at: second.now)
+            try WhenPupilAppears(pupil: pupil, version: 1).react(in: tx, second.outbox, at: second.now)
+        }
+        try await join(second.school, "Лицей")
+        try await second.assign(rate: 9_000, to: .regional)
+        try await school.database.execute("update meal_category set title = 'Категория 8200' where school_id = \(second.school)")
+        try await second.lunch(second.masha, on: school.october.first, "5-11 классы", 9_000, rate: 9_000)
+    }
+
+    private func read(_ month: Month) async throws -> TownMonth {
+        try await school.database.read { try TownMonth(of: town, month: month, in: $0) }
+    }
+
+    @Test("CT-3: the month adds up the schools' reports, keeps a closed one as stored, and names open and unknown ones")
+    func sums() async throws {
+        try await Cabinet.story(school) { cabinet in
+            try await join(school.school, "Гимназия")
+            try await join(.v7(), "Школа без учёта")
+            try await addSecondSchool()
+            try await school.assign(rate: 8_200, to: .regional)
+            for day in 0..<3 { try await school.lunch(school.masha, on: school.october.first + day, "5-11 классы", 8_200, rate: 8_200) }
+            try await school.closeOctober()
+            try await school.assign(rate: 8_200, to: .municipal)
+
+            let october: TownMonth = try await read(school.october)
+            expectEqual(october.schools.map(\.state), [.closed, .open, .unknown])
+            expectEqual(october.budgets, [.regional])
+            expectEqual(october.rows(areCorrections: false).map(\.figures.childDays), [4])
+            expectEqual(october.own?.children, 2)
+            expectEqual(october.own?.amount, .roubles(336))
+            expectEqual(october.own?.mean, .roubles(84))
+
+            let reader: Browser = try await cabinet.reader(officer)
+            try await expectEqual(reader.get("/ledger/department").location, address)
+            let page: String = try await reader.get(address).body
+            expect(page.contains("могут измениться: Лицей.") && page.contains("за этот месяц: Школа без учёта.") && page.contains("84,00"))
+            let printed: String = try await SchoolOfTests.words(ofPDF: reader.bytes(address + ".pdf"))
+            expect(printed.contains("2 84,00 4 336,00") && printed.contains("Школа без учёта нет данных"))
+            try await expect(reader.bytes(address + ".xlsx").starts(with: "PK".utf8))
+            try await expectEqual(cabinet.accountant().get(address).status, .notFound)
+            try await expectEqual(reader.get("/ledger/schools/\(school.school.text)/meal-report").status, .notFound)
+
+            // The school closed September with October, but did not use Zvonok then.
+            let september: TownMonth = try await read(school.october.previous)
+            expect(september.own == nil && september.schools.allSatisfy { $0.state == .unknown })
+        }
+    }
+
+    @Test("CT-3: a late meal of a closed month is a correction, as in the school's own report") func corrections() async throws {
+        try await school.open()
+        try await join(school.school, "Гимназия")
+        try await school.assign(rate: 8_200, to: .regional)
+        try await school.lunch(school.masha, on: school.october.first, "5-11 классы", 8_200, rate: 8_200)
+        try await school.closeOctober()
+        try await school.lunch(school.egor, on: school.october.first + 29, "5-11 классы", 8_000, rate: 8_200, bookedOn: school.today)
+        try await school.lunch(school.masha, on: school.today, "5-11 классы", 8_200, rate: 8_200)
+        let november: Month = school.october.next
+        let own: BudgetReport = try await school.database.read { try BudgetReport(of: school.school, month: november, in: $0) }
+        let all: TownMonth = try await read(november)
+        expectEqual(all.own, BudgetReport.Figures(own.own))
+        expectEqual(all.rows(areCorrections: true).map(\.figures), own.rows(of: own.corrections).map(\.figures))
+        expectEqual(all.lines.amount(from: .regional), .roubles(162))
+        try await expectEqual(read(school.october).lines.amount, .roubles(82))
+    }
+
+    @Test("CT-8: twelve schools need as many statements as two") func statements() async throws {
+        try await Cabinet.story(school) { cabinet in
+            var counts: [Int] = []
+            for added in [2, 10] {
+                for _ in 0..<added { try await join(.v7(), "Школа") }
+                let reader: Browser = try await cabinet.reader(officer)
+                try await expectEqual(reader.get(address).status, .ok)
+                let log = StatementLog()
+                _ = try await log.noting { try await reader.get(address) }
+                counts.append(log.statements.count)
+            }
+            expectEqual(counts[1], counts[0])
+        }
+    }
+}
