@@ -108,6 +108,8 @@ import Testing
             insert into meal_category (id, school_id, title, kind, grade_from, grade_to, meals, budget)
             values (\(category), \(canteen.school), 'Все', 'grade', 1, 11, '{lunch}', 'federal')
             """)
+        try await canteen.database.execute(
+            "insert into meal_rate (category_id, from_on, amount_kopecks) values (\(category), \(october.previous.first), 100)")
         try await sell([.lunch], to: canteen.masha)
         try await expectEqual(columns(.primary), [1, 1, 0, 1, 0])
         try await expectEqual(columns(.middle), [0, 0, 0, 0, 0])
