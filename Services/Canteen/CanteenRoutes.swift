@@ -107,6 +107,7 @@ struct CanteenRoutes {
         CategoryRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         OpeningBalanceRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         MonthRoutes(database: database, outbox: outbox).add(to: &book)
+        HotMealRoutes(database: database).add(to: &book)
         PurchaseRoutes(database: database, outbox: outbox).add(to: &book)
         YearChangeRoutes(database: database).add(to: &book)
         let export = ExportCanteen(database: database)
