@@ -19,6 +19,8 @@ struct CategoriesPage: Page {
         let childrenText: String
         /// How many documents end soon without a next one.
         let ending: Tag?
+        /// Whether the municipality sets the category and its rates.
+        let isOfTown: Bool
     }
 
     static let template = "categories/index"
@@ -30,6 +32,11 @@ struct CategoriesPage: Page {
     /// The way to Ledger's subsidies, which are one place of the menu with this page.
     let tabs: LinkRow?
     let categories: [Row]
+    /// The municipality's categories that do not hold at this school yet.
+    let townChoices: [TownChoice]
+    let taking: String
+    /// Why a municipality's category was not added.
+    let townRefusal: String?
     /// The address for importing a list of children; nil while no category needs documents, and for the accountant.
     let lists: String?
     /// The address of the opening balances; nil for all but the heads.
@@ -49,13 +56,15 @@ extension CategoriesPage {
         let schools: [SchoolRecord]
         let categories: [MealCategory]
         let counts: [(category: UUID, children: Int, ending: Int)]
+        let town: TownOffer
         let mayGive: Bool
         let mayLoadBalances: Bool
     }
 
     /// - Parameter school: nil for the request's school.
     init(for visit: Visit, school: UUID?, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let form = try await FormRenderer(for: visit, errors: errors)
+        townRefusal = errors[FollowTown.town]
+        let form = try await FormRenderer(for: visit, errors: errors).ifSent(townRefusal == nil)
         let read = try await database.read { tx in
             let schools = try Directory.schools(of: visit.viewer.at(nil), .keepMealCategories, in: tx)
             let chosen: SchoolRecord = try schools.first { $0.id == school } ?? visit.school(among: schools)
@@ -72,6 +81,7 @@ extension CategoriesPage {
                 """, as: UUID.self, Int.self, Int.self)
             return try Reading(
                 school: chosen, schools: schools, categories: MealCategory.all(of: chosen.id, in: tx), counts: counts,
+                town: TownOffer(to: chosen.id, in: tx),
                 mayGive: Directory.decide(visit.viewer, .giveMealCategories, about: .school(chosen.id), on: today, in: tx) == .allowed,
                 mayLoadBalances: Directory.decide(visit.viewer, .loadOpeningBalances, about: .school(chosen.id), on: today, in: tx)
                     == .allowed)
@@ -92,13 +102,16 @@ extension CategoriesPage {
                 id: category.id, title: category.title, address: category.address, summary: category.summary(visit),
                 rate: category.rateWords(on: today, visit), children: children,
                 childrenText: visit.trn(children, "%d child", "%d children"),
-                ending: ending == 0 ? nil : .wait(visit.tr("documents that end soon: %@", ending)))
+                ending: ending == 0 ? nil : .wait(visit.tr("documents that end soon: %@", ending)),
+                isOfTown: read.town.isFollowed(by: category.id))
         }
+        townChoices = read.town.waiting(on: today).map { TownChoice($0, on: today, visit) }
+        taking = Routes.address("/canteen/schools/{school}/town-categories", read.school.id)
         lists = read.mayGive && read.categories.contains { $0.kind != .grade } ? ListDoor.categories.address(of: read.school.id) : nil
         openingBalances = read.mayLoadBalances ? Routes.address("/canteen/schools/{school}/opening-balances", read.school.id) : nil
         address = Routes.address("/canteen/schools/{school}/categories", read.school.id)
         token = .v7(at: visit.now)
-        isFormOpen = form.typed != nil || categories.isEmpty
+        isFormOpen = form.typed != nil || (categories.isEmpty && townChoices.isEmpty)
         // A school begins with what the law gives every pupil of the primary school (SM-1).
         let first = MealCategory(
             id: token, schoolID: read.school.id, title: visit.tr("Hot meals in grades 1 to 4"), kind: .grade, grades: 1...4,

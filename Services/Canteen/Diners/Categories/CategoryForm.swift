@@ -8,6 +8,9 @@ import Web
 
 /// Makes, changes and deletes a category, and sets its rates.
 struct CategoryForm {
+    /// What a sent form does to a category.
+    typealias Edit = @Sendable (inout MealCategory) throws -> Void
+
     static let inputs = CategoryInputs()
     static let rate = RateInputs()
     private static let common: any Inputs = inputs.title.and(inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget)
@@ -19,13 +22,7 @@ struct CategoryForm {
     func make(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()
-        let inputs = Self.inputs
-        let (title, kind, first, last, meals, budget, amount, from) = try reader.read(
-            inputs.title, inputs.kind, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, Self.rate.amount, Self.rate.from)
-        let category = MealCategory(
-            id: reader.form.newID("meal category", of: school, token: inputs.token.name, at: visit.now), schoolID: school, title: title,
-            kind: kind, grades: try Self.grades(first, last, visit), meals: try Self.meals(meals, of: kind, visit), budget: budget,
-            rates: [MealRate(from: from, amount: amount)])
+        let category: MealCategory = try Self.made(reader, of: school, visit)
         try await database.transaction { tx in
             try MealCategory.lock(school, in: tx)
             // Sent again, it leaves alone what has become of the category since.
@@ -33,30 +30,43 @@ struct CategoryForm {
             guard try tx.first(isEdited, as: Bool.self) == nil else { return }
             var known: MealCategory? = try MealCategory.one(category.id, of: school, in: tx)
             known?.version = category.version
-            if try visit.isRepeat(of: known, by: category, beside: inputs.title.name) { return }
+            if try visit.isRepeat(of: known, by: category, beside: Self.inputs.title.name) { return }
             try save(category, visit, in: tx)
             try FormTokens.note(reader.form, made: category.id, as: "category", visit, in: tx)
         }
         return .seeOther(category.address)
     }
 
-    func change(_ visit: Visit) async throws -> Answer {
-        let inputs = Self.inputs
+    func change(_ visit: Visit) async throws -> Answer { try await update(visit, Self.editOfTerms(visit)) }
+
+    func setRate(_ visit: Visit) async throws -> Answer { try await update(visit, Self.editOfRates(visit)) }
+
+    /// Reads a new category of a school or a municipality.
+    static func made(_ reader: FormReader, of owner: UUID, _ visit: Visit) throws -> MealCategory {
+        let (title, kind, first, last, ticked, budget, amount, from) = try reader.read(
+            inputs.title, inputs.kind, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, rate.amount, rate.from)
+        return MealCategory(
+            id: reader.form.newID("meal category", of: owner, token: inputs.token.name, at: visit.now), schoolID: owner, title: title,
+            kind: kind, grades: try grades(first, last, visit), meals: try meals(ticked, of: kind, visit), budget: budget,
+            rates: [MealRate(from: from, amount: amount)])
+    }
+
+    static func editOfTerms(_ visit: Visit) async throws -> Edit {
         let (title, first, last, meals, budget, until) = try await visit.formReader().read(
             inputs.title, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, inputs.until)
         let grades = try Self.grades(first, last, visit)
-        return try await update(visit) { category in
+        return { category in
             (category.title, category.grades, category.budget, category.validUntil) = (title, grades, budget, until)
             category.meals = try Self.meals(meals, of: category.kind, visit)
         }
     }
 
     /// Adds or removes a daily rate; a new rate replaces one with the same first day.
-    func setRate(_ visit: Visit) async throws -> Answer {
+    static func editOfRates(_ visit: Visit) async throws -> Edit {
         let reader = try await visit.formReader()
-        if let removed = reader[Self.rate.removed] { return try await update(visit) { $0.rates.removeAll { $0.from == removed } } }
-        let (amount, from) = try reader.read(Self.rate.amount, Self.rate.from)
-        return try await update(visit) { $0.rates = $0.rates.filter { $0.from != from } + [MealRate(from: from, amount: amount)] }
+        if let removed = reader[rate.removed] { return { $0.rates.removeAll { $0.from == removed } } }
+        let (amount, from) = try reader.read(rate.amount, rate.from)
+        return { $0.rates = $0.rates.filter { $0.from != from } + [MealRate(from: from, amount: amount)] }
     }
 
     func delete(_ visit: Visit) async throws -> Answer {
@@ -64,12 +74,17 @@ struct CategoryForm {
         return .seeOther(Routes.address("/canteen/schools/{school}/categories", try visit.uuid("school")))
     }
 
-    private func update(_ visit: Visit, _ change: @escaping @Sendable (inout MealCategory) throws -> Void) async throws -> Answer {
+    private func update(_ visit: Visit, _ change: @escaping Edit) async throws -> Answer {
         let school = try visit.uuid("school")
         let id = try visit.uuid("category")
         try await database.transaction { tx in
             try MealCategory.lock(school, in: tx)
             guard var category = try MealCategory.one(id, of: school, in: tx) else { throw Problem.notFound }
+            guard try !TownOffer(to: school, in: tx).isFollowed(by: id) else {
+                throw FieldErrors(FollowTown.town, visit.tr("Not saved: the municipality sets this category and its rates."))
+            }
+            // A link may be left from a municipality that the school has left.
+            try TownLink.remove(of: id, in: tx)
             let before = category
             try change(&category)
             try save(category, ratesChanged: category.rates != before.rates, visit, in: tx)
@@ -81,14 +96,17 @@ struct CategoryForm {
         do {
             try SaveCategory(category: category).run(in: tx, outbox: outbox)
         } catch let refused as SaveCategory.Refused {
-            throw switch refused {
-            case .titleTaken: FieldErrors(Self.inputs.title, visit.tr("The school has a category of this title."))
-            case .noRate: FieldErrors(Self.rate.amount, visit.tr("A category needs at least one rate."))
-            case .endsBeforeItBegins:
-                FieldErrors([ratesChanged ? Self.rate.from.name : Self.inputs.until.name: visit.tr("The last day is before the first.")])
-            case .isInUse:
-                FieldErrors(Self.inputs.until, visit.tr("The category is in use and cannot be deleted: give it a last day."))
-            }
+            throw Self.errors(refused, ratesChanged: ratesChanged, visit)
+        }
+    }
+
+    static func errors(_ refused: SaveCategory.Refused, ratesChanged: Bool, _ visit: Visit) -> FieldErrors {
+        switch refused {
+        case .titleTaken: FieldErrors(inputs.title, visit.tr("The school has a category of this title."))
+        case .noRate: FieldErrors(rate.amount, visit.tr("A category needs at least one rate."))
+        case .endsBeforeItBegins:
+            FieldErrors([ratesChanged ? rate.from.name : inputs.until.name: visit.tr("The last day is before the first.")])
+        case .isInUse: FieldErrors(inputs.until, visit.tr("The category is in use and cannot be deleted: give it a last day."))
         }
     }
 

@@ -62,6 +62,13 @@ extension MealBudget {
     }
 }
 
+extension MealRate {
+    /// Returns the rate as text: «90 ₽ в день с 1 января».
+    func words(on today: Day, _ visit: Visit) -> String {
+        visit.tr("%@ a day from %@", visit.format.money(amount), visit.format.date(from, thisYear: today.year))
+    }
+}
+
 extension MealCategory {
     /// Returns a one-line description: «1–4 классы · всем ученикам · завтрак · федеральный бюджет».
     func summary(_ visit: Visit) -> String {

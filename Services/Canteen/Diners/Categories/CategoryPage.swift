@@ -10,7 +10,7 @@ import Web
 struct CategoryPage: Page {
     /// The form of this page that failed validation and is shown again.
     enum Refused: Sendable {
-        case category, rate, document, deletion
+        case category, rate, document, deletion, link
     }
 
     struct Holder: Encodable, Sendable, Equatable {
@@ -79,6 +79,13 @@ struct CategoryPage: Page {
     /// The addresses of Ledger's counts of the charges that a typed document or rate touches.
     let touchedByDocument: String
     let touchedByRate: String
+    /// The address that ends the link to the municipality's category; nil for the school's own category.
+    let unlinking: String?
+    /// The municipality's categories to which this one can be linked.
+    let townChoices: [TownChoice]
+    let linking: String
+    /// Why a link, or a change of a linked category, was refused.
+    let townRefusal: String?
 }
 
 extension CategoryPage {
@@ -92,6 +99,7 @@ extension CategoryPage {
         let gone: [ChildRecord]
         let isInUse: Bool
         let mayGive: Bool
+        let town: TownOffer
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let school = try visit.uuid("school")
@@ -102,6 +110,7 @@ extension CategoryPage {
             pupils = try Directory.pupils(ofSchool: school, in: tx).filter { !$0.hasLeft }
             let others = Set(documents.map(\.personID)).subtracting(pupils.map(\.id))
             gone = try others.isEmpty ? [] : Directory.children(others.sorted(), in: tx)
+            town = try TownOffer(to: school, in: tx)
             isInUse = try SaveCategory.isInUse(category, in: tx)
             mayGive = try Directory.decide(visit.viewer, .giveMealCategories, about: .school(school), on: today, in: tx) == .allowed
         }
@@ -130,11 +139,16 @@ extension CategoryPage {
         let isGiven = category.kind != .grade
         giving = isGiven && read.mayGive ? Giving(category, among: eligible, on: today, form(.document), isOpen: refused == .document) : nil
         givers = isGiven && !read.mayGive ? visit.tr("The social pedagogue, a deputy head or the director enters who has it.") : nil
+        let isLinked: Bool = read.town.isFollowed(by: category.id)
+        unlinking = isLinked ? Routes.address("/canteen/schools/{school}/categories/{category}/link/end", school, category.id) : nil
+        townChoices = read.town.choices(for: category).map { TownChoice($0, for: category, on: today, visit) }
+        linking = Routes.address("/canteen/schools/{school}/categories/{category}/link", school, category.id)
+        townRefusal = errors[FollowTown.town]
         rates = category.rates.reversed().map {
             Rate(
                 from: $0.from, amount: $0.amount,
-                words: visit.tr("%@ a day from %@", visit.format.money($0.amount), visit.format.date($0.from, thisYear: today.year)),
-                isRemovable: category.rates.count > 1,
+                words: $0.words(on: today, visit),
+                isRemovable: category.rates.count > 1 && !isLinked,
                 touchedByRemoval: Routes.address(
                     "/ledger/schools/{school}/touched-charges/rate", school, query: ["category": category.id, "removed": $0.from]))
         }
@@ -148,7 +162,8 @@ extension CategoryPage {
         let own = refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : form(.category)
         fields = CategoryFields(category, own)
         lastDay = own.field(CategoryForm.inputs.until, category.validUntil)
-        deletion = read.isInUse ? nil : Routes.address("/canteen/schools/{school}/categories/{category}/deletion", school, category.id)
+        deletion =
+            read.isInUse || isLinked ? nil : Routes.address("/canteen/schools/{school}/categories/{category}/deletion", school, category.id)
     }
 
     private static func rule(of kind: MealCategoryKind, _ visit: Visit) -> String {

@@ -61,6 +61,7 @@ struct CategoryRoutes {
         book.awaitUpgrade(
             of: ["ledger", "notifier"], to: "0.4.0", at: "/canteen/schools/{school}/categories", otherPage: "/canteen/categories",
             database)
+        TownCategoryRoutes(database: database, outbox: outbox).add(to: &book)
         ListDoor.categories.add(to: &book, database, outbox, pages)
     }
 }

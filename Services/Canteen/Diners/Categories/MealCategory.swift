@@ -58,14 +58,17 @@ struct MealCategory: Sendable, Equatable {
                     from meal_rate r where r.category_id = c.id) as rates
             from meal_category c where \(condition)
             """
-        ) { row in
-            let first: Int = try row["grade_from"]
-            let last: Int = try row["grade_to"]
-            return try MealCategory(
-                id: row["id"], schoolID: row["school_id"], title: row["title"], kind: MealCategoryKind(rawValue: row["kind"]) ?? .document,
-                grades: first...max(first, last), meals: row["meals", as: [String].self].compactMap(MealKind.init),
-                budget: MealBudget(rawValue: row["budget"]) ?? .municipal, rates: row["rates", as: JSON<[MealRate]>.self].value,
-                validUntil: row["valid_until"], version: row["version"], isDeleted: row["ended"])
-        }
+        ) { try read($0) }
+    }
+
+    /// Reads a row of `meal_category` with its `rates` as JSON.
+    static func read(_ row: DatabaseRow) throws -> MealCategory {
+        let first: Int = try row["grade_from"]
+        let last: Int = try row["grade_to"]
+        return try MealCategory(
+            id: row["id"], schoolID: row["school_id"], title: row["title"], kind: MealCategoryKind(rawValue: row["kind"]) ?? .document,
+            grades: first...max(first, last), meals: row["meals", as: [String].self].compactMap(MealKind.init),
+            budget: MealBudget(rawValue: row["budget"]) ?? .municipal, rates: row["rates", as: JSON<[MealRate]>.self].value,
+            validUntil: row["valid_until"], version: row["version"], isDeleted: row["ended"])
     }
 }

@@ -21,15 +21,9 @@ struct SaveCategory {
 
     /// - Throws: `Refused`.
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws {
-        var category = category
-        category.rates.sort { $0.from < $1.from }
-        guard let first = category.rates.first else { throw Refused.noRate }
-        guard category.validUntil.map({ $0 >= first.from }) != false else { throw Refused.endsBeforeItBegins }
         let all = try MealCategory.all(of: category.schoolID, in: transaction)
+        var category = try Self.checked(category, among: all)
         let before = all.first { $0.id == category.id }
-        guard !all.contains(where: { $0.id != category.id && $0.title.foldedLine == category.title.foldedLine }) else {
-            throw Refused.titleTaken
-        }
         if category.isDeleted, try Self.isInUse(category, in: transaction) { throw Refused.isInUse }
         guard before != category else { return }
         let id = category.id
@@ -62,6 +56,18 @@ struct SaveCategory {
                 """)
         }
         try outbox.publish(category.changed, in: transaction)
+    }
+
+    /// Returns a category with its rates in order, if it may stand among its owner's other categories.
+    static func checked(_ category: MealCategory, among all: [MealCategory]) throws -> MealCategory {
+        var category = category
+        category.rates.sort { $0.from < $1.from }
+        guard let first = category.rates.first else { throw Refused.noRate }
+        guard category.validUntil.map({ $0 >= first.from }) != false else { throw Refused.endsBeforeItBegins }
+        guard !all.contains(where: { $0.id != category.id && $0.title.foldedLine == category.title.foldedLine }) else {
+            throw Refused.titleTaken
+        }
+        return category
     }
 
     /// Whether the category has documents or has paid for a meal; then it can be given a last day, but not deleted.

@@ -96,14 +96,16 @@ import Testing
         expect(ofMother.contains("соцзащиты") && !ofAunt.contains("соцзащиты") && !ofAunt.contains("Малоимущие"))
     }
 
-    @Test("SM-5, AC-07: a rate moves both ways, a withdrawn document may leave a debt, and the limit follows")
+    @Test("SM-5, AC-07, CT-5: a rate moves both ways, a withdrawn document may leave a debt, and the limit follows")
     func bothWays() async throws {
         try await open()
         try await school.document(of: masha, from: today - 30)
         for back in (0...9).reversed() { try await school.eat(masha, on: today - back) }
         try await books.limit(masha, 30)
         for (version, rate, family) in [(2, 10_000, 1_000), (3, 6_000, 5_000)] as [(Int64, Int64, Int64)] {
+            let before: Int64 = try await school.paid(by: masha)
             try await school.rate(rate, of: school.poor, version: version)
+            try await expectEqual(school.paid(by: masha), before, "a backdated rate posts nothing by itself")
             let seen: Recount = try await school.preview()
             #expect(seen.differences.allSatisfy { $0.cause == (rate > 8_800 ? .raised : .lowered) })
             try await expectEqual(school.recount(seen), 1)

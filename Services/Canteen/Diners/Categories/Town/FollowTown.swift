@@ -1,0 +1,82 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// A school's forms that take a municipality's category, link an existing category to it, or end the link (CT-5).
+struct FollowTown {
+    static let town: Input<UUID> = Input.identifier("town-category")
+    let database: Database
+    let outbox: Outbox
+
+    /// Gives a school a new category that follows the municipality's. The caller holds the locks of both.
+    static func copy(_ town: TownCategory, to school: UUID, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let copy: MealCategory = town.copy(for: school, at: now)
+        try SaveCategory(category: copy).run(in: tx, outbox: outbox)
+        try TownLink(categoryID: copy.id, townCategoryID: town.id, schoolID: school, ownRates: []).save(in: tx)
+    }
+
+    func take(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try await visit.formReader().read(Self.town)
+        try await change(school, visit) { offer, tx in
+            guard let town = offer.categories.first(where: { $0.id == id }) else { throw Problem.notFound }
+            if offer.link(to: id) == nil { try Self.copy(town, to: school, at: visit.now, in: tx, outbox) }
+        }
+        return .seeOther(Routes.address("/canteen/schools/{school}/categories", school))
+    }
+
+    /// Links a school's category, which keeps its id and so its children's documents. An unused copy gives way to it.
+    func link(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let category: UUID = try visit.uuid("category")
+        let id: UUID = try await visit.formReader().read(Self.town)
+        try await change(school, visit) { offer, tx in
+            guard let own = try MealCategory.one(category, of: school, in: tx), let town = offer.categories.first(where: { $0.id == id })
+            else { throw Problem.notFound }
+            let former: TownLink? = offer.link(to: id)
+            guard former?.categoryID != own.id else { return }
+            guard offer.choices(for: own).contains(town) else {
+                throw FieldErrors(Self.town, visit.tr("This category cannot be linked to that category of the municipality."))
+            }
+            if let former, var copy = try MealCategory.one(former.categoryID, of: school, in: tx) {
+                copy.isDeleted = true
+                try SaveCategory(category: copy).run(in: tx, outbox: outbox)
+                try TownLink.remove(of: copy.id, in: tx)
+            }
+            try SaveCategory(category: town.applied(to: own, ownRates: own.rates)).run(in: tx, outbox: outbox)
+            try TownLink(categoryID: own.id, townCategoryID: id, schoolID: school, ownRates: own.rates).save(in: tx)
+        }
+        return .seeOther(Routes.address("/canteen/schools/{school}/categories/{category}", school, category, query: ["saved": "1"]))
+    }
+
+    /// Makes a category the school's own again, with the terms and rates that it has now.
+    func unlink(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let category: UUID = try visit.uuid("category")
+        try await change(school, visit) { _, tx in
+            guard try MealCategory.one(category, of: school, in: tx) != nil else { throw Problem.notFound }
+            try TownLink.remove(of: category, in: tx)
+        }
+        return .seeOther(Routes.address("/canteen/schools/{school}/categories/{category}", school, category, query: ["saved": "1"]))
+    }
+
+    private func change(
+        _ school: UUID, _ visit: Visit, _ work: @escaping @Sendable (TownOffer, borrowing Transaction) throws -> Void
+    ) async throws {
+        try await database.transaction { tx in
+            if let municipality = try Directory.school(school, in: tx)?.municipalityID { try TownCategory.lock(municipality, in: tx) }
+            try MealCategory.lock(school, in: tx)
+            do {
+                try work(TownOffer(to: school, in: tx), tx)
+            } catch SaveCategory.Refused.titleTaken {
+                throw FieldErrors(Self.town, visit.tr("The school has another category of this title: link or rename that one."))
+            } catch SaveCategory.Refused.isInUse {
+                throw FieldErrors(Self.town, visit.tr("The school already uses the municipality's category, so no other can replace it."))
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Stores a municipality's category, and in the same transaction every school's category that follows it (CT-5).
+///
+/// It posts no money: Ledger lists the meals that a backdated rate reaches, and each school's accountant decides them.
+/// The caller must take `TownCategory.lock` before reading the category that it changes.
+struct SaveTownCategory {
+    /// A school's category cannot follow the change, so nothing is saved.
+    struct RefusedAtSchool: Error, Equatable {
+        let school: String
+        let reason: SaveCategory.Refused
+    }
+
+    let category: TownCategory
+    let now: Date
+
+    /// - Throws: `SaveCategory.Refused` or `RefusedAtSchool`.
+    func run(in tx: borrowing Transaction, outbox: Outbox) throws {
+        let all: [MealCategory] = try TownCategory.all(of: category.municipalityID, in: tx).map(\.terms)
+        let town = TownCategory(terms: try SaveCategory.checked(category.terms, among: all))
+        let before: MealCategory? = all.first { $0.id == town.id }
+        guard before != town.terms else { return }
+        try store(town.terms, in: tx)
+        if before == nil { try giveCopies(of: town, in: tx, outbox) } else { try updateFollowers(of: town, in: tx, outbox) }
+    }
+
+    private func store(_ terms: MealCategory, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into town_category as known
+                (id, municipality_id, title, kind, grade_from, grade_to, meals, budget, rates, valid_until, ended)
+            values (\(terms.id), \(terms.schoolID), \(terms.title), \(terms.kind.rawValue), \(terms.grades.lowerBound),
+                \(terms.grades.upperBound), \(terms.meals.map(\.rawValue)), \(terms.budget.rawValue), \(JSON(terms.rates)),
+                \(terms.validUntil), \(terms.isDeleted))
+            on conflict (id) do update set title = excluded.title, grade_from = excluded.grade_from, grade_to = excluded.grade_to,
+                meals = excluded.meals, budget = excluded.budget, rates = excluded.rates, valid_until = excluded.valid_until,
+                ended = excluded.ended, version = known.version + 1
+            """)
+    }
+
+    /// Gives each school a copy. A school that may have the same benefit already gets none, and decides by itself.
+    private func giveCopies(of town: TownCategory, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        for school in try TownCategory.schools(of: town.municipalityID, at: now, in: tx).map(\.id).sorted() {
+            try MealCategory.lock(school, in: tx)
+            let offer = try TownOffer(to: school, in: tx)
+            let own: [MealCategory] = try MealCategory.all(of: school, in: tx).filter { !offer.isFollowed(by: $0.id) }
+            if !own.contains(where: town.resembles) { try FollowTown.copy(town, to: school, at: now, in: tx, outbox) }
+        }
+    }
+
+    private func updateFollowers(of town: TownCategory, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let schools: [SchoolRecord] = try Directory.schools(ofMunicipality: town.municipalityID, in: tx)
+        for link in try TownLink.all(to: [town.id], in: tx) {
+            guard let school = schools.first(where: { $0.id == link.schoolID }) else {
+                // The school has left the municipality, and keeps the category as its own.
+                try TownLink.remove(of: link.categoryID, in: tx)
+                continue
+            }
+            try MealCategory.lock(school.id, in: tx)
+            guard var own = try MealCategory.one(link.categoryID, of: school.id, in: tx) else { continue }
+            if town.terms.isDeleted {
+                try TownLink.remove(of: own.id, in: tx)
+                own.isDeleted = link.isCopy
+            } else {
+                own = town.applied(to: own, ownRates: link.ownRates)
+            }
+            do {
+                try SaveCategory(category: own).run(in: tx, outbox: outbox)
+            } catch let reason as SaveCategory.Refused {
+                throw RefusedAtSchool(school: school.name, reason: reason)
+            }
+        }
+    }
+}

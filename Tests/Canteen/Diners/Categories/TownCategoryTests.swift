@@ -1,0 +1,163 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+
+@Suite("A municipality's categories of free meals", .serialized, .database(CanteenService.migrations)) struct TownCategoryTests {
+    let canteen = CanteenOfTests()
+    private let town = UUID.v7()
+    private let otherTown = UUID.v7()
+    private let lyceum = UUID.v7()
+    private let farSchool = UUID.v7()
+    private let officer = UUID.v7()
+    private let farOfficer = UUID.v7()
+    private let accountant = UUID.v7()
+    private var today: Day { canteen.today }
+    private var list: String { "/canteen/municipalities/\(town.text)/categories" }
+    private var ownList: String { "/canteen/schools/\(canteen.school.text)/categories" }
+
+    private func place(_ school: UUID, _ name: String, in municipality: UUID?, version: Int64 = 2) async throws {
+        let changed = SchoolChanged(
+            schoolID: school, version: version, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [],
+            isMunicipality: [town, otherTown].contains(school), municipalityID: municipality)
+        try await canteen.database.transaction { try Directory.apply([Told(changed)], in: $0) }
+    }
+
+    /// Tells a story to the officer of a town of two schools, and to the accountant of the first.
+    private func story(_ tell: @escaping @Sendable (Counter, Browser, Browser) async throws -> Void) async throws {
+        try await Counter.story(canteen) { counter in
+            for id in [town, otherTown] { try await place(id, "Район", in: nil) }
+            try await place(canteen.school, "Школа № 7", in: town)
+            try await place(lyceum, "Лицей", in: town)
+            try await place(farSchool, "Дальняя школа", in: otherTown)
+            let classes: [Told<ClassChanged>] = [lyceum, farSchool].map {
+                Told(ClassChanged(classID: .v7(), schoolID: $0, version: 1, grade: 1, letter: "А"))
+            }
+            let roles: [UUID: RoleHeld] = [
+                officer: RoleHeld(schoolID: town, role: .educationOfficer),
+                farOfficer: RoleHeld(schoolID: otherTown, role: .educationOfficer),
+                accountant: RoleHeld(schoolID: canteen.school, role: .accountant),
+            ]
+            let rights: [Told<RightsChanged>] = roles.map {
+                Told(RightsChanged(personID: $0.key, version: 1, roles: [$0.value], children: [], ended: false))
+            }
+            try await canteen.database.transaction { tx in
+                try Directory.apply(classes, in: tx)
+                try Directory.apply(rights, in: tx)
+            }
+            try await tell(counter, counter.reader(officer), counter.reader(accountant))
+        }
+    }
+
+    private func form(_ title: String, kind: String = "document") -> [String: String] {
+        [
+            "id": UUID.v7().text, "title": title, "kind": kind, "grade-from": "1", "grade-to": "4", "meal": "lunch", "budget": "municipal",
+            "rate": "85", "rate-from": (today - 10).iso,
+        ]
+    }
+
+    /// Makes a category, and returns its address and id.
+    private func make(_ form: [String: String], by officer: Browser) async throws -> (address: String, id: String) {
+        let address: String = try #require(try await officer.post(list, form).location)
+        return (address, String(address.suffix(36)))
+    }
+
+    private func categories(_ school: UUID) async throws -> [MealCategory] {
+        try await canteen.database.read { try MealCategory.all(of: school, in: $0) }
+    }
+
+    private func roubles(_ school: UUID) async throws -> [[Int64]] {
+        try await categories(school).map { $0.rates.map { $0.amount.kopecks / 100 } }
+    }
+
+    @Test("CT-5: one form sets a rate in every school of the municipality, and in no other") func oneForm() async throws {
+        try await story { counter, officer, accountant in
+            let sent: [String: String] = form("Начальная школа", kind: "grade")
+            let made = try await make(sent, by: officer)
+            try await expectEqual(make(sent, by: officer).id, made.id)
+            let rate: [String: String] = ["rate": "90", "rate-from": (today - 3).iso]
+            try await expectEqual(officer.post(made.address + "/rates", rate).status, .seeOther)
+            for school in [canteen.school, lyceum] { try await expectEqual(roubles(school), [[85, 90]]) }
+            try await expectEqual(roubles(farSchool), [])
+            let published: [String] = try await canteen.database.rows("select type from outbox", as: String.self)
+            expectEqual(published, Array(repeating: MealCategoryChanged.name, count: 4))
+            for address in ["/canteen/department/categories", made.address] {
+                let page: Browser.Seen = try await officer.get(address)
+                PagesTests.isWhole(page)
+                #expect(page.body.contains("школ: 2 из 2"))
+            }
+            try await expect(officer.bytes(list + ".xlsx").starts(with: Data("PK".utf8)))
+            let copy: MealCategory = try #require(try await categories(canteen.school).first)
+            let refused: Browser.Seen = try await accountant.post(copy.address + "/rates", ["rate": "99", "rate-from": today.iso])
+            expect(refused.status == .unprocessableContent && refused.body.contains("Не сохранено"))
+            let stranger: Browser = try await counter.reader(farOfficer)
+            for address in [made.address, "/canteen/municipalities/\(otherTown.text)/categories/\(made.id)"] {
+                try await expectEqual(stranger.post(address + "/rates", rate).status, .notFound)
+            }
+            try await expectEqual(accountant.post(made.address + "/rates", rate).status, .notFound)
+        }
+    }
+
+    @Test("CT-5: a linked category keeps its documents and earlier rates, and replaces the unused copy") func linking() async throws {
+        try await story { _, officer, accountant in
+            let own: MealCategory = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
+            try await canteen.give(own, to: canteen.masha, from: today - 30, until: nil)
+            let made = try await make(form("Малообеспеченные семьи"), by: officer)
+            let page: Browser.Seen = try await accountant.get(own.address)
+            PagesTests.isWhole(page)
+            #expect(page.body.contains(made.id))
+            for _ in 1...2 { try await expectEqual(accountant.post(own.address + "/link", ["town-category": made.id]).status, .seeOther) }
+            try await expectEqual(categories(canteen.school).map(\.id), [own.id])
+            try await expectEqual(categories(canteen.school).map(\.title), ["Малообеспеченные семьи"])
+            try await expectEqual(canteen.database.read { try MealEntitlement.all(in: own.id, in: $0) }.count, 1)
+            try await expectEqual(roubles(canteen.school), [[82, 85]])
+            _ = try await officer.post(made.address + "/rates", ["rate": "70", "rate-from": (today - 90).iso])
+            try await expectEqual(roubles(canteen.school), [[70, 85]])
+            _ = try await officer.post(made.address + "/rates", ["remove": (today - 90).iso])
+            try await expectEqual(roubles(canteen.school), [[82, 85]])
+            try await expectEqual(officer.post(made.address + "/deletion").status, .seeOther)
+            try await expectEqual(roubles(canteen.school), [[82, 85]])
+            try await expectEqual(roubles(lyceum), [])
+        }
+    }
+
+    @Test("CT-5: a school with a like category gets no second rate, and is named until it decides") func likeCategory() async throws {
+        try await story { _, officer, accountant in
+            try await canteen.category("Горячее питание", .grade, 1...4, [.breakfast, .lunch], roubles: 70)
+            let other: MealCategory = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
+            let made = try await make(form("Начальная школа", kind: "grade"), by: officer)
+            try await expectEqual(roubles(canteen.school), [[70], [82]])
+            try await expect(officer.get(made.address).body.contains("<li>Школа"))
+            try await expect(accountant.get(ownList).body.contains(made.id))
+            let choice: [String: String] = ["town-category": made.id]
+            try await expectEqual(accountant.post(other.address + "/link", choice).status, .unprocessableContent)
+            for _ in 1...2 { _ = try await accountant.post("/canteen/schools/\(canteen.school.text)/town-categories", choice) }
+            try await expectEqual(roubles(canteen.school), [[70], [85], [82]])
+            let renamed: Browser.Seen = try await officer.post(made.address, form("Малоимущие"))
+            expect(renamed.status == .unprocessableContent && renamed.body.contains("своя категория"))
+            try await expectEqual(categories(lyceum).map(\.title), ["Начальная школа"])
+        }
+    }
+
+    @Test("CT-5: a used category is not deleted, and a school that unlinks it or leaves keeps its rates") func leaving() async throws {
+        try await story { _, officer, accountant in
+            let made = try await make(form("Многодетные"), by: officer)
+            let copy: MealCategory = try #require(try await categories(canteen.school).first)
+            try await canteen.give(copy, to: canteen.masha, from: today, until: nil)
+            try await expectEqual(officer.post(made.address + "/deletion").status, .unprocessableContent)
+            try await expectEqual(accountant.post(copy.address + "/link/end").status, .seeOther)
+            try await place(lyceum, "Лицей", in: otherTown, version: 3)
+            _ = try await officer.post(made.address + "/rates", ["rate": "90", "rate-from": today.iso])
+            for school in [canteen.school, lyceum] { try await expectEqual(roubles(school), [[85]]) }
+            try await expectEqual(accountant.post(copy.address + "/rates", ["rate": "99", "rate-from": today.iso]).status, .seeOther)
+        }
+    }
+}
