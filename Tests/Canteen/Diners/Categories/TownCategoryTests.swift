@@ -160,4 +160,28 @@ import Testing
             try await expectEqual(accountant.post(copy.address + "/rates", ["rate": "99", "rate-from": today.iso]).status, .seeOther)
         }
     }
+
+    @Test("CT-8: the officer's pages need as many statements for twelve schools as for two") func statements() async throws {
+        try await story { _, officer, _ in
+            var counts: [[Int]] = []
+            for added in [0, 10] {
+                for number in 0..<added {
+                    let school = UUID.v7()
+                    try await place(school, "Школа \(number)", in: town)
+                    let first = ClassChanged(classID: .v7(), schoolID: school, version: 1, grade: 1, letter: "А")
+                    try await canteen.database.transaction { try Directory.apply([Told(first)], in: $0) }
+                }
+                let made = try await make(form("Категория \(added)"), by: officer)
+                var ofPages: [Int] = []
+                for address in [list, made.address] {
+                    _ = try await officer.get(address)
+                    let log = StatementLog()
+                    _ = try await log.noting { try await officer.get(address) }
+                    ofPages.append(log.statements.count)
+                }
+                counts.append(ofPages)
+            }
+            expectEqual(counts[1], counts[0])
+        }
+    }
 }

@@ -20,7 +20,7 @@ struct TownCategoriesPage: Page {
 
     static let template = "categories/town-index"
     let title: String
-    let section = "town-categories"
+    let section = "department-categories"
     let categories: [Row]
     let sheet: String
     let address: String

@@ -16,7 +16,7 @@ struct TownCategoryPage: Page {
 
     static let template = "categories/town-show"
     let title: String
-    let section = "town-categories"
+    let section = "department-categories"
     let id: UUID
     let back: String
     let summary: String
