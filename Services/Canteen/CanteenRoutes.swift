@@ -98,6 +98,7 @@ struct CanteenRoutes {
         book.page("/canteen/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
             try await CanteenNeeds.page(for: $0, database)
         }
+        PortionRoutes(database: database).add(to: &book)
         TillsForm(database: database, outbox: outbox).add(to: &book)
         KitchenRoutes(database: database, outbox: outbox).add(to: &book)
         OfflineRoutes(database: database, outbox: outbox).add(to: &book)

@@ -107,7 +107,7 @@ import Web
             MeasureSales(context: context), GivingUpForgotten(context: context), ReturnDoubleCharges(context: context),
             ChargeFreedMeals(context: context), WarnOfEndingDocuments(context: context), SweepMealDocuments(parts),
             PublishNewYearMeals(context: context), CompareSales(context: context, zone: parts.zone), RemindOfMenu(context: context),
-            DeleteOldLists(context: context), OwedCompensation(context: context),
+            DeleteOldLists(context: context), OwedCompensation(context: context), CountPortions(context: context),
         ]
     }
 

@@ -19,7 +19,7 @@ import Testing
             "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Diets", "Bans", "OpeningBalances"],
             "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
-            "Reporting": ["Comparison", "SchoolToday", "Purchases", "Month", "Export"],
+            "Reporting": ["Comparison", "SchoolToday", "Portions", "Purchases", "Month", "Export"],
             "Cooking": ["MenuFiles", "Kitchen"],
             "Commands": [],
         ],

@@ -25,6 +25,10 @@ select put('year_change', 'watched_until', '2199-01-01',
 -- served: owed_kopecks is not null from compensation_due where school_id = own()
 select put('compensation_due');
 
+-- round CountPortions fails in portion_day
+-- served: count(*) = 15 from portion_day where school_id = own()
+update directory_school set municipality_id = '33333333-0000-4000-8000-000000000001' where id = own();
+
 -- round RemindOfMenu fails in menu_due
 -- served: version = 2 from menu_due where school_id = own()
 select put('menu', 'day', '2026-11-26'), put('menu_due');

@@ -58,8 +58,12 @@ struct Complaint: Sendable, Equatable {
         try transaction.first("select count(*) from complaint where school_id = \(school) and state <> 'answered'", as: Int.self) ?? 0
     }
 
+    func tag(_ visit: Visit) -> Tag { state.tag(visit) }
+}
+
+extension Complaint.State {
     func tag(_ visit: Visit) -> Tag {
-        switch state {
+        switch self {
         case .said: .wait(visit.tr("sent to the canteen"))
         case .taken: .wait(visit.tr("under review"))
         case .answered: .plain(visit.tr("answered"))

@@ -1,0 +1,101 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A caterer's first page: a day's portions at all his schools, by dish and by school, and the missing menus (CT-6, CT-10).
+struct CatererPortionsPage: Page {
+    struct Dish: Encodable, Sendable, Equatable {
+        let name: String
+        let portions: Int
+        /// Nil if some yield is not a weight.
+        let kilograms: String?
+    }
+
+    struct Meal: Encodable, Sendable, Equatable {
+        let title: String
+        let portions: Int
+        let dishes: [Dish]
+    }
+
+    struct SchoolRow: Encodable, Sendable, Equatable {
+        let id: String
+        let name: String
+        /// The portions of all meals; nil if they are unknown.
+        let portions: Int?
+        /// The portions of each meal, or the reason why there are none.
+        let summary: String
+        let diets: [String]
+        /// Says that ordering was still open at the count.
+        let openUntil: String?
+    }
+
+    static let template: String = "portions/caterer"
+    let title: String
+    let section: String = "caterer"
+    let day: String
+    let days: Pager
+    let meals: [Meal]
+    let diets: [String]
+    let schools: [SchoolRow]
+    /// The schools that need a menu for the day and have none. The sums lack them.
+    let missingMenus: String?
+    /// The other schools that the sums lack.
+    let lacking: String?
+    /// When the oldest of the counts was made.
+    let counted: String?
+    let nothing: StateBlock
+}
+
+extension CatererPortionsPage {
+    init(of caterer: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
+        let admitted: AdmittedDays = try AdmittedDays(of: caterer, in: tx)
+        let mealDays: [(Day, Bool)] = try tx.rows(
+            """
+            select p.day, bool_or(p.day > admitted.today) as is_coming from \(admitted.table(at: visit.now))
+            join portion_day p on p.school_id = admitted.school_id and p.day between admitted.first_on and admitted.last_on
+            where p.state <> 'dayOff' group by p.day order by p.day
+            """, as: Day.self, Bool.self)
+        let shown: Day = visit.query(CanteenInputs.day) ?? mealDays.first { $0.1 }?.0 ?? visit.today + 1
+        let own: [SchoolRecord] = admitted.schools(on: shown)
+        let stored: [UUID: PortionDay] = try PortionDay.of(own, at: visit.now, on: { _ in shown }, in: tx)
+        let counts: [PortionDay] = own.compactMap { stored[$0.id] }
+        func diets(of school: SchoolRecord) -> [DietCount] {
+            shown < school.zone.day(of: visit.now) ? [] : stored[school.id]?.diets ?? []
+        }
+        title = visit.tr("Portions")
+        day = shown.iso
+        days = Pager.ofMenuDays(visit, shown, (before: mealDays.last { $0.0 < shown }?.0, after: mealDays.first { $0.0 > shown }?.0))
+        meals = PortionDay.sum(counts.flatMap(\.meals)).map { meal in
+            let dishes: [Dish] = meal.dishes.map { dish in
+                Dish(name: dish.name, portions: dish.portions, kilograms: dish.grams.map { CookingTotals.kilograms($0, visit) })
+            }
+            return Meal(title: visit.tr(meal.kind.title), portions: meal.portions, dishes: dishes)
+        }
+        self.diets = DietCount.sum(own.flatMap(diets)).map { $0.words(visit) }
+        schools = own.map { school in
+            let count: PortionDay? = stored[school.id]
+            return SchoolRow(
+                id: school.id.text, name: school.name, portions: count?.portions, summary: Self.summary(of: count, visit),
+                diets: diets(of: school).map { $0.words(visit) }, openUntil: count.flatMap { Self.openUntil($0, at: school, visit) })
+        }
+        missingMenus = own.filter { stored[$0.id]?.state == .noMenu }.listedNames
+        lacking = own.filter { stored[$0.id] == nil }.listedNames
+        counted = counts.countedWords(visit)
+        nothing = .empty(
+            visit.tr("No school on this day"), visit.tr("A school appears here for the days for which its director admits you."))
+    }
+
+    private static func summary(of count: PortionDay?, _ visit: Visit) -> String {
+        guard let count, count.state == .counted else { return count.menuWords(visit) }
+        guard !count.meals.isEmpty else { return visit.tr("Nobody has ordered yet") }
+        return count.meals.map { "\(visit.tr($0.kind.title)): \($0.portions)" }.joined(separator: ", ")
+    }
+
+    private static func openUntil(_ count: PortionDay, at school: SchoolRecord, _ visit: Visit) -> String? {
+        guard let closesAt = count.closesAt, count.countedAt < closesAt else { return nil }
+        let date: String = visit.format.date(school.zone.day(of: closesAt))
+        return visit.tr("May change until %@, %@", date, school.zone.timeOfDay(of: closesAt).text)
+    }
+}

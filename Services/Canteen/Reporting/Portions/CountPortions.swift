@@ -1,0 +1,90 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Service
+
+/// Stores the portions of today and the coming days for each school that has a municipality or a caterer (CT-8).
+///
+/// It counts the same places as the kitchen's own page, so the two agree.
+struct CountPortions: ScheduledJob {
+    static let name: String = "counts of portions"
+    /// How many days ahead are counted: enough to see past the winter holidays.
+    static let daysAhead: Int = 14
+    static let daysKept: Int = 62
+    /// How often the days after a school's next day with meals are counted.
+    static let pauseOfLaterDays: TimeInterval = 3600
+
+    let context: JobContext
+    var pause: Duration { .seconds(180) }
+
+    /// - Returns: how many days were counted.
+    func round(at now: Date) async throws -> Int {
+        let schools: [SchoolRecord] = try await database.read { tx in
+            try Directory.openSchools(at: now, in: tx).filter { Self.isRead($0, on: $0.zone.day(of: now)) }
+        }
+        // No zone's day is earlier than yesterday's in Moscow.
+        let earliest: Day = SchoolZone.moscow.day(of: now) - 1
+        return try await Round.run(in: database) { round in
+            try await round.shareSchools(schools, id: \.id) { school in
+                try await database.transaction { try Self.count(school, at: now, in: $0) }
+            }
+            try await round.cleanUp("old counts") {
+                _ = try await Batches().delete(
+                    from: "portion_day", where: "day < \(earliest - Self.daysKept)", orderedBy: "day", in: database)
+                _ = try await Batches().update(
+                    "portion_day", set: "diets = '[]'", where: "day < \(earliest) and diets <> '[]'", orderedBy: "day", in: database)
+            }
+        }
+    }
+
+    /// Whether a municipality or a caterer may read the school's counts of today or of a later day.
+    private static func isRead(_ school: SchoolRecord, on today: Day) -> Bool {
+        school.has(module: "canteen") && (school.municipalityID != nil || school.admissions.contains { today <= $0.last ?? today })
+    }
+
+    private static func count(_ school: SchoolRecord, at now: Date, in tx: borrowing Transaction) throws -> Int {
+        let today: Day = school.zone.day(of: now)
+        let days: [Day] = (0...daysAhead).map { today + $0 }
+        let calendar: MealCalendar = try MealCalendar.of(school.id, from: today, through: today + daysAhead, in: tx)
+        let next: Day = days.dropFirst().first(where: calendar.hasMeals) ?? today
+        let recent: [(Day, String)] = try tx.rows(
+            """
+            select day, state from portion_day
+            where school_id = \(school.id) and day >= \(today) and counted_at > \(now - pauseOfLaterDays)
+            """, as: Day.self, String.self)
+        let stored: [Day: String] = Dictionary(recent) { $1 }
+        var counted: Int = 0
+        for day in days {
+            let state: PortionDay.State = !calendar.hasMeals(day) ? .dayOff : calendar.served.contains(day) ? .counted : .noMenu
+            guard stored[day] != state.rawValue || state == .counted && day <= next else { continue }
+            var count: PortionDay = PortionDay(school: school.id, day: day, state: state, countedAt: now)
+            if state == .counted { try fill(&count, of: school, in: tx) }
+            try count.save(in: tx)
+            counted += 1
+        }
+        return counted
+    }
+
+    private static func fill(_ count: inout PortionDay, of school: SchoolRecord, in tx: borrowing Transaction) throws {
+        let day: Day = count.day
+        let places: Places = try Places(of: MealRoll(ofSchool: school.id, on: day, in: tx), in: tx)
+        let rules: OrderRules = try OrderRules.of(school.id, in: tx)
+        let ordered: [Place] = places.all.filter(\.isOrdered)
+        let byRation: [UUID: [Place]] = Dictionary(grouping: ordered, by: \.served.id)
+        var seen: Set<UUID> = []
+        let served: [MenuOfDay.Served] = ordered.map(\.served).filter { seen.insert($0.id).inserted }
+        count.meals = PortionDay.sum(
+            served.map { one -> PortionDay.Meal in
+                let portions: Int = byRation[one.id]?.count ?? 0
+                let dishes: [PortionDay.Dish] = one.meal.dishes.map { dish in
+                    let grams: Double? = CookingTotals.grams(ofYield: dish.yieldGrams).map { $0 * Double(portions) }
+                    return PortionDay.Dish(name: dish.name, portions: portions, grams: grams)
+                }
+                return PortionDay.Meal(kind: one.meal.kind, portions: portions, dishes: dishes)
+            })
+        count.diets = DietCount.all(of: ordered)
+        count.closesAt = Set(places.all.map(\.shift)).map { rules.ofShift($0).deadline(for: day, in: school.zone) }.max()
+    }
+}

@@ -1,0 +1,261 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Tables
+import Testing
+
+@testable import Canteen
+
+@Suite("Portions for a municipality and a caterer", .database(CanteenService.migrations)) struct TownPortionsTests {
+    private struct Caterer: Decodable {
+        struct Dish: Decodable {
+            let name: String
+            let portions: Int
+            let kilograms: String?
+        }
+
+        struct Meal: Decodable { let dishes: [Dish] }
+        struct School: Decodable { let portions: Int? }
+
+        let day: String
+        let meals: [Meal]
+        let diets: [String]
+        let schools: [School]
+        let missingMenus: String?
+        let lacking: String?
+
+        var dishes: [String] { meals.flatMap(\.dishes).map { "\($0.name.lowercased()) \($0.portions) \($0.kilograms ?? "")" } }
+    }
+
+    private struct Department: Decodable {
+        struct Row: Decodable {
+            let portions: Int?
+            let menu: String
+        }
+
+        struct Today: Decodable {
+            let rows: [Row]
+            let total: Int?
+            let lacking: String?
+        }
+
+        let today: Today
+    }
+
+    private let canteen: CanteenOfTests = CanteenOfTests()
+    private let town: UUID = .v7()
+    private let caterer: UUID = .v7()
+    private let officer: UUID = .v7()
+    private let manager: UUID = .v7()
+    private var monday: Day { canteen.today + 3 }
+    private var line: String { "/canteen/municipalities/\(town.text)/today/line" }
+
+    /// Founds the town and the caterer, and joins the fixture's school to both.
+    private func found(admittedUntil last: Day? = nil) async throws {
+        let places: [SchoolChanged] = [
+            SchoolChanged(
+                schoolID: town, version: 1, name: "Город", timeZone: "Europe/Moscow", modules: [], contacts: [], isMunicipality: true),
+            SchoolChanged(
+                schoolID: caterer, version: 1, name: "Комбинат", timeZone: "Europe/Moscow", modules: [], contacts: [], isCaterer: true),
+            school(canteen.school, "Школа № 7", until: last),
+        ]
+        let rights: [RightsChanged] = [
+            RightsChanged(personID: officer, version: 1, roles: [RoleHeld(schoolID: town, role: .educationOfficer)], children: []),
+            RightsChanged(personID: manager, version: 1, roles: [RoleHeld(schoolID: caterer, role: .catererManager)], children: []),
+        ]
+        try await canteen.database.transaction { tx in
+            try Directory.apply(places.map { Told($0) }, in: tx)
+            try Directory.apply(rights.map { Told($0) }, in: tx)
+        }
+    }
+
+    private func school(_ id: UUID, _ name: String, zone: String = "Europe/Moscow", until last: Day? = nil) -> SchoolChanged {
+        SchoolChanged(
+            schoolID: id, version: 2, name: name, timeZone: zone, modules: [], contacts: [], municipalityID: town,
+            admissions: [CatererAdmission(catererID: caterer, first: canteen.today - 30, last: last)])
+    }
+
+    /// Adds a school with one pupil in grade 3.
+    @discardableResult
+    private func add(_ number: Int, zone: String = "Europe/Moscow") async throws -> (school: UUID, pupil: UUID) {
+        let place: SchoolChanged = school(.v7(), "Школа № \(number)", zone: zone)
+        let schoolClass: ClassChanged = ClassChanged(
+            classID: .v7(), schoolID: place.schoolID, version: 1, grade: 3, letter: "А", ended: false)
+        let pupil: PupilChanged = PupilChanged(
+            personID: .v7(), version: 1, schoolID: place.schoolID, classID: schoolClass.classID, accountNumber: "0280000\(100 + number)",
+            pupilCode: "I44F2E\(100 + number)", ended: false)
+        try await canteen.database.transaction { tx in
+            try Directory.apply([Told(place)], in: tx)
+            try Directory.apply([Told(schoolClass)], in: tx)
+            try Directory.apply([Told(pupil)], in: tx)
+        }
+        return (place.schoolID, pupil.personID)
+    }
+
+    /// Publishes a lunch of one dish, such as «Борщ,250», and orders it for some pupils.
+    private func serve(_ dish: String, at school: UUID, on day: Day, to pupils: [UUID]) async throws {
+        let lines: [String] = ["1-4 классы", "5-11 классы"].map { "\($0),,\(day),Обед,\(dish),80" }
+        let text: String = (["ration,shift,date,meal,dish,yield_g,price_rub"] + lines).joined(separator: "\n")
+        let menu: ImportMenu = ImportMenu(try NamedRows(text: text), school: school)
+        _ = try await canteen.database.transaction { try menu.run(in: $0, outbox: canteen.outbox) }
+        let order: OrderMeals = OrderMeals(
+            school: school, day: day, isStanding: false, side: .schoolClass,
+            choices: Set(pupils.map { OrderMeals.Choice(child: $0, meal: .lunch, isWanted: true) }), by: canteen.classTeacher)
+        try await canteen.database.transaction { try order.run(in: $0, at: canteen.morning) }
+    }
+
+    @discardableResult
+    private func count(at moment: Date? = nil) async throws -> Int {
+        try await CountPortions(context: JobContext(canteen.database, canteen.outbox)).round(at: moment ?? canteen.now)
+    }
+
+    private func read<Shown: Decodable>(_ address: String, by person: UUID, _ counter: Counter) async throws -> Shown {
+        let json: String = try await counter.reader(person).get(address).body
+        return try JSONDecoder().decode(Shown.self, from: Data(json.replacing("\u{a0}", with: " ").utf8))
+    }
+
+    @Test("CT-6: on Friday a caterer reads Monday's dishes of all his schools, and which menu is missing") func dishes() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let second: (school: UUID, pupil: UUID) = try await add(8)
+            let third: (school: UUID, pupil: UUID) = try await add(9)
+            try await serve("Борщ,250", at: canteen.school, on: monday, to: [canteen.masha, canteen.timur])
+            try await serve("борщ,200", at: second.school, on: monday, to: [second.pupil])
+            try await count()
+            let page: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
+            expectEqual(page.day, monday.iso)
+            expectEqual(page.dishes, ["борщ 3 0,7"])
+            expectEqual(page.schools.map(\.portions), [2, 1, nil])
+            expectEqual(page.missingMenus, "Школа № 9")
+
+            try await serve("Плов,200", at: third.school, on: monday, to: [third.pupil])
+            let uncounted: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
+            expectEqual([uncounted.missingMenus, uncounted.lacking], [nil, "Школа № 9"])
+            try await count()
+            let whole: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
+            expectEqual(whole.dishes, ["борщ 3 0,7", "плов 1 0,2"])
+            try await expect(counter.reader(manager).get("/canteen/caterer").body.contains("Плов"))
+        }
+    }
+
+    @Test("CT-6: an admission opens no portion after its last day") func endedAdmission() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found(admittedUntil: canteen.today)
+            for day in [canteen.today, monday] { try await serve("Борщ,250", at: canteen.school, on: day, to: [canteen.masha]) }
+            try await count()
+            let last: Caterer = try await read("/canteen/caterer.json?day=\(canteen.today)", by: manager, counter)
+            expectEqual(last.schools.map(\.portions), [1])
+            let later: Caterer = try await read("/canteen/caterer.json?day=\(monday)", by: manager, counter)
+            expect(later.schools.isEmpty && later.meals.isEmpty)
+        }
+    }
+
+    @Test("CT-10: the office reads confirmed diets as counts, and no text that is unconfirmed or names the child") func diets() async throws
+    {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await serve("Борщ,250", at: canteen.school, on: monday, to: [canteen.masha, canteen.timur])
+            try await canteen.database.transaction { tx in
+                for child in [canteen.masha, canteen.timur] {
+                    try ChangeDiets(child: child, by: canteen.nurse, isNurse: true)
+                        .say(.v7(), .diet, "без глютена", until: nil, in: tx, at: canteen.now)
+                }
+                let timur: PersonChanged = PersonChanged(
+                    personID: canteen.timur, version: 1, name: PersonName(surname: "Алиев", given: "Тимур"), gender: .male, accent: .sea,
+                    rosterNumber: "P2", schoolID: canteen.school, isPupil: true, ended: false)
+                _ = try Directory.apply([Told(timur)], in: tx)
+                try ChangeDiets(child: canteen.timur, by: canteen.nurse, isNurse: true)
+                    .say(.v7(), .diet, "Тимуру без сахара", until: nil, in: tx, at: canteen.now)
+                try ChangeDiets(child: canteen.masha, by: canteen.mother, isNurse: false)
+                    .say(.v7(), .allergy, "Маше нельзя орехи", until: nil, in: tx, at: canteen.now)
+            }
+            try await count()
+            let page: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
+            expectEqual(page.diets, ["без глютена: 2", "другие, их знает школьная кухня: 2"])
+
+            try await count(at: canteen.now + 5 * 86_400)
+            try await expectEqual(canteen.database.rows("select count(*) from portion_day where diets <> '[]'", as: Int.self), [0])
+        }
+    }
+
+    @Test("CT-10: a complaint reaches the caterer of its purchase's day, without child, author or words") func complaints() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found(admittedUntil: canteen.today)
+            let sale: UUID = .v7()
+            try await canteen.sell(sale)
+            try await canteen.accept(sale)
+            let complain: Complain = Complain(
+                sale: sale, child: canteen.masha, about: .quality, words: "Маше не понравилось", by: canteen.mother)
+            try await canteen.database.transaction { try complain.run(in: $0, at: canteen.now + 86_400) }
+            let office: Browser = try await counter.reader(manager)
+            for address in ["/canteen/caterer/complaints", "/canteen/caterer/complaints.json"] {
+                let body: String = try await office.get(address).body
+                expect(body.contains("Чай"))
+                expectEqual(["Маше", canteen.masha.text, canteen.mother.text, sale.text].filter { body.contains($0) }, [])
+            }
+            try await canteen.database.execute("update sale set day = day + 1 where id = \(sale)")
+            try await expect(!office.get("/canteen/caterer/complaints.json").body.contains("Чай"))
+        }
+    }
+
+    @Test("CT-2: each school has its own day, and unknown portions are never zero") func department() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await add(8)
+            // It is still Thursday there.
+            let west: (school: UUID, pupil: UUID) = try await add(9, zone: "Pacific/Pago_Pago")
+            try await serve("Плов,200", at: west.school, on: canteen.today, to: [west.pupil])
+            try await serve("Борщ,250", at: canteen.school, on: canteen.today, to: [canteen.masha, canteen.timur])
+            try await count(at: canteen.now - 4 * 3600)
+            let stale: Department = try await read(line + ".json", by: officer, counter)
+            expectEqual(stale.today.total, nil)
+            try await count()
+            let page: Department = try await read(line + ".json", by: officer, counter)
+            expectEqual(page.today.rows.map(\.portions), [2, nil, nil])
+            expectEqual(page.today.rows.map(\.menu), ["опубликовано", "нет меню", "нет меню"])
+            expectEqual(page.today.total, 2)
+            expectEqual(page.today.lacking, "Нет данных о порциях: Школа № 8, Школа № 9.")
+            let reader: Browser = try await counter.reader(officer)
+            try await expect(reader.get(line).body.contains("data-row=\"\(canteen.school.text)\""))
+            try await expectEqual(reader.get("/canteen/municipalities/\(town.text)/today.xlsx").status, .ok)
+        }
+    }
+
+    @Test("CT-8: twelve schools need as many statements as two") func statements() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await add(8)
+            let pages: [(reader: Browser, address: String)] = try await [
+                (counter.reader(officer), line), (counter.reader(manager), "/canteen/caterer"),
+                (counter.reader(manager), "/canteen/caterer/complaints"),
+            ]
+            func statements() async throws -> [Int] {
+                try await count()
+                var counts: [Int] = []
+                for page in pages {
+                    // The first request fills the caches.
+                    _ = try await page.reader.get(page.address)
+                    let log: StatementLog = StatementLog()
+                    _ = try await log.noting { try await page.reader.get(page.address) }
+                    counts.append(log.statements.count)
+                }
+                return counts
+            }
+            let few: [Int] = try await statements()
+            expect(few.allSatisfy { $0 > 0 })
+            for number in 10..<20 { try await add(number) }
+            try await expectEqual(statements(), few)
+        }
+    }
+
+    @Test("CT-8: a school without a municipality or a caterer is not counted") func alone() async throws {
+        try await canteen.open()
+        try await canteen.serve()
+        try await expectEqual(count(), 0)
+    }
+}
