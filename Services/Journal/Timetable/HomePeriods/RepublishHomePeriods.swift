@@ -11,14 +11,7 @@ package enum RepublishHomePeriods {
     /// A period of a grade concerns the classes that the grade has, and a new class has no timetable.
     package static func react(toClasses classes: [UUID], at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard !classes.isEmpty else { return }
-        let asked: [UUID] = try Directory.classes(classes, in: tx).map(\.schoolID)
-        let schools: [UUID] = try tx.rows(
-            """
-            select school_id from home_period where school_id = any(\(asked)) and pupil_id is null and not is_withdrawn
-            union select school_id from term where school_id = any(\(asked)) and grades <> '{}'
-            union select school_id from school_days where school_id = any(\(asked))
-            order by 1
-            """, as: UUID.self)
+        let schools: [UUID] = try Set(Directory.classes(classes, in: tx).map(\.schoolID)).sorted()
         for school in schools { try publish(school, at: now, in: tx, outbox) }
     }
 

@@ -15,7 +15,8 @@ package struct PublishSchoolDays {
         let calendar = draft.calendar
         let stored = try transaction.first("select days from school_days where school_id = \(school)", as: JSON<SchoolDaysChanged>.self)
         let known = stored?.value
-        let hasRecords: Bool = !draft.entered.isEmpty || !draft.ownSubjects.isEmpty || !draft.enteredRoutines.isEmpty
+        let hasRecords: Bool =
+            !draft.entered.isEmpty || !draft.ownSubjects.isEmpty || !draft.routines.isEmpty || !draft.enteredRoutines.isEmpty
         guard known != nil || !calendar.terms.isEmpty || !calendar.unusual.isEmpty || hasRecords else { return }
         // The federal calendar of meals covers a calendar year, and so reaches into the school year before this one.
         let first: Day = calendar.firstDay(ofYearBegunBy: today - 366)

@@ -23,7 +23,7 @@ struct SchoolDaysDraft: Sendable {
     /// The weekdays and usual starts that the school has entered, in the order of their first days.
     let enteredRoutines: [EnteredRoutine]
     /// The weeks of the classes on their days without a timetable.
-    private var routines: [ClassRoutine] = []
+    private(set) var routines: [ClassRoutine] = []
     /// The holidays that follow from the terms of single grades.
     private(set) var termHolidays: [HomePeriod] = []
     private(set) var shifts: [ShiftOfClasses] = []
