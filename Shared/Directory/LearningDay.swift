@@ -1,4 +1,5 @@
 public import Events
+public import Kernel
 
 /// What one day is for a class or a pupil: whether it is a school day, where the lessons are, and who is expected at school.
 public struct LearningDay: Sendable, Equatable {
@@ -43,4 +44,12 @@ public struct LearningDay: Sendable, Equatable {
     ///
     /// An ordinary weekend or day off does not count, so a kitchen that has a menu for such a day keeps its own rule.
     public var areMealsOff: Bool { lessons == .cancelled || homePeriod != nil }
+}
+
+extension ClassRoutine {
+    /// Nobody says when the day of a class without a timetable ends, so it may last until a second shift goes home.
+    public static let usualLatestEnd: TimeOfDay = TimeOfDay.midnight.adding(minutes: 19 * 60)
+
+    /// The latest end of this class's day. An evening class has four hours from its start.
+    public var latestEnd: TimeOfDay { max(Self.usualLatestEnd, (start ?? .midnight).adding(minutes: 4 * 60)) }
 }

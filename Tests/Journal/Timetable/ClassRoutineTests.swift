@@ -144,6 +144,33 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         }
     }
 
+    @Test("BS-3: a school with a class and nothing else publishes that the class learns") func withoutTerms() async throws {
+        try await story { [self] _ in
+            try await school.database.transaction { [school] tx in
+                try tx.execute("delete from term")
+                try tx.execute("delete from unusual_day")
+                try RepublishHomePeriods.react(toClasses: [school.schoolClass], at: School.noon, in: tx, school.outbox)
+            }
+            try await expect(SchoolDays(published()).learningDay(day("2026-11-20"), of: school.schoolClass).isTaughtWithoutTimetable)
+        }
+    }
+
+    @Test("BS-3: without bells, a pupil who is seen without a card is present until the day's latest end") func noBells() async throws {
+        try await story { [self] head in
+            try await school.database.execute("delete from bell")
+            var pupil: PupilDay = try await school.database.read { [school] tx in
+                guard let record = try Directory.schoolClass(school.schoolClass, in: tx),
+                    let first = try ClassToday.of(record, on: SchoolZone.moscow.day(of: School.noon), .moscow, in: tx).pupils.first
+                else { throw Unacceptable("no pupil") }
+                return first.day
+            }
+            pupil.seenAt = TimeOfDay("08:40")
+            expectEqual([12, 18, 19].map { pupil.sightings.state(at: $0 * 3600).isInside }, [true, true, false])
+            let page: String = try await head.get(root + "/today").body
+            expect(page.contains("В школе ") && !page.contains("Сегодня пришли"))
+        }
+    }
+
     @Test("BS-2, BS-3: the staff's pages speak neither of marks nor of a day without lessons", arguments: [false, true])
     func pages(hasTimetable: Bool) async throws {
         try await story(hasTimetable: hasTimetable) { [self] head in

@@ -6,14 +6,11 @@ import Kernel
 extension LearningDay {
     /// When such a day begins if the school has not entered its usual start.
     private static let earliestStart: TimeOfDay = TimeOfDay.midnight.adding(minutes: 7 * 60)
-    /// Nobody says when such a day ends, so it may last until a second shift goes home.
-    private static let latestEnd: TimeOfDay = TimeOfDay.midnight.adding(minutes: 19 * 60)
 
     /// The hours in which lessons that no timetable lists may be held in the building; nil if there are none.
     var unlistedHours: Range<TimeOfDay>? {
         guard let routine, lessons == .atSchool else { return nil }
         let start: TimeOfDay = routine.start ?? Self.earliestStart
-        // An evening class has its lessons all the same.
-        return start..<max(Self.latestEnd, start.adding(minutes: 4 * 60))
+        return start..<routine.latestEnd
     }
 }

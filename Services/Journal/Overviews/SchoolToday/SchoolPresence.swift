@@ -87,12 +87,14 @@ struct ClassPresence: Sendable {
     static func of(_ classes: [ClassRecord], _ days: [ClassToday], _ visit: Visit) -> [ClassPresence] {
         let time = visit.zone.timeOfDay(of: visit.now)
         let byClass: [UUID: ClassToday] = Dictionary(days.map { ($0.classID, $0) }) { $1 }
-        let isDayOver = days.allSatisfy { Self.hours(of: $0).allSatisfy { $0.ends <= time } }
         func shift(of today: ClassToday) -> Int { today.timetable.schoolDays.shift(of: today.classID, on: visit.today) }
         let hours: [Int: (starts: TimeOfDay, ends: TimeOfDay)] = Dictionary(grouping: days, by: shift).compactMapValues { classes in
             let lessons: [SchoolTimetable.Bell] = classes.flatMap(Self.hours)
             guard let starts = lessons.map(\.starts).min(), let ends = lessons.map(\.ends).max() else { return nil }
             return (starts, ends)
+        }
+        let ends: [Int: TimeOfDay] = Dictionary(grouping: days, by: shift).compactMapValues { classes in
+            classes.flatMap(\.pupils).compactMap(\.day.lessonsEndAt).max()
         }
         // A shift is ahead while it has not begun and an earlier one is still to end.
         let current: TimeOfDay = max(time, hours.values.filter { time < $0.ends }.map(\.starts).min() ?? time)
@@ -100,7 +102,7 @@ struct ClassPresence: Sendable {
             guard let today = byClass[record.id] else { return nil }
             let own: (starts: TimeOfDay, ends: TimeOfDay)? = hours[shift(of: today)]
             var presence: ClassPresence = ClassPresence(
-                record, today.pupils, at: time, isDayOver: own.map { $0.ends <= time } ?? isDayOver,
+                record, today.pupils, at: time, isDayOver: (ends[shift(of: today)] ?? ends.values.max() ?? time) <= time,
                 isShiftAhead: own.map { current < $0.starts } ?? false)
             presence.shift = shift(of: today)
             presence.isSentHome = isSentHome(record.id, on: visit.today, today.timetable.schoolDays)

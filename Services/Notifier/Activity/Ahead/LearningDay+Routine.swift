@@ -12,8 +12,3 @@ extension LearningDay {
         return known.allSatisfy { $0.isClub || LessonNumber.isOfMeeting($0.number) } ? routine : nil
     }
 }
-
-extension ClassRoutine {
-    /// Nobody says when such a day ends, so it may last until a second shift goes home.
-    static let latestEnd: TimeOfDay = TimeOfDay.midnight.adding(minutes: 19 * 60)
-}

@@ -68,6 +68,7 @@ extension WeekMaterial {
             ? notes.contains { $0.coversWholeDay(day) }
             : held.allSatisfy { lesson in notes.contains { $0.covers(lesson.number, lesson: lesson.lessonID, on: day) } }
         if isExcused { return .excused }
-        return gatesUntil.map { zone.date(day, ClassRoutine.latestEnd) <= $0 } == true ? .noEntry : .unknown
+        let end: TimeOfDay = learningDay(day, of: child)?.routine?.latestEnd ?? ClassRoutine.usualLatestEnd
+        return gatesUntil.map { zone.date(day, end) <= $0 } == true ? .noEntry : .unknown
     }
 }

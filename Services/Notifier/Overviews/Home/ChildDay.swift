@@ -165,7 +165,7 @@ struct ChildDay: Sendable {
     }
 
     /// Until when he may have something at school; nil on a free day.
-    var latestEnd: Date? { (routine == nil ? lessons.last?.endsAt : ClassRoutine.latestEnd).map { zone.date(day, $0) } }
+    var latestEnd: Date? { (routine?.latestEnd ?? lessons.last?.endsAt).map { zone.date(day, $0) } }
 
     /// Since when the gates' data are missing, if the child may have come or left unseen since then.
     var gateGap: Date? {
@@ -224,7 +224,7 @@ struct ChildDay: Sendable {
 
     /// Whether the day's last lesson has ended; false on a day without lessons.
     var areLessonsOver: Bool {
-        if routine != nil { return zone.date(day, ClassRoutine.latestEnd) <= now }
+        if let routine { return zone.date(day, routine.latestEnd) <= now }
         return (lessons.last { !$0.isClub } ?? lessons.last).map { zone.date(day, $0.endsAt) <= now } ?? false
     }
 

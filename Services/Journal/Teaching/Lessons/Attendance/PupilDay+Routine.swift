@@ -23,6 +23,11 @@ extension PupilDay {
         return SchoolTimetable.Bell(starts: starts, ends: ends)
     }
 
+    /// When his lessons end; nil if he has none. Unlisted ones last until his shift's last bell, or else as long as they possibly can.
+    package var lessonsEndAt: TimeOfDay? {
+        hasUnlistedLessons ? unlistedHours?.ends ?? learning?.routine?.latestEnd : lessons.map(\.ends).max()
+    }
+
     /// Whether a note covers the lesson that is on at a time or comes next. Without bells, a note from the morning counts.
     func isExcusedFromUnlistedLesson(at time: TimeOfDay) -> Bool {
         let begun: TimeOfDay = max(time, usualStart ?? time)

@@ -40,10 +40,8 @@ extension PupilDay {
         }
     }
 
-    /// Without a timetable nobody knows when his lessons end, so the end of a club does not end his day.
     private var dayEndsAt: TimeOfDay? {
-        if hasUnlistedLessons, areLessonsAtSchool { return nil }
-        return ((areLessonsAtSchool ? lessons.map(\.ends) : []) + [groupsEndAt].compactMap(\.self)).max()
+        [areLessonsAtSchool ? lessonsEndAt : nil, groupsEndAt].compactMap(\.self).max()
     }
 
     private var records: [PresenceRecord] {

@@ -64,8 +64,8 @@ struct NewsOfUnusualDays {
     private func correction(of told: UnusualDay, among standing: [UnusualDay]) -> UnusualDay? {
         if told.isFirstDayBack { return standing.first(where: \.isFirstDayBack) }
         guard material.learningDay(told.day, of: child)?.homePeriod == nil else { return nil }
-        if material.routine(of: child, on: told.day) != nil {
-            return .bells(day: told.day, name: nil, begins: ClassRoutine.latestEnd, ends: ClassRoutine.latestEnd)
+        if let routine = material.routine(of: child, on: told.day) {
+            return .bells(day: told.day, name: nil, begins: routine.latestEnd, ends: routine.latestEnd)
         }
         return material.hours(of: child, on: told.day).map { .bells(day: told.day, name: nil, begins: $0.begins, ends: $0.ends) }
     }
