@@ -151,6 +151,15 @@ struct FormedSchool: Sendable {
         return [
             door("menu", .menus, state: FormedList.all(of: "menu", "meal", "dish")),
             door("products", .products, state: FormedList.all(of: "product")),
+            // A former number is compared without its leading zeros, and a row that is set aside moves no money.
+            door(
+                "balances", .openingBalances,
+                state: [
+                    """
+                    select concat_ws('|', person_id, ltrim(former_number, '0'), amount_kopecks) from opening_row
+                    where person_id is not null order by 1
+                    """
+                ]),
         ]
     }
 

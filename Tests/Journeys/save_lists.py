@@ -64,6 +64,9 @@ LISTS: dict[str, tuple[str, str, list[Row]]] = {
     "products": (
         "name|price|group", "Название|Цена|Группа",
         [["Булочка с маком", Decimal("35.5"), "Выпечка"], ["Пирог «Осенний», целый", Decimal("1250"), "Выпечка"], ["Сок", 40, ""]]),
+    "balances": (
+        "full_name|class|former_number|balance", "ФИО|Класс|Лицевой счёт|Остаток",
+        [["Ёлкина Маша", "7Б", Code("0041200731"), Decimal("1250.5")], ["Щукин Егор", "7Б", Code("0041200732"), Decimal("-128")]]),
     "cards": (
         "person_number|number", "Личный номер|Номер карты", [[MASHA, Code("0001234567")], [EGOR, Code("0023456789")]]),
     "terminal-users": ("user|person_number", "Номер в терминале|Личный номер", [[901, MASHA], [17, EGOR]]),
