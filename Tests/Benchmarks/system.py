@@ -72,6 +72,8 @@ class System:
         self.password = f"Zv{secrets.token_hex(8)}7"
         os.environ["ZVONOK_DEMO"] = str(self.folder / "demo.json")
         self.environment = dict(os.environ, ZVONOK_RUN=str(self.folder), ZVONOK_PORTS=str(self.first_port), ZVONOK_BIN=str(self.bin))
+        # The figures are those of one school, or of its copies.
+        self.environment["ZVONOK_ONE_SCHOOL"] = "1"
 
     def start(self) -> None:
         raise NotImplementedError

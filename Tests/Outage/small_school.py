@@ -83,7 +83,8 @@ class SmallSchool:
     def mother(self, pupil: int) -> urllib.request.OpenerDirector:
         """Signs a pupil's mother in, with the consents without which she gets no alert."""
         browser = self.signed_in(f"M{pupil}")
-        text = self.demo.ask("select id from identity.consent_text where purpose = 'personal-data' order by version desc limit 1")[0][0]
+        [[text]] = self.demo.ask(
+            "select id from identity.consent_text where purpose = 'personal-data' and school_id is null order by version desc limit 1")
         for place in ("profile", f"children/{self.pupils[pupil]}"):
             self.demo.send(browser, f"/identity/{place}/consents/{text}", {"given": "yes"})
         return browser

@@ -38,7 +38,7 @@ class Trial:
         up.build(here)
         self.environment = os.environ | {
             "ZVONOK_RUN": str(FOLDER), "ZVONOK_BIN": str(here.binary("identity").parent), "ZVONOK_DEMO": str(FOLDER / "demo.json"),
-            "ZVONOK_PORTS": os.environ.get("ZVONOK_TEST_PORTS", "26000")}
+            "ZVONOK_PORTS": os.environ.get("ZVONOK_TEST_PORTS", "26000"), "ZVONOK_ONE_SCHOOL": "1"}
         self.read()
 
     def read(self) -> None:

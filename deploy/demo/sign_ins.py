@@ -32,10 +32,12 @@ def give_sign_in(demo: Demo, who: str, number: str) -> None:
 
 def give_consents(demo: Demo, who: str) -> None:
     """A parent of demo.json agrees for herself and her children, as she does when she registers. Without that she gets no letters."""
-    text = demo.ask("select id from identity.consent_text where purpose = 'personal-data' order by published_at desc limit 1")[0][0]
     number = next(person["number"] for person in demo.facts["signIns"] if person["who"] == who)
     children = demo.ask("select g.child_id from identity.guardianship g join identity.person p on p.id = g.guardian_id"
                         f" where p.roster_number = '{number}' and not g.ended")
+    [[text]] = demo.ask(
+        "select t.id from identity.consent_text t join identity.pupil u on u.school_id = coalesce(t.school_id, u.school_id)"
+        f" where t.purpose = 'personal-data' and u.person_id = '{children[0][0]}' order by t.published_at desc limit 1")
     parent = demo.signed_in(who)
     for place in ["profile", *(f"children/{line[0]}" for line in children)]:
         demo.send(parent, f"/identity/{place}/consents/{text}", {"given": "yes"})
