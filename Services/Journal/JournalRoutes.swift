@@ -102,6 +102,7 @@ struct JournalRoutes {
         SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }
         YearTemplate.endpoint.add(to: &book, database, outbox)
+        TownYearRoutes.add(to: &book, database, outbox)
         MarkRoutes.add(to: &book, database, outbox)
         CurriculumList.door.add(to: &book, database, outbox, pages)
         ListDoor.groups.add(to: &book, database, outbox, pages)

@@ -53,7 +53,7 @@ extension JournalService {
             .settings: """
             submission_setting
             assessment_rule timetable_name timetable_norms bell_variant variant_bell short_day week_count homework_limit archive_terms
-            organisation programme_time plan_use subject_setting
+            organisation programme_time plan_use subject_setting town_year town_year_answer
             curriculum_item class_weekdays blocked_hour room_capacity
             """,
             .working: """

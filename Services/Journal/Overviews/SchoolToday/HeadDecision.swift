@@ -62,6 +62,16 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: UnplacedPupils.address(school))
     }
 
+    /// Returns a line for the municipality's school years about which the school has not decided (CT-9).
+    static func townYear(_ standings: [TownYearStanding], _ visit: Visit) -> HeadDecision? {
+        let waiting: [TownYearStanding] = standings.filter { $0.state == .waiting }
+        guard let first = waiting.first else { return nil }
+        return HeadDecision(
+            text: visit.tr("The department offers terms and holidays"),
+            detail: waiting.map { YearDates.title(ofYear: $0.offer.year) }.joined(separator: ", "), action: visit.tr("See the dates"),
+            address: TownYearStanding.address(first.school, year: first.offer.year))
+    }
+
     /// Returns a line if the quota for handed-in files is nearly or wholly used.
     static func quota(_ percent: Int?, of school: UUID, _ visit: Visit) -> HeadDecision? {
         guard let percent, percent >= SubmissionSettings.warningPercent else { return nil }

@@ -85,6 +85,7 @@ extension SchoolTodayPage {
         let managesTimetable: Bool
         let unplaced: UnplacedPupils
         let unstaffed: [UnstaffedLoad]
+        let townYears: [TownYearStanding]
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             let day = visit.today
@@ -119,6 +120,7 @@ extension SchoolTodayPage {
             (rules, quotaPercent) = try AssessmentRules.of(school: school, with: SubmissionSettings.usedPercent(at: school), in: tx)
             unplaced = try UnplacedPupils(timetable, today: day, in: tx)
             unstaffed = try UnstaffedLoad.all(timetable, today: day, in: tx)
+            townYears = try TownYearStanding.all(of: schools.first { $0.id == school }, today: day, in: tx)
         }
     }
 
@@ -149,7 +151,8 @@ extension SchoolTodayPage {
         newYear = read.timetable.calendar.yearThatEnds(on: visit.today) == nil ? nil : unready
         decisions = [
             HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit), HeadDecision.teachers(read.unstaffed, of: id, visit),
-            HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),
+            HeadDecision.illness(read.presence, visit), HeadDecision.townYear(read.townYears, visit),
+            HeadDecision.placement(read.unplaced, of: id, visit),
             HeadDecision.quota(school.keepsMarks ? read.quotaPercent : nil, of: id, visit),
         ].compactMap(\.self).prefix(HeadDecision.maximumShown).map(\.self)
         otherDecisions = Part(

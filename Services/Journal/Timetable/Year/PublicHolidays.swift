@@ -48,7 +48,7 @@ struct PublicHolidays: Sendable, Equatable {
     }
 
     /// The name that families read, as the school's own data are in Russian.
-    private static func name(of day: Day) -> String {
+    static func name(of day: Day) -> String {
         guard day.isPublicHoliday else { return "Выходной за праздник" }
         return switch day.month {
         case 1: "Новогодние каникулы"

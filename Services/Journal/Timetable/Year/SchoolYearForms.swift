@@ -82,7 +82,7 @@ struct SchoolYearForms {
 
     /// Reads and validates the terms in a form.
     /// - Parameter days: the range in which every term must begin; nil for any.
-    private static func typedTerms(_ reader: FormReader, within days: ClosedRange<Day>? = nil, _ visit: Visit) throws -> [SchoolCalendar
+    static func typedTerms(_ reader: FormReader, within days: ClosedRange<Day>? = nil, _ visit: Visit) throws -> [SchoolCalendar
         .Term]
     {
         let inputs = Self.term

@@ -19,8 +19,13 @@ struct TermInputs: Inputs {
     let name = Input.line("name-{row}", .tr("Name"), maximumLength: 40).optional
     let starts = Input.day("starts-{row}", .tr("First day"))
     let ends = Input.day("ends-{row}", .tr("Last day"))
-    let grades = Input.line("grades-{row}", .tr("Grades"), maximumLength: 60).assisted(placeholder: .tr("all"))
-        .converted(.tr("Grades like 10–11, or nothing for all."), read: { GradeRange.read($0) }, written: { GradeRange.text($0) }).or([])
+    let grades: Input<[Int]> = TermInputs.grades(named: "grades-{row}")
+
+    static func grades(named name: String) -> Input<[Int]> {
+        Input.line(name, .tr("Grades"), maximumLength: 60).assisted(placeholder: .tr("all"))
+            .converted(.tr("Grades like 10–11, or nothing for all."), read: { GradeRange.read($0) }, written: { GradeRange.text($0) }).or([]
+            )
+    }
 }
 
 /// A day without lessons, or with those of another weekday.

@@ -47,6 +47,8 @@ struct SchoolYearPage: Page {
     let homePeriods: String
     /// Where the coming year's terms are entered.
     let nextYear: String
+    /// Where the municipality's terms are taken over; nil unless it has entered any.
+    let townYear: String?
     let saved: String?
     /// A notice that the terms or bells shown are defaults, for a school that has not entered its own.
     let proposal: String?
@@ -105,11 +107,13 @@ extension SchoolYearPage {
         let begin: Day
         /// The classes that are in the second shift today, whatever single weekdays say.
         let secondShift: [ClassRecord]
+        let townYears: [TownYearStanding]
 
         init(school: UUID, today: Day, in tx: borrowing Transaction) throws {
             calendar = try SchoolCalendar.of(school: school, in: tx)
             ringing = try SchoolBells.of(school: school, in: tx)
             classes = try Directory.classes(ofSchool: school, in: tx)
+            townYears = try TownYearStanding.all(of: Directory.school(school, in: tx), today: today, in: tx)
             begin = calendar.firstDay(ofYearWith: today)
             secondShift = classes.filter { [ringing] in ringing.standingShift(of: $0.id, on: today) == 2 }
         }
@@ -134,7 +138,7 @@ extension SchoolYearPage {
         bellList = Routes.address("/journal/schools/{school}/bell-lists", school)
         nextYear = Routes.address("/journal/schools/{school}/school-year/next", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-
+        townYear = read.townYears.isEmpty ? nil : TownYearStanding.address(school)
         let stored = calendar.terms.filter { $0.ends >= read.begin }
         proposal =
             calendar.terms.isEmpty || ringing.plans.isEmpty

@@ -11,7 +11,8 @@ extension YearTemplate {
     ///
     /// Holidays fit only the terms that they were planned for, so a school with other terms gets them only in place of its own.
     func applyHolidays(to target: TemplateTarget, in tx: borrowing Transaction) throws -> TemplateOutcome {
-        let years: Set<Int> = Set((Array(unusualDays.keys) + breaks.map(\.days.lowerBound)).map(Self.year))
+        let gone: [Day] = withdrawn.days.map(\.day) + withdrawn.breaks.map(\.first)
+        let years: Set<Int> = Set((Array(unusualDays.keys) + breaks.map(\.days.lowerBound) + gone).map(Self.year))
         guard !years.isEmpty else { return TemplateOutcome(empty: Self.holidaysPart) }
         let calendar: SchoolCalendar = try SchoolCalendar.of(school: target.school.id, in: tx)
         var outcome: TemplateOutcome = TemplateOutcome(Self.holidaysPart)
@@ -33,7 +34,8 @@ extension YearTemplate {
     ) throws {
         let school: UUID = target.school.id
         for day in Set(unusualDays.keys).union(own.keys).sorted() where Self.year(of: day) == year && own[day] != unusualDays[day] {
-            guard own[day] == nil || target.mode(of: Self.holidaysPart) == .replace else {
+            let isWithdrawn: Bool = withdrawn.has(YearDates.SpecialDay(day: day, worksAs: own[day]?.worksAs, name: ""))
+            guard own[day] == nil || isWithdrawn || target.mode(of: Self.holidaysPart) == .replace else {
                 if let offered = unusualDays[day], offered.worksAs != own[day]?.worksAs {
                     outcome.notes.append(Sentence("The school keeps its own plan for %@.", day.withYear))
                 }
@@ -64,7 +66,10 @@ extension YearTemplate {
         var own: [Break] = []
         for var period in try EnteredPeriod.standing(at: school, in: tx) {
             guard let known = Break(period) else { continue }
-            guard target.mode(of: Self.holidaysPart) == .replace, Self.year(of: period.first) == year, !breaks.contains(known) else {
+            let isWithdrawn: Bool = withdrawn.has(YearDates.Break(first: period.first, last: period.last, grades: known.grades))
+            guard isWithdrawn || target.mode(of: Self.holidaysPart) == .replace, Self.year(of: period.first) == year,
+                !breaks.contains(known)
+            else {
                 own.append(known)
                 continue
             }

@@ -24,6 +24,8 @@ package struct YearTemplate: SchoolTemplate {
     var unusualDays: [Day: SchoolCalendar.UnusualDay] = [:]
     var breaks: [Break] = []
     var bells: [SchoolBells.Plan: [Int: SchoolBells.Bell]] = [:]
+    /// The holidays and special days that the source has taken back. A school loses them even if it keeps its own.
+    var withdrawn: YearDates = YearDates()
 
     package func apply(to target: TemplateTarget, in tx: borrowing Transaction) throws -> [TemplateOutcome] {
         let school: UUID = target.school.id
@@ -43,9 +45,9 @@ package struct YearTemplate: SchoolTemplate {
     }
 
     /// Returns the calendar year in which a day's school year begins. School years change on 1 July.
-    static func year(of day: Day) -> Int { day.month >= 7 ? day.year : day.year - 1 }
+    static func year(of day: Day) -> Int { YearDates.year(of: day) }
 
-    static func title(ofYear year: Int) -> String { "\(year)/\(year + 1)" }
+    static func title(ofYear year: Int) -> String { YearDates.title(ofYear: year) }
 
     static func text(_ days: ClosedRange<Day>) -> String { "\(days.lowerBound.withYear) – \(days.upperBound.withYear)" }
 
