@@ -73,7 +73,7 @@ import Testing
             try await expect(!School.opened(firstPage, by: head).contains(offered))
             try await expectEqual(head.post(offered, ["year": "2026"]).status, .notFound)
             try await school.database.transaction { tx in
-                try tx.execute("insert into unusual_day (school_id, day, name) values (\(school.school), '2027-01-25', 'День школы')")
+                _ = try tx.execute("insert into unusual_day (school_id, day, name) values (\(school.school), '2027-01-25', 'День школы')")
             }
             try await expectEqual(officer.post(department, year(february)).status, .seeOther)
             try await expect(School.opened(firstPage, by: head).contains(offered))

@@ -67,7 +67,7 @@ struct TownYearReport: Sendable {
         switch state {
         case .waiting: visit.tr("not decided yet")
         case .own: visit.tr("keeps its own calendar")
-        case .taken: visit.tr("taken over")
+        case .taken: visit.tr("has these dates")
         }
     }
 }

@@ -15,7 +15,7 @@ package enum TownYearRoutes {
         book.page("/journal/municipalities/{municipality}/terms", .setTownRules, about: town, inputs: year.and(Input.saved)) {
             try await TownYearPage(for: $0, database)
         }
-        book.file("/journal/municipalities/{municipality}/terms.xlsx", .setTownRules, about: town, inputs: year, holding: .noNames) {
+        book.file("/journal/municipalities/{municipality}/terms.xlsx", .setTownRules, about: town, holding: .noNames, inputs: year) {
             visit in
             try await database.read { try TownYearReport(for: visit, year: visit.query(year), in: $0) }.file(visit)
         }
