@@ -100,6 +100,7 @@ struct CanteenRoutes {
         }
         TillsForm(database: database, outbox: outbox).add(to: &book)
         KitchenRoutes(database: database, outbox: outbox).add(to: &book)
+        CateringRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         MenuTemplate.endpoint.add(to: &book, database, outbox)
         OfflineRoutes(database: database, outbox: outbox).add(to: &book)
         FederalRoutes(database: database, outbox: outbox).add(to: &book)

@@ -22,7 +22,7 @@ extension CanteenService {
             uneaten_meal shift_count shift_review relayed_sale
             """,
             .unfinished: "meal_wish replaced_wish menu_draft cycle_day year_change carried_ration outgrown_ration",
-            .settings: "till order_rules offline_rules meal_break food_index",
+            .settings: "till order_rules offline_rules meal_break food_index price_decision",
             .working: """
             known_card account_hint absence_note absence known_subsidy price_list known_allowance known_refund
             menu_due booked_day booked_charge health_consent sales_comparison gate_day withdrawn_menu freed_meal

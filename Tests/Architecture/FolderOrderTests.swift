@@ -20,7 +20,7 @@ import Testing
             "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
             "Reporting": ["Comparison", "SchoolToday", "Purchases", "Month", "Export"],
-            "Cooking": ["MenuFiles", "Kitchen"],
+            "Cooking": ["MenuFiles", "Kitchen", "Catering"],
             "Commands": [],
         ],
         "Identity": [

@@ -16,7 +16,8 @@ struct CycleDayPage: Page {
     static let query = Query()
     static let template = "cycle/day"
     let title: String
-    let section = "menu"
+    let section: String
+    let action: String
     let rationName: String
     let cycleDay: Int
     let back: String
@@ -26,18 +27,15 @@ struct CycleDayPage: Page {
     let known: [String]
     let sections = FoodSection.usual
     let saved: String?
-
-    static func address(of ration: String, _ number: Int) -> String {
-        Routes.address("/canteen/kitchen/cyclic-menu/day", query: ["ration": ration, "number": number])
-    }
 }
 
 extension CycleDayPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let asked = form.reader ?? visit.queryReader
+        let owner: MenuOwner = MenuOwner(of: visit)
         let (cycle, names) = try await database.read { tx in
-            let school = try visit.kitchen(in: tx).id
+            let school: UUID = try owner.id(visit, in: tx)
             let cycle = try CyclicMenu.of(school, in: tx)
             return (cycle, try KnownDishes(of: school, cycle, before: visit.today, in: tx).names)
         }
@@ -51,13 +49,15 @@ extension CycleDayPage {
         let before = numbers.prefix { $0 != number }.last
         let after = numbers.drop { $0 != number }.dropFirst().first
         title = visit.tr("Day of the cycle")
+        section = owner.section
+        action = owner.meals
         rationName = ration
         cycleDay = number
-        back = CyclePage.address(of: ration, week: week)
+        back = owner.cycle(of: ration, week: week)
         days = Pager(
             visit.tr("Day"), "\(visit.tr("Week %@", week)), \(visit.format.weekday(visit.today.monday + (weekday - 1)))",
-            before: before.map { Self.address(of: ration, $0) }, visit.tr("Previous day"),
-            after: after.map { Self.address(of: ration, $0) }, visit.tr("Next day"))
+            before: before.map { owner.day(of: ration, $0) }, visit.tr("Previous day"),
+            after: after.map { owner.day(of: ration, $0) }, visit.tr("Next day"))
         blocks = DraftPage.Block.all(of: own.days[number] ?? [], form, isOfCycle: true)
         known = names
         saved =

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The kitchen's forms for editing the cyclic menu; drafts and menus already made from it do not change.
+/// The forms of a kitchen or a caterer for editing the cyclic menu; drafts and menus already made from it do not change.
 struct CycleForm {
     struct RationFields: Inputs {
         let name = DraftForm.upload.ration
@@ -33,7 +33,7 @@ struct CycleForm {
     func begin(_ visit: Visit) async throws -> Answer {
         let (typed, original) = try await visit.formReader().read(Self.ration.name, Self.ration.original)
         let name = try await database.transaction { tx -> String in
-            let school = try visit.kitchen(in: tx).id
+            let school: UUID = try MenuOwner(of: visit).id(visit, in: tx)
             try CyclicMenu.lock(school, in: tx)
             let cycle = try CyclicMenu.of(school, in: tx)
             let name = cycle.ration(named: typed)
@@ -48,7 +48,7 @@ struct CycleForm {
             try CyclicMenu.replace(name, with: copy, school: school, in: tx)
             return name
         }
-        return .seeOther(CyclePage.address(of: name))
+        return .seeOther(MenuOwner(of: visit).cycle(of: name))
     }
 
     /// Saves one meal of a day, or takes it off; a day without meals leaves the cycle.
@@ -59,7 +59,7 @@ struct CycleForm {
         else { throw Problem.badRequest }
         let sent = try SentMeal(key: key, reader)
         let (ration, isDishReplaced) = try await database.transaction { tx -> (String, Bool) in
-            let school = try visit.kitchen(in: tx).id
+            let school: UUID = try MenuOwner(of: visit).id(visit, in: tx)
             try CyclicMenu.lock(school, in: tx)
             let cycle = try CyclicMenu.of(school, in: tx)
             let ration = cycle.ration(named: typed)
@@ -72,16 +72,14 @@ struct CycleForm {
             try CyclicMenu.replace(ration, with: days, school: school, in: tx)
             return (ration, isDishReplaced)
         }
-        return .seeOther(
-            Routes.address(
-                "/canteen/kitchen/cyclic-menu/day",
-                query: ["ration": ration, "number": number, "saved": 1, "replaced": isDishReplaced ? 1 : nil]))
+        return .seeOther(MenuOwner(of: visit).day(of: ration, number, saved: 1, replaced: isDishReplaced ? 1 : nil))
     }
 
     /// Deletes the cycle of the ration that the address names.
     func end(_ visit: Visit) async throws -> Answer {
         guard let ration = visit.query(CyclePage.query.ration) else { throw Problem.badRequest }
-        try await database.transaction { try CyclicMenu.replace(ration, with: [:], school: visit.kitchen(in: $0).id, in: $0) }
-        return .seeOther(Routes.address("/canteen/kitchen/cyclic-menu"))
+        let owner: MenuOwner = MenuOwner(of: visit)
+        try await database.transaction { try CyclicMenu.replace(ration, with: [:], school: owner.id(visit, in: $0), in: $0) }
+        return .seeOther(owner.cycle())
     }
 }

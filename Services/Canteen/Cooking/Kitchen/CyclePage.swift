@@ -27,7 +27,8 @@ struct CyclePage: Page {
     static let query = Query()
     static let template = "cycle/show"
     let title: String
-    let section = "menu"
+    let section: String
+    let links: MenuOwner.Links
     /// The name of the ration shown; nil if the school has no rations to offer and the query names none.
     let ration: String?
     let rations: LinkRow
@@ -40,17 +41,14 @@ struct CyclePage: Page {
     let fields: [Field]
     let isFormOpen: Bool
     let deletes: Confirmation?
-
-    static func address(of ration: String, week: Int? = nil) -> String {
-        Routes.address("/canteen/kitchen/cyclic-menu", query: ["ration": ration, "week": week])
-    }
 }
 
 extension CyclePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
+        let owner: MenuOwner = MenuOwner(of: visit)
         let (cycle, missing) = try await database.read { tx in
-            let school = try visit.kitchen(in: tx).id
+            let school: UUID = try owner.id(visit, in: tx)
             let cycle = try CyclicMenu.of(school, in: tx)
             return (cycle, try cycle.missingRations(at: school, on: visit.today, in: tx))
         }
@@ -61,20 +59,22 @@ extension CyclePage {
         let week = visit.query(Self.query.week) ?? 1
         let own = cycle.of(ration: name)
         title = visit.tr("Cyclic menu")
+        section = owner.section
+        links = owner.links(visit)
         ration = chosen
         rations = LinkRow(
             visit.tr("Ration"),
-            (offered.contains(name) ? offered : offered + [name]).map { .init($0, Self.address(of: $0), isCurrent: $0 == name) })
+            (offered.contains(name) ? offered : offered + [name]).map { .init($0, owner.cycle(of: $0), isCurrent: $0 == name) })
         weeks = LinkRow(
             visit.tr("Week of the cycle"),
             (1...min(max(own.weeks + 1, week), CyclicMenu.mostWeeks)).map { one in
                 let title = one > max(own.weeks, 1) ? visit.tr("Add week %@", one) : visit.tr("Week %@", one)
-                return .init(title, Self.address(of: name, week: one), isCurrent: one == week)
+                return .init(title, owner.cycle(of: name, week: one), isCurrent: one == week)
             })
         days = (1...7).compactMap { weekday in
             guard let number = CyclicMenu.number(week: week, weekday: weekday) else { return nil }
             return DayRow(
-                title: visit.format.weekdayTitle(visit.today.monday + (weekday - 1)), address: CycleDayPage.address(of: name, number),
+                title: visit.format.weekdayTitle(visit.today.monday + (weekday - 1)), address: owner.day(of: name, number),
                 meals: (own.days[number] ?? []).map { Meal($0, visit) })
         }
         beyond =
@@ -92,13 +92,13 @@ extension CyclePage {
             : Confirmation(
                 id: "delete", button: visit.tr("Delete this cyclic menu"), heading: visit.tr("Delete the cyclic menu of «%@»?", name),
                 sentence: visit.tr("All its weeks go. Drafts and published days stay as they are."),
-                action: Routes.address("/canteen/kitchen/cyclic-menu/end", query: ["ration": name]), decision: visit.tr("Delete"))
+                action: owner.end(of: name), decision: visit.tr("Delete"))
     }
 }
 
 extension CyclePage.Meal {
-    fileprivate init(_ meal: DraftMeal, _ visit: Visit) {
-        title = [visit.tr(meal.kind.title), meal.shift].filter { !$0.isEmpty }.joined(separator: ", ")
+    init(_ meal: DraftMeal, withRation: Bool = false, _ visit: Visit) {
+        title = [visit.tr(meal.kind.title), withRation ? meal.ration : "", meal.shift].filter { !$0.isEmpty }.joined(separator: ", ")
         dishes = meal.dishes.map(\.name).joined(separator: ", ")
         price = meal.flaws.isEmpty ? visit.format.money(meal.price) : nil
     }

@@ -20,12 +20,15 @@ struct DraftForm {
         let day = CanteenInputs.day.optional
         let ration = Input.line("ration", .tr("Ration"), maximumLength: 80).ifEmpty(.tr("For whom is it? For example: 1-4 классы."))
             .assisted(placeholder: .verbatim("1-4 классы"))
-        let list = Input.file(
-            "list", .tr("File"), accept: ".xlsx,.ods,.xls,.docx,.odt,.csv,text/csv",
+        let list = Self.file(
             hint: .tr(
                 "tm2026-sm.xlsx of any school, a day's menu for this draft, or a table (Excel, Word, CSV): day_no, meal, dish, yield_g, price_rub, kcal, recipe_no."
             )
-        ).orPasted
+        )
+
+        static func file(hint: Phrase) -> Input<FormFile> {
+            Input.file("list", .tr("File"), accept: ".xlsx,.ods,.xls,.docx,.odt,.csv,text/csv", hint: hint).orPasted
+        }
     }
 
     static let cycle = CycleFields()

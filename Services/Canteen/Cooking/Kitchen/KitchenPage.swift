@@ -54,6 +54,10 @@ struct KitchenPage: Page {
     let missing: String?
     /// How many complaints wait for an answer.
     let complaints: String?
+    /// The price lists of caterers that the school has neither taken over nor declined.
+    let newPrices: [CatererPrices.Link]
+    /// Where the school takes a caterer's prices and cyclic menu over; nil if it admits none today.
+    let catererPrices: String?
     /// Said when the day has a menu although nobody eats on it.
     let dayOff: String?
     /// How many products are on sale.
@@ -73,13 +77,14 @@ extension KitchenPage {
         let read = try await database.read { tx -> Reading in
             let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let day = visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now)
+            let caterers: [CatererPrices] = try CatererPrices.all(for: school, at: visit.now, in: tx)
             return Reading(
                 school: school.id, day: day, served: try MenuOfDay.served(school: school.id, day: day, in: tx),
                 neighbours: try MenuOfDay.neighbours(school: school.id, day: day, in: tx),
                 products: try Product.all(of: school.id, and: changed, in: tx),
                 lend: try OfflineRules.of(school.id, in: tx).lend, next: try FederalDays.missing(for: school, at: visit.now, in: tx),
                 complaints: try Complaint.waiting(at: school.id, in: tx),
-                isDayOff: try MealCalendar.of(school.id, on: day, in: tx).isDayOff(day))
+                isDayOff: try MealCalendar.of(school.id, on: day, in: tx).isDayOff(day), caterers: caterers)
         }
         title = visit.tr("Menu")
         day = read.day.iso
@@ -113,6 +118,8 @@ extension KitchenPage {
         ]
         menuLists = ListDoor.menus.address(of: read.school)
         priceLists = ListDoor.products.address(of: read.school)
+        newPrices = read.caterers.filter { $0.waits(beside: read.products) }.map { $0.link(visit) }
+        catererPrices = read.caterers.isEmpty ? nil : CatererPrices.address(at: read.school)
         lend = form.field(KitchenInputs.lend, read.lend)
         missing = read.next.map { next in
             visit.tr(
@@ -135,6 +142,7 @@ extension KitchenPage {
         let next: FederalDays.OneDay?
         let complaints: Int
         let isDayOff: Bool
+        let caterers: [CatererPrices]
     }
 }
 

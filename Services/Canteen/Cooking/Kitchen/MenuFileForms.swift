@@ -41,24 +41,41 @@ struct MenuFileForms {
         let question: ColumnQuestion
     }
 
-    private static func school(_ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
-        let school: SchoolRecord = try visit.school(.editMenu, in: tx)
-        return school.id
+    private static func school(_ visit: Visit, in tx: borrowing Transaction) throws -> UUID { try MenuOwner(of: visit).id(visit, in: tx) }
+
+    /// Returns the page that a preview leads back to, and the address of the form for uploading another file.
+    private static func origin(of target: Target, _ visit: Visit) -> (title: String, page: String, upload: String) {
+        let owner: MenuOwner = MenuOwner(of: visit)
+        guard owner != .kitchen else { return (visit.tr("Menu of the day"), target.page, target.upload) }
+        return (visit.tr("Cyclic menu"), owner.cycle(of: target.ration), owner.links(visit).upload)
+    }
+
+    /// A caterer has no drafts, so a day's menu has no place with him.
+    private static func checked(_ file: MenuFile, _ visit: Visit) throws(FileRefused) -> MenuFile {
+        guard case .day = file.days, MenuOwner(of: visit) != .kitchen else { return file }
+        throw FileRefused(Sentence("This is the menu of one day. Load a cyclic menu here."))
     }
 
     private func sent(_ visit: Visit) async throws -> (upload: FormFile, file: MenuFile, target: Target) {
         let reader = try await visit.formReader()
         let inputs = DraftForm.upload
-        let (ration, upload) = try reader.read(inputs.ration, inputs.list)
+        let (typed, upload) = try reader.read(inputs.ration, inputs.list)
+        // Two spellings of a caterer's ration would become one at a school.
+        let caterer: UUID? = MenuOwner(of: visit).caterer
+        let ration: String = try await database.read { tx in
+            guard let caterer else { return typed }
+            return try CyclicMenu.of(caterer, in: tx).ration(named: typed)
+        }
         let names = try await database.read { try ColumnNames.of(Self.school(visit, in: $0), in: $0) }
         let file: MenuFile
         do {
-            file = try await MenuFile.read(TableFile.read(upload.content, name: upload.name), ration: ration, names: names)
+            let source: TableFile = try await TableFile.read(upload.content, name: upload.name)
+            file = try await Self.checked(MenuFile.read(source, ration: ration, names: names), visit)
         } catch let refused as FileRefused {
             throw FieldErrors(inputs.list, visit.tr(refused.sentence))
         }
         guard file.canBeStored || !file.bad.isEmpty else { throw FieldErrors(inputs.list, visit.tr("The list is empty.")) }
-        let day: Day? = reader[inputs.day]
+        let day: Day? = caterer == nil ? reader[inputs.day] : nil
         return (upload, file, Target(day: day ?? visit.today + 1, ration: ration))
     }
 
@@ -99,10 +116,8 @@ struct MenuFileForms {
     func bring(_ visit: Visit) async throws -> Answer {
         let (upload, file, target) = try await sent(visit)
         let id = try await database.transaction { try keep(upload, target, visit, in: $0) }
-        return .seeOther(Self.address(of: id) + (file.doubts.isEmpty ? "" : "/columns"))
+        return .seeOther(MenuOwner(of: visit).list(id) + (file.doubts.isEmpty ? "" : "/columns"))
     }
-
-    static func address(of list: UUID) -> String { Routes.address("/canteen/kitchen/cycle-lists/{list}", list) }
 
     private func kept(_ visit: Visit) async throws -> Kept {
         let id = try visit.uuid("list")
@@ -114,7 +129,7 @@ struct MenuFileForms {
         let target = try Target(list)
         do {
             let source = try await TableFile.read(list.content, name: list.fileName)
-            let file = try await MenuFile.read(source, ration: target.ration, names: names)
+            let file = try await Self.checked(MenuFile.read(source, ration: target.ration, names: names), visit)
             let question = ColumnQuestion(school: school, kinds: [file.question], names: names)
             return Kept(list: list, target: target, source: source, file: file, question: question)
         } catch let refused as FileRefused {
@@ -131,31 +146,32 @@ struct MenuFileForms {
             case .cycle: visit.tr("Replaces the cyclic menu of «%@»", target.ration)
             case .day: visit.tr("Replaces the meals of «%@» in the draft of %@", target.ration, visit.format.date(target.day))
             }
+        let owner: MenuOwner = MenuOwner(of: visit)
+        let origin: (title: String, page: String, upload: String) = Self.origin(of: target, visit)
         return ImportedListPage(
             visit, list, list.outcome ?? kept.file.outcome(for: target.day) { CyclicMenu.title(of: $0, visit) }, about: about,
-            links: .init(
-                section: "menu", back: (visit.tr("Menu of the day"), target.page), another: target.upload, action: Self.address(of: list.id)
-            ))
+            links: .init(section: owner.section, back: (origin.title, origin.page), another: origin.upload, action: owner.list(list.id)))
     }
 
     func take(_ visit: Visit) async throws -> Answer {
         let kept = try await kept(visit)
         if kept.file.canBeStored { try await database.transaction { try store(kept.file, as: kept.list.id, visit, in: $0) } }
-        return .seeOther(Self.address(of: kept.list.id))
+        return .seeOther(MenuOwner(of: visit).list(kept.list.id))
     }
 
     func columns(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
         let kept = try await kept(visit)
+        let owner: MenuOwner = MenuOwner(of: visit)
         return try await kept.question.page(
-            visit, about: kept.source, at: Self.address(of: kept.list.id) + "/columns", another: kept.target.upload,
-            section: "menu", wrong: errors)
+            visit, about: kept.source, at: owner.list(kept.list.id) + "/columns", another: Self.origin(of: kept.target, visit).upload,
+            section: owner.section, wrong: errors)
     }
 
     /// Saves the user's answers about what the file's columns mean.
     func name(_ visit: Visit) async throws -> Answer {
         let kept = try await kept(visit)
         try await kept.question.take(visit, about: kept.source, database)
-        return .seeOther(Self.address(of: kept.list.id))
+        return .seeOther(MenuOwner(of: visit).list(kept.list.id))
     }
 }
 
@@ -172,6 +188,6 @@ struct LoadedMenuFile: Encodable, Sendable {
         remarks = (outcome.remarks ?? []).map { visit.tr($0) }
         refused = outcome.bad.map { "\(visit.tr(Sentence("Row %@", "\($0.line)"))): \(visit.tr($0.why))" }
         account = AccountView(outcome.account ?? CellAccount(), visit)
-        address = MenuFileForms.address(of: id)
+        address = MenuOwner.kitchen.list(id)
     }
 }

@@ -189,12 +189,18 @@ struct ImportMenu {
         return report
     }
 
+    static func menuID(of school: UUID, on day: Day) -> UUID { UUID.derived(from: school, "menu \(day)") }
+
     /// Replaces what a day has.
-    static func save(_ day: Day, _ meals: [PublishedMeal], school: UUID, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    ///
+    /// - Parameter caterer: the caterer whose office publishes the day; nil makes it the school's own (CT-7).
+    static func save(
+        _ day: Day, _ meals: [PublishedMeal], school: UUID, caterer: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox
+    ) throws {
         let saved = try transaction.first(
             """
-            insert into menu (id, school_id, day) values (\(UUID.derived(from: school, "menu \(day)")), \(school), \(day))
-            on conflict on constraint menu_one_per_day do update set version = menu.version + 1
+            insert into menu (id, school_id, day, caterer_id) values (\(menuID(of: school, on: day)), \(school), \(day), \(caterer))
+            on conflict on constraint menu_one_per_day do update set version = menu.version + 1, caterer_id = excluded.caterer_id
             returning id, version
             """, as: UUID.self, Int64.self)
         guard let (menu, own) = saved else { return }

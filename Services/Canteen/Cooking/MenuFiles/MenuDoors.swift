@@ -54,9 +54,21 @@ extension ListDoor {
         .init(
             title: "Load prices", field: "The buffet's price list",
             hint: "Product, price, group and allergens. What the list does not name stays on sale."),
-        kind: MenuLists.products,
-        example: [("Название", "Булочка с маком"), ("Цена", "35,00"), ("Группа", "Выпечка"), ("Аллергены", "глютен, молоко")]
-    ) { table, context, tx, _ in
+        kind: MenuLists.products, example: productExample, take: takeProducts)
+
+    /// The endpoint at which a caterer imports his own price list.
+    static let catererProducts: ListDoor = ListDoor(
+        "/canteen/caterers/{caterer}/price-lists", .runCatering, from: [Home("caterer-menu", "Menu and prices", "/canteen/caterer/menu")],
+        .init(
+            title: "Load prices", field: "The buffet's price list",
+            hint: "Product, price, group and allergens. What the file does not name stays in your price list."),
+        kind: MenuLists.products, example: productExample, take: takeProducts)
+
+    private static let productExample: [(title: String, value: String)] = [
+        ("Название", "Булочка с маком"), ("Цена", "35,00"), ("Группа", "Выпечка"), ("Аллергены", "глютен, молоко"),
+    ]
+
+    private static let takeProducts: Take = { table, context, tx, _ in
         let list = ImportProducts(NamedRows(table), school: context.school)
         let (changed, bad) = try list.run(in: tx)
         let stored = list.products.map {

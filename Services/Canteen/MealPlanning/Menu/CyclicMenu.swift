@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A school's menu that repeats every few weeks, usually two or four, stored by ration and day of the cycle.
+/// A school's or a caterer's menu that repeats every few weeks, usually two or four, stored by ration and day of the cycle.
 ///
 /// A date's day of the cycle is counted from the week of 1 September, as in the federal calendar of meals: the first
 /// Monday is 1, the second 6. The kitchen may choose another day.
@@ -51,9 +51,10 @@ struct CyclicMenu: Sendable {
     }
 
     /// Returns the known ration that a typed name matches, ignoring case and punctuation, or else the typed name.
-    func ration(named typed: String) -> String {
+    func ration(named typed: String) -> String { Self.ration(named: typed, among: rations) }
+
+    static func ration(named typed: String, among known: [String]) -> String {
         func key(_ name: String) -> String { name.foldedLine.filter { $0.isLetter || $0.isNumber } }
-        let known = rations
         return known.contains(typed) ? typed : known.first { key($0) == key(typed) } ?? typed
     }
 

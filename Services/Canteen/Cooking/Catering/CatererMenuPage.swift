@@ -1,0 +1,174 @@
+import Directory
+import Foundation
+import Kernel
+import Lists
+import Postgres
+import Web
+
+/// A caterer's week, whose days he publishes for all his schools, and his price list (CT-7).
+struct CatererMenuPage: Page {
+    struct DayRow: Encodable, Sendable {
+        let date: String
+        let title: String
+        let meals: [CyclePage.Meal]
+        /// How many schools have the caterer's menu of the day.
+        let published: Int
+        let state: String
+        /// Names the schools that have their own version of the day.
+        let changed: String?
+        let lacksPrice: Bool
+        let canPublish: Bool
+    }
+
+    /// What one press of «Publish» has done.
+    struct Report: Encodable, Sendable {
+        let done: String
+        /// A line for each reason why schools were left as they are.
+        let leftOut: [String]
+    }
+
+    /// The week of the cycle to publish; if empty, the one that falls on the day.
+    static let week: Input<Int?> = MenuWeekForm.filling.week
+    static let query: any Inputs = CanteenInputs.day.and(week, KitchenPage.changed, KitchenInputs.product)
+    static let template = "catering/menu"
+    let title: String
+    let section = "caterer-menu"
+    let caterer: String
+    let weeks: Pager
+    let cycleWeeks: LinkRow?
+    let cycleWeek: Int?
+    let report: Report?
+    let alarm: String?
+    /// Empty while the caterer has no cyclic menu.
+    let days: [DayRow]
+    let noCycle: StateBlock
+    let products: [KitchenPage.Row]
+    let count: Int
+    let fields: [Field]
+    let ration: Field
+    let list: Field
+    let isListOpen: Bool
+    let isFormOpen: Bool
+    let isUploadOpen: Bool
+}
+
+extension CatererMenuPage {
+    private struct Reading: Sendable {
+        let caterer: UUID
+        let monday: Day
+        let cycle: CyclicMenu
+        let schools: [SchoolRecord]
+        let written: CateredDays
+        let products: [Product]
+
+        init(around day: Day?, changed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
+            if let named: UUID = MenuOwner(of: visit).caterer {
+                caterer = named
+            } else {
+                caterer = try visit.school(.runCatering, in: tx).id
+            }
+            // From Saturday on, the coming week is the one to publish.
+            monday = try (day ?? Directory.zone(of: caterer, in: tx).day(of: visit.now) + 2).monday
+            cycle = try CyclicMenu.of(caterer, in: tx)
+            schools = try Directory.schools(ofCaterer: caterer, in: tx)
+            written = try CateredDays(of: caterer, at: schools.map(\.id), from: monday, through: monday + 6, in: tx)
+            products = try Product.all(of: caterer, and: changed, in: tx)
+        }
+
+        func address(_ day: Day, week: Int? = nil) -> String {
+            Routes.address("/canteen/caterers/{caterer}/menu", caterer, query: ["day": day, "week": week])
+        }
+
+        func row(of day: Day, inWeek week: Int?, _ visit: Visit) -> DayRow {
+            let meals: [DraftMeal] = cycle.number(of: day, inWeek: week).map(cycle.meals(of:)) ?? []
+            let admitting: [SchoolRecord] = schools.filter { $0.takesMenu(of: caterer, on: day) }
+            let published: Int = admitting.count { written.author(at: $0, on: day) == .caterer }
+            let changed: [String] = admitting.filter { written.author(at: $0, on: day) == .school }.map(\.name)
+            let isComing: Bool = admitting.contains { day >= $0.zone.day(of: visit.now) }
+            let lacksPrice: Bool = meals.contains { !$0.flaws.isEmpty }
+            return DayRow(
+                date: day.iso, title: visit.format.longDate(day), meals: meals.map { CyclePage.Meal($0, withRation: true, visit) },
+                published: published,
+                state: admitting.isEmpty
+                    ? visit.tr("No school admits you on this day.")
+                    : visit.tr("Schools with your menu: %@ of %@.", published, admitting.count),
+                changed: changed.isEmpty ? nil : PublishCateredDay.Outcome.changedBySchool.line(naming: changed, visit),
+                lacksPrice: lacksPrice, canPublish: isComing && !meals.isEmpty && !lacksPrice)
+        }
+
+        func row(of product: Product, isChanged: Bool, _ visit: Visit) -> KitchenPage.Row {
+            KitchenPage.Row(
+                name: product.name, group: product.group, price: visit.format.money(product.price), allergens: product.contents(visit),
+                changeAddress: Routes.address("/canteen/caterers/{caterer}/menu", caterer, query: ["product": product.id], fragment: "new"),
+                endAddress: Routes.address("/canteen/caterers/{caterer}/products/{product}/end", caterer, product.id),
+                returnAddress: Routes.address("/canteen/caterers/{caterer}/products/{product}/return", caterer, product.id),
+                isChanged: isChanged, isEnded: product.isEnded)
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, report: Report? = nil) async throws {
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        // A publication answers with the week of its day.
+        let asked: FormReader = report == nil ? form.reader ?? visit.queryReader : try await visit.formReader()
+        let day: Day? = asked[CanteenInputs.day]
+        let chosenWeek: Int? = asked[Self.week] ?? nil
+        let isAnswer: Bool = report != nil || form.typed != nil
+        let changed: UUID? = isAnswer ? nil : visit.query(KitchenPage.changed)
+        let edited: UUID? = isAnswer ? nil : visit.query(KitchenInputs.product)
+        let read: Reading = try await database.read { try Reading(around: day, changed: changed, visit, in: $0) }
+        let monday: Day = read.monday
+        let week: Int? = chosenWeek.flatMap { $0 <= read.cycle.weeks ? $0 : nil } ?? read.cycle.week(of: monday)
+        title = visit.tr("Menu and prices")
+        caterer = read.caterer.text
+        weeks = Pager(
+            visit.tr("Week"), visit.format.days(monday, monday + 6), before: read.address(monday - 7), visit.tr("The week before"),
+            after: read.address(monday + 7), visit.tr("The week after"))
+        cycleWeek = week
+        cycleWeeks =
+            read.cycle.weeks < 2
+            ? nil
+            : LinkRow(
+                visit.tr("Week of the cycle"),
+                (1...read.cycle.weeks).map { .init(visit.tr("Week %@", $0), read.address(monday, week: $0), isCurrent: $0 == week) })
+        self.report = report
+        alarm = errors?["form"]
+        let hasSundays: Bool = read.cycle.days.keys.contains { CyclicMenu.day(of: $0).weekday == 7 }
+        days = week == nil ? [] : (monday...(monday + (hasSundays ? 6 : 5))).map { read.row(of: $0, inWeek: week, visit) }
+        noCycle = .empty(visit.tr("There is no cyclic menu yet"), visit.tr("Name an age group and write its days, or load a file."))
+        products = read.products.map { read.row(of: $0, isChanged: $0.id == changed, visit) }
+        count = read.products.count { !$0.isEnded }
+        let chosen: Product? = read.products.first { $0.id == edited }
+        fields = [
+            form.field(KitchenInputs.name, chosen?.name), form.field(KitchenInputs.group, chosen?.group),
+            form.field(KitchenInputs.price, chosen?.price), form.field(KitchenInputs.allergens, chosen?.allergens),
+        ]
+        ration = form.field(DraftForm.upload.ration)
+        list = form.field(CatererMenuForm.file)
+        isListOpen = changed != nil
+        isFormOpen = chosen != nil || fields.contains { $0.wrong != nil }
+        isUploadOpen = week == nil || [ration, list].contains { $0.wrong != nil }
+    }
+}
+
+extension CatererMenuPage.Report {
+    /// - Parameter names: the schools, by what happened at them.
+    init(_ names: [PublishCateredDay.Outcome: [String]], on day: Day, _ visit: Visit) {
+        done = visit.tr("%@. Schools at which your menu is published: %@.", visit.format.longDate(day), names[.published]?.count ?? 0)
+        leftOut = PublishCateredDay.Outcome.allCases.compactMap { outcome in names[outcome].flatMap { outcome.line(naming: $0, visit) } }
+    }
+}
+
+extension PublishCateredDay.Outcome {
+    /// Says why these schools are left as they are; nil for those that have the caterer's menu.
+    fileprivate func line(naming schools: [String], _ visit: Visit) -> String? {
+        let names: String = schools.joined(separator: "; ")
+        switch self {
+        case .published: return nil
+        case .changedBySchool: return visit.tr("Changed by the school, and kept: %@.", names)
+        case .ofOtherCaterer: return visit.tr("Published by another caterer, and kept: %@.", names)
+        case .sold: return visit.tr("Meals are already sold, so only the school's kitchen can correct the menu: %@.", names)
+        case .dayOff: return visit.tr("No meals on this day: %@.", names)
+        case .isOver: return visit.tr("The day is over: %@.", names)
+        }
+    }
+}

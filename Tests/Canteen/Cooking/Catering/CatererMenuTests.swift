@@ -1,0 +1,225 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+
+@Suite("A caterer's menu and prices", .database(CanteenService.migrations)) struct CatererMenuTests {
+    private struct Shown: Decodable {
+        struct Report: Decodable {
+            let done: String
+            let leftOut: [String]
+        }
+
+        let report: Report
+    }
+
+    private let canteen: CanteenOfTests = CanteenOfTests()
+    private let caterer: UUID = .v7()
+    private let rival: UUID = .v7()
+    private let manager: UUID = .v7()
+    private var monday: Day { canteen.today + 3 }
+    private var root: String { "/canteen/caterers/\(caterer.text)" }
+    private var prices: String { "/canteen/schools/\(canteen.school.text)/caterer-prices" }
+    private var admission: CatererAdmission { CatererAdmission(catererID: caterer, first: canteen.today - 30) }
+
+    private static func lunch(_ dish: String, ration: String = "1-4 классы", price: Money? = Money(roubles: 40)) -> DraftMeal {
+        DraftMeal(kind: .lunch, ration: ration, shift: "", dishes: [DraftDish(name: dish, price: price)])
+    }
+
+    /// Founds two caterers, and admits the first to the fixture's school.
+    private func found() async throws {
+        let places: [SchoolChanged] = [caterer, rival].map {
+            SchoolChanged(schoolID: $0, version: 1, name: "Комбинат", timeZone: "Europe/Moscow", modules: [], contacts: [], isCaterer: true)
+        }
+        let rights = RightsChanged(personID: manager, version: 1, roles: [RoleHeld(schoolID: caterer, role: .catererManager)], children: [])
+        try await canteen.database.transaction { tx in
+            try Directory.apply(places.map { Told($0) }, in: tx)
+            try Directory.apply([Told(rights)], in: tx)
+        }
+        try await school(7, id: canteen.school)
+    }
+
+    @discardableResult
+    private func school(_ number: Int, id: UUID = .v7(), admitting: [CatererAdmission]? = nil) async throws -> UUID {
+        let school = SchoolChanged(
+            schoolID: id, version: 2, name: "Школа № \(number)", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            admissions: admitting ?? [admission])
+        try await canteen.database.transaction { try Directory.apply([Told(school)], in: $0) }
+        return id
+    }
+
+    private func plan(_ meal: DraftMeal) async throws {
+        try await canteen.database.transaction { try CyclicMenu.replace(meal.ration, with: [1: [meal]], school: caterer, in: $0) }
+    }
+
+    private func serve(_ meal: DraftMeal, at school: UUID, on day: Day? = nil, by caterer: UUID? = nil) async throws {
+        let meals: [PublishedMeal] = [try #require(meal.served)]
+        try await canteen.database.transaction {
+            try ImportMenu.save(day ?? monday, meals, school: school, caterer: caterer, in: $0, outbox: canteen.outbox)
+        }
+    }
+
+    private func dishes(at schools: UUID...) async throws -> [String] {
+        var found: [String] = []
+        for school in schools {
+            let meals: [PublishedMeal] = try await canteen.database.read { try MenuOfDay.meals(school: school, day: monday, in: $0) }
+            found.append(meals.flatMap(\.dishes).map(\.name).joined())
+        }
+        return found
+    }
+
+    @discardableResult
+    private func publish(_ reader: Browser, on day: Day? = nil) async throws -> Shown.Report {
+        let body: String = try await reader.post(root + "/menu", ["day": (day ?? monday).iso], accept: "application/json").body
+        return try JSONDecoder().decode(Shown.self, from: Data(body.utf8)).report
+    }
+
+    private func teaPrice() async throws -> Money? {
+        try await canteen.database.read { try Product.all(of: canteen.school, in: $0) }.first { $0.name == "Чай" }?.price
+    }
+
+    private static func value(_ name: String, in page: String) throws -> String {
+        let rest: Substring = try #require(page.split(separator: "name=\"\(name)\" value=\"").dropFirst().first)
+        return String(rest.prefix { $0 != "\"" })
+    }
+
+    @Test("CT-7: one press publishes a day at all schools, and names those that changed, drafted or withdrew it") func press() async throws
+    {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let changing: UUID = try await school(8)
+            let drafting: UUID = try await school(9)
+            let withdrawing: UUID = try await school(10)
+            try await plan(Self.lunch("Суп"))
+            let reader: Browser = try await counter.reader(manager)
+            try await expect(publish(reader).done.hasSuffix(": 4."))
+            try await publish(reader)
+            let versions: [String] = try await canteen.database.rows("select distinct version::text from menu", as: String.self)
+            expectEqual(versions, ["1"])
+            try await serve(Self.lunch("Щи"), at: changing)
+            try await canteen.database.transaction { tx in
+                try MenuDraft(meals: [Self.lunch("Уха")]).save(drafting, on: monday, by: canteen.cook, in: tx, at: canteen.now)
+                try WithdrawMenu(school: withdrawing, day: monday, by: canteen.cook).run(in: tx, outbox: canteen.outbox, at: canteen.now)
+                try MenuDraft.drop(withdrawing, on: monday, in: tx)
+            }
+            try await plan(Self.lunch("Борщ"))
+            let report: Shown.Report = try await publish(reader)
+            expect(report.done.hasSuffix(": 1."))
+            expectEqual([7, 8, 9, 10].filter { report.leftOut.joined().contains("№ \($0)") }, [8, 9, 10])
+            try await expectEqual(dishes(at: canteen.school, changing, drafting, withdrawing), ["Борщ", "Щи", "Суп", ""])
+            try await expect(reader.get("/canteen/caterer/menu?day=\(monday.iso)").body.contains("1 из 4"))
+        }
+    }
+
+    @Test("CT-7: a day is published only where the caterer is admitted on it, and replaces a former caterer's") func admitted() async throws
+    {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let ended: UUID = try await school(8, admitting: [CatererAdmission(catererID: caterer, first: monday - 30, last: monday - 1)])
+            let former: CatererAdmission = CatererAdmission(catererID: rival, first: monday - 30, last: monday - 1)
+            let won: UUID = try await school(9, admitting: [former, CatererAdmission(catererID: caterer, first: monday)])
+            let shared: UUID = try await school(10, admitting: [admission, CatererAdmission(catererID: rival, first: monday)])
+            for school in [won, shared] { try await serve(Self.lunch("Щи"), at: school, by: rival) }
+            try await canteen.database.transaction {
+                try MealCalendar.add(.init(first: monday, last: monday), for: canteen.school, by: canteen.cook, in: $0, at: canteen.now)
+            }
+            try await plan(Self.lunch("Суп"))
+            let reader: Browser = try await counter.reader(manager)
+            try await expectEqual(publish(reader).leftOut.count, 2)
+            try await expectEqual(dishes(at: canteen.school, ended, won, shared), ["", "", "Суп", "Щи"])
+            try await expect(publish(reader, on: monday - 7).done.hasSuffix(": 0."))
+            try await expectEqual(counter.reader(canteen.cook).post(root + "/menu", ["day": monday.iso]).status, .notFound)
+        }
+    }
+
+    @Test("CT-7: a dish without a price stops the day, and a ration keeps the school's spelling") func spelling() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await serve(Self.lunch("Щи", ration: "1–4 Классы"), at: canteen.school, on: canteen.today)
+            try await plan(Self.lunch("Суп", price: nil))
+            let reader: Browser = try await counter.reader(manager)
+            try await expectEqual(reader.post(root + "/menu", ["day": monday.iso]).status, .unprocessableContent)
+            try await plan(Self.lunch("Суп"))
+            try await publish(reader)
+            let meals: [PublishedMeal] = try await canteen.database.read {
+                try MenuOfDay.meals(school: canteen.school, day: monday, in: $0)
+            }
+            expectEqual(meals.map(\.ration), ["1–4 Классы"])
+        }
+    }
+
+    @Test("CT-7: the caterer loads and edits his own cycle, and no school's") func cycle() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let reader: Browser = try await counter.reader(manager)
+            let file: Data = Data("day_no,meal,dish,price_rub\n1,обед,Суп,40\n".utf8)
+            let sent = try await reader.post(root + "/cycle-lists", ["ration": "все"], file: "list", named: "m.csv", file)
+            let preview: String = try #require(sent.location)
+            try await expect(reader.get(preview).body.contains("Суп"))
+            _ = try await reader.post(preview)
+            let meal: [String: String] = ["ration": "все", "number": "2", "key": "", "kind": "lunch", "dish-0": "Щи", "price-0": "45"]
+            let day: String = try await #require(reader.post(root + "/cyclic-menu/meals", meal).location)
+            for address in [day, root + "/cyclic-menu"] {
+                let page: String = try await reader.get(address).body
+                expect(page.contains("Щи") && !page.contains("/canteen/kitchen"), "\(address)")
+            }
+            let owners: [UUID] = try await canteen.database.rows("select school_id from cycle_day", as: UUID.self)
+            expectEqual(owners, [caterer, caterer])
+        }
+    }
+
+    @Test("CT-7: new prices reach a school only through a preview that is still true") func takeover() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let reader: Browser = try await counter.reader(manager)
+            let cook: Browser = try await counter.reader(canteen.cook)
+            func price(_ roubles: String) async throws { _ = try await reader.post(root + "/products", ["name": "чай", "price": roubles]) }
+            func isAnnounced() async throws -> Bool { try await cook.get("/canteen/kitchen").body.contains("новый прейскурант") }
+            try await expect(!isAnnounced())
+            try await price("18")
+            try await expect(isAnnounced())
+            var form: [String: String] = ["from": caterer.text]
+            form["seen"] = try await Self.value("seen", in: cook.post(prices, form).body)
+            try await price("19")
+            form["seen"] = try await Self.value("seen", in: cook.post(prices, form).body)
+            try await expectEqual(teaPrice(), Money(roubles: 15))
+            try await expectEqual(cook.post(prices, form).status, .seeOther)
+            try await expectEqual(teaPrice(), Money(roubles: 19))
+            try await expect(!isAnnounced())
+            try await price("25")
+            let version: String = try await Self.value("version", in: cook.get(prices).body)
+            _ = try await cook.post(prices + "/refusal", ["from": caterer.text, "version": version])
+            try await expect(!isAnnounced())
+            try await expectEqual(teaPrice(), Money(roubles: 19))
+            try await expectEqual(cook.post(prices, ["from": rival.text]).status, .notFound)
+            try await expectEqual(reader.post(root + "/products/\(canteen.tea.text)/end").status, .notFound)
+        }
+    }
+
+    @Test("CT-8: the caterer's menu needs as many statements for twelve schools as for two") func statements() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await school(8)
+            try await plan(Self.lunch("Суп"))
+            let reader: Browser = try await counter.reader(manager)
+            func count() async throws -> Int {
+                // The first request fills the caches.
+                _ = try await reader.get("/canteen/caterer/menu")
+                let log: StatementLog = StatementLog()
+                _ = try await log.noting { try await reader.get("/canteen/caterer/menu") }
+                return log.statements.count
+            }
+            let few: Int = try await count()
+            for number in 10..<20 { try await school(number) }
+            try await expectEqual(count(), few)
+        }
+    }
+}
