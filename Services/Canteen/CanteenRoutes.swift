@@ -98,6 +98,7 @@ struct CanteenRoutes {
         book.page("/canteen/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
             try await CanteenNeeds.page(for: $0, database)
         }
+        PortionRoutes(database: database).add(to: &book)
         TillsForm(database: database, outbox: outbox).add(to: &book)
         KitchenRoutes(database: database, outbox: outbox).add(to: &book)
         CateringRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
@@ -108,6 +109,7 @@ struct CanteenRoutes {
         CategoryRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         OpeningBalanceRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         MonthRoutes(database: database, outbox: outbox).add(to: &book)
+        HotMealRoutes(database: database).add(to: &book)
         PurchaseRoutes(database: database, outbox: outbox).add(to: &book)
         YearChangeRoutes(database: database).add(to: &book)
         let export = ExportCanteen(database: database)

@@ -60,7 +60,8 @@ import Web
         let database = TestDatabase.current.database
         let world = World()
         try await world.settle(in: database)
-        let things = try await fill(world, database)
+        let ofService: Things = try await fill(world, database)
+        let things: Things = { ofService($0).merging(world.organisations) { own, _ in own } }
         let parts = try await S.parts(database: database)
         let book = S.routes(parts)
         let app = Application(router: try S.router(parts))
@@ -133,10 +134,12 @@ import Web
             try await knockAsFamily(client, book, world, things)
             try await world.joinMunicipality(in: database, isIdentity: S.name == IdentityService.name)
             let joined = try await state(of: database)
-            try await knockAsMunicipality(client, book, world, things)
-            try await expectEqual(state(of: database), joined, "a municipality's knock at a school changes nothing that is kept")
+            try await knockAsPartner(client, book, world, things)
+            try await expectEqual(state(of: database), joined, "a partner's knock at a school changes nothing that is kept")
             try await openOwnPages(client, book, world)
+            try await openPartnersPages(client, book, world, things)
             try await knockAtMunicipality(client, book, world, things)
+            try await knockAtCaterer(client, book, world, things)
         }
     }
 
