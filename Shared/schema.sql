@@ -46,8 +46,12 @@ create table directory_school (
     -- The earlier names as SchoolChanged has them, the oldest first; null for none.
     former_names jsonb,
     -- The name and address of the system in which the school keeps its marks.
-    outside_gradebook jsonb
+    outside_gradebook jsonb,
+    is_caterer boolean not null default false,
+    -- The admissions of caterers to the school, with their days; null for none.
+    admissions jsonb
 );
+create index directory_school_admissions on directory_school using gin (admissions jsonb_path_ops) where admissions is not null;
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;
 

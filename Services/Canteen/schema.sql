@@ -20,6 +20,8 @@ create table menu (
     school_id uuid not null,
     day date not null,
     version bigint not null default 1,
+    -- The caterer whose office published the day. Null once the school has published or changed it itself.
+    caterer_id uuid,
     constraint menu_one_per_day unique (school_id, day)
 );
 
@@ -61,6 +63,7 @@ create table dish (
 -- One row is a product that a school's canteen sells by the piece, with its present price.
 create table product (
     id uuid primary key,
+    -- The school that sells the product, or the caterer in whose price list it stands.
     school_id uuid not null,
     name text not null,
     product_group text not null,
@@ -342,6 +345,7 @@ create table menu_draft (
 
 -- The menu that comes again: what a ration has on each day of the cycle.
 create table cycle_day (
+    -- The school, or the caterer, whose cyclic menu it is.
     school_id uuid not null,
     ration text not null,
     -- Monday to Friday: five to a week, from 1. Saturday and Sunday: 100 times the week, plus 6 or 7.
@@ -657,6 +661,7 @@ create table withdrawn_menu (
     day date not null,
     version bigint not null
 );
+create index withdrawn_menu_by_day on withdrawn_menu (school_id, day);
 
 -- ---- Migrations/475-meal-categories.sql -------------------------------------------------------------------------------------------------
 
@@ -1177,6 +1182,71 @@ create table opening_row (
     amount_kopecks bigint not null,
     primary key (list_id, line),
     constraint opening_row_one_for_pupil unique (person_id, list_id)
+);
+
+-- ---- Migrations/2045-portion-days.sql ---------------------------------------------------------------------------------------------------
+
+-- One row is the count of a school's portions on one day, for its municipality and its caterer.
+create table portion_day (
+    school_id uuid not null,
+    day date not null,
+    state text not null,
+    -- The ordered portions of each meal and of its dishes.
+    meals jsonb not null,
+    -- How many eaters have each diet. It names nobody, and is emptied once the day has passed.
+    diets jsonb not null,
+    -- When ordering closes for the last shift; null unless the state is counted.
+    closes_at timestamptz,
+    counted_at timestamptz not null,
+    primary key (school_id, day),
+    constraint portion_day_state_known check (state in ('counted', 'noMenu', 'dayOff'))
+);
+create index portion_day_by_day on portion_day (day);
+
+-- ---- Migrations/2055-town-categories.sql ------------------------------------------------------------------------------------------------
+
+-- One row is a category of free meals that a municipality has entered for all its schools.
+create table town_category (
+    id uuid primary key,
+    municipality_id uuid not null,
+    version bigint not null default 1,
+    title text not null,
+    kind text not null,
+    grade_from integer not null,
+    grade_to integer not null,
+    meals text[] not null,
+    budget text not null,
+    -- The daily rates, oldest first, each with its first day and its amount in kopecks.
+    rates jsonb not null,
+    valid_until date,
+    -- The municipality has deleted the category.
+    ended boolean not null default false,
+    constraint town_category_budget_known check (budget in ('federal', 'regional', 'municipal')),
+    constraint town_category_grades_in_order check (grade_from <= grade_to),
+    constraint town_category_kind_known check (kind in ('grade', 'document', 'home')),
+    constraint town_category_title_given check (title <> '')
+);
+create index town_category_of_municipality on town_category (municipality_id);
+
+-- One row is a school's category of free meals that follows a category of its municipality.
+create table town_category_link (
+    category_id uuid primary key references meal_category (id),
+    town_category_id uuid not null references town_category (id),
+    school_id uuid not null,
+    -- The rates that the school had when it linked its category, which hold before the municipality's first rate. Empty for a copy.
+    own_rates jsonb not null,
+    constraint town_category_link_one_in_school unique (town_category_id, school_id)
+);
+
+-- ---- Migrations/2063-caterer-menus.sql --------------------------------------------------------------------------------------------------
+
+-- One row is the last price list of a caterer that a school has taken over or declined.
+create table price_decision (
+    school_id uuid not null,
+    caterer_id uuid not null,
+    -- Derived from the names, groups, prices and allergens of that list.
+    digest uuid not null,
+    primary key (school_id, caterer_id)
 );
 
 -- ---- Diners/Categories/entitled.sql -----------------------------------------------------------------------------------------------------

@@ -15,7 +15,7 @@
 -- Schools, classes, people and what they may do. Every aggregate counts its changes in `version`: the number
 -- travels with its events, and the newest wins wherever they are heard.
 
--- One row is a school, or a municipality if `is_municipality` is set.
+-- One row is a school, a municipality if `is_municipality` is set, or a caterer if `is_caterer` is.
 create table school (
     id uuid primary key,
     code text not null,
@@ -45,7 +45,10 @@ create table school (
     gradebook_name text,
     -- The https address of that system.
     gradebook_address text,
+    -- True for a caterer, who has staff but no classes, pupils or modules.
+    is_caterer boolean not null default false,
     constraint school_code_once unique (code),
+    constraint school_caterer_stands_alone check (not is_caterer or not is_municipality and municipality_id is null),
     constraint school_gradebook_is_whole check ((gradebook_name is null) = (gradebook_address is null)),
     constraint school_municipality_lies_in_none check (not is_municipality or municipality_id is null),
     constraint school_name_not_empty check (name <> '')
@@ -1475,6 +1478,23 @@ begin
     return new;
 end
 $$;
+
+-- ---- Migrations/2031-caterers.sql -------------------------------------------------------------------------------------------------------
+
+-- One row is a span of days for which a director has admitted a caterer to his school.
+create table caterer_admission (
+    id uuid primary key,
+    school_id uuid not null references school (id),
+    caterer_id uuid not null references school (id),
+    first_day date not null,
+    -- Null while no end is set.
+    last_day date,
+    -- Whether the director has said which kitchen and cashier roles end with the admission.
+    roles_decided boolean not null default false,
+    check (last_day >= first_day)
+);
+create index caterer_admission_by_caterer on caterer_admission (caterer_id);
+create index caterer_admission_by_school on caterer_admission (school_id, first_day);
 
 -- ---- Paperwork/AlphabeticalBook/enter_in_book.sql ---------------------------------------------------------------------------------------
 

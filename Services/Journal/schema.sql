@@ -3540,6 +3540,52 @@ create table class_routine (
 );
 create trigger stamps_timetable after insert or delete or update on class_routine for each row execute function stamp_timetable();
 
+-- ---- Migrations/2040-school-attendance.sql ----------------------------------------------------------------------------------------------
+
+-- One row is the attendance of a municipality's school on a day, as it was counted last.
+create table school_attendance (
+    school_id uuid not null,
+    day date not null,
+    -- The pupils who have a school day, at school or at home; 0 on a free day, and null if the school has no calendar or no pupils.
+    pupils integer,
+    -- Those of the pupils who are expected at school.
+    expected integer not null,
+    -- Those of the expected pupils of whom it is known whether they have come.
+    recorded integer not null,
+    present integer not null,
+    ill integer not null,
+    classes_at_home integer not null,
+    counted_at timestamptz not null,
+    primary key (school_id, day),
+    constraint school_attendance_parts_fit check (present <= recorded and recorded <= expected and expected <= pupils and ill <= pupils)
+);
+
+-- ---- Migrations/2060-town-year.sql ------------------------------------------------------------------------------------------------------
+
+-- One row is the terms and holidays that a municipality offers its schools for a school year.
+create table town_year (
+    municipality_id uuid not null,
+    -- The calendar year in which the school year begins.
+    year integer not null,
+    -- It grows with every change of the dates, which asks the schools again.
+    version integer not null,
+    -- The terms, the holidays within terms and the special days, as `YearDates` encodes them.
+    dates jsonb not null,
+    -- The holidays and special days that earlier versions had and this one lacks, in the same form.
+    withdrawn jsonb not null,
+    primary key (municipality_id, year)
+);
+
+-- One row is the latest version of a municipality's school year that a school has taken over, wholly or in part, or has declined.
+create table town_year_answer (
+    school_id uuid not null,
+    municipality_id uuid not null,
+    year integer not null,
+    version integer not null,
+    answered_on date not null,
+    primary key (school_id, municipality_id, year)
+);
+
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 
 -- Keeps the name in school_words the same as Directory's, so that a search need not read and stem every organisation's name.

@@ -438,7 +438,7 @@ create table register_line (
     number text not null,
     account_number text not null,
     amount bigint not null,
-    -- The school whose accountant settles a line. Older copies of the service write none; `TendRegisters` fills it in.
+    -- The school or caterer whose accountant settles the line. Older copies of the service write none; TendRegisters fills it in.
     school_id uuid,
     constraint register_line_once primary key (partner_id, number),
     constraint register_line_of_register foreign key (partner_id, day) references register_day (partner_id, day) on delete cascade
@@ -1822,8 +1822,11 @@ create table statement_payment (
     payee_inn text not null default '',
     -- The number in the name of a paying organisation: 5 for «Школа № 5».
     payer_number text not null default '',
+    -- The caterer whose accountant has kept the payment. Its school_id is then null until a school's account gets the money.
+    caterer_id uuid,
     constraint statement_payment_once primary key (partner_id, number)
 );
+create index statement_payment_of_caterer on statement_payment (caterer_id) where caterer_id is not null and person_id is null;
 create index statement_payment_of_day on statement_payment (partner_id, day);
 create index statement_payment_of_document on statement_payment (document, day);
 create index statement_payment_of_payer on statement_payment (payer_digest) where payer_digest <> '';
@@ -2271,8 +2274,11 @@ create table supply_contract (
     ends_on date,
     -- its rows of supply_party that name no contract have this INN
     former_inn text,
-    is_cancelled boolean not null default false
+    is_cancelled boolean not null default false,
+    -- The caterer to whom the director has linked the contract; null for none.
+    caterer_id uuid
 );
+create index supply_contract_of_caterer on supply_contract (caterer_id) where caterer_id is not null;
 create index supply_contract_of_school on supply_contract (school_id);
 
 -- ---- Migrations/1142-holders.sql --------------------------------------------------------------------------------------------------------
