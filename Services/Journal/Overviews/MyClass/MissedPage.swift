@@ -96,7 +96,7 @@ extension MissedPage {
         let word: PeriodWord = timetable.calendar.periodWord(on: today, grade: record.name.grade)
         countsNotes = from <= today && (from...today).contains { timetable.hasUnlistedLessons(schoolClass, on: $0) }
         showsLessons = !countsNotes || missed.values.contains { $0.lessons + $0.late > 0 }
-        title = visit.tr("Missed lessons")
+        title = visit.tr("Absences")
         className = record.name.description
         classPage = pages.schoolClass(record)
         days = visit.format.days(from, today)

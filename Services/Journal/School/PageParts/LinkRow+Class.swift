@@ -9,7 +9,7 @@ extension LinkRow {
         func link(_ page: String, _ title: String, _ address: String) -> Link { Link(title, address, isCurrent: page == current) }
         let tabs: [(needs: ClassSight, isOfMarks: Bool, link: Link)] = [
             (.absentees, false, link("today", visit.tr("Today"), Routes.address("/journal/classes/{class}/today", schoolClass))),
-            (.absences, false, link("missed", visit.tr("Missed lessons"), Routes.address("/journal/classes/{class}/missed", schoolClass))),
+            (.absences, false, link("missed", visit.tr("Absences"), Routes.address("/journal/classes/{class}/missed", schoolClass))),
             (.everything, true, link("releases", visit.tr("Releases"), Routes.address("/journal/classes/{class}/releases", schoolClass))),
             (
                 .everything, false,

@@ -31,7 +31,7 @@ struct RedateHandover {
         try check(request, planner, in: tx)
         let plan: HandoverPlan = try HandoverPlan(request, planner, visit, in: tx)
         if isShortened, try isShared(plan.load, in: tx) {
-            throw refusal(visit.tr("The new teacher also has lessons of her own in this gradebook. Undo the handover and enter it again."))
+            throw refusal(visit.tr("The new teacher also has her own lessons in this class and subject. Undo the handover and enter it again."))
         }
         if !isShortened, plan.isEmpty, handover.offers.isEmpty { throw HandoverForms.nothingToMove(visit) }
         if !isInsisting {
@@ -89,7 +89,7 @@ struct RedateHandover {
             }
             return other.from <= lastMoved && request.from <= other.until ?? lastMoved
         }
-        if isPassedOn { throw refusal(visit.tr("Another handover has these gradebooks on these days. Change or undo that one first.")) }
+        if isPassedOn { throw refusal(visit.tr("Another handover has these lessons on these days. Change or undo that one first.")) }
     }
 
     /// Whether the successor taught in one of the gradebooks before the handover, so that not all her lessons there are to go back.
