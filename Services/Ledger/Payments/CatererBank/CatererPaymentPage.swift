@@ -54,8 +54,9 @@ extension CatererPaymentPage {
             self.payment = payment
             schools = try HeldSchools(of: caterer, in: tx)
             guard waitsWithHer else { return }
-            doubt = try CatererQueue(of: [payment], schools, in: tx).unclear.first?.doubt
-            let number: String = typed ?? payment.account
+            let queue: CatererQueue = try CatererQueue(of: [payment], schools, in: tx)
+            doubt = queue.unclear.first?.doubt
+            let number: String = typed ?? queue.byFormerNumber[payment.statementKey] ?? payment.account
             let found: HeldSchools.Destination? = try schools.destination(of: number, on: payment.day, in: tx)
             if let found, found.isOpen {
                 checked = try Checked(

@@ -47,6 +47,8 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
         case .notHeld: visit.tr("no school whose money you hold on that day has the account %@", payment.account.spacedNumber)
         case .closedAccount: visit.tr("the account is closed; hand the payment to its school")
         case .maybeCredited: PaymentRow(payment, doubt: .maybeCredited, visit).state
+        case .sharedFormerNumber: PaymentRow(payment, doubt: .sharedFormerNumber, visit).state
+        case .beforeOpening: PaymentRow(payment, doubt: .beforeOpening, visit).state
         }
     }
 }

@@ -13,23 +13,43 @@ struct CatererQueue: Sendable {
         case closedAccount
         /// See `ListedPayment.hasTwin`.
         case maybeCredited
+        /// A former number fits several accounts of the schools whose money he holds on the payment's day.
+        case sharedFormerNumber
+        /// It names a former number and is not dated after the opening day.
+        case beforeOpening
     }
 
     private(set) var ready: [(payment: ListedPayment, school: UUID)] = []
     private(set) var unclear: [(payment: ListedPayment, doubt: Doubt)] = []
+    /// The present accounts of the payments whose former number fits exactly one.
+    private(set) var byFormerNumber: [StatementNumbers.Key: String] = [:]
 
     init(_ schools: HeldSchools, in tx: borrowing Transaction) throws {
         try self.init(of: ListedPayment.waiting(at: schools.caterer, in: tx), schools, in: tx)
     }
 
     init(of waiting: [ListedPayment], _ schools: HeldSchools, in tx: borrowing Transaction) throws {
-        let accounts: [String: HeldSchools.Destination] = try schools.destinations(of: waiting.map(\.account), in: tx)
+        let former: [StatementNumbers.Key: [FormerFit]] = try FormerFit.all(of: waiting, schools, in: tx)
+        let numbers: [String] = waiting.map(\.account) + former.values.joined().map(\.account)
+        let accounts: [String: HeldSchools.Destination] = try schools.destinations(of: numbers, in: tx)
         for payment in waiting {
-            guard let account = accounts[payment.account], schools.holds(account.school, on: payment.day) else {
+            func held(_ number: String) -> HeldSchools.Destination? {
+                accounts[number].flatMap { schools.holds($0.school, on: payment.day) ? $0 : nil }
+            }
+            let fits: [FormerFit] = former[payment.statementKey] ?? []
+            let meant: Set<String> = Set(fits.map(\.account) + (held(payment.account) == nil ? [] : [payment.account]))
+            guard meant.count <= 1 else {
+                unclear.append((payment, .sharedFormerNumber))
+                continue
+            }
+            guard let number = meant.first, let account = held(number) else {
                 unclear.append((payment, payment.account.isEmpty ? .noAccount : .notHeld))
                 continue
             }
-            if payment.hasTwin {
+            if !fits.isEmpty { byFormerNumber[payment.statementKey] = number }
+            if !fits.allSatisfy(\.isAfterOpening) {
+                unclear.append((payment, .beforeOpening))
+            } else if fits.first?.hasTwin ?? payment.hasTwin {
                 unclear.append((payment, .maybeCredited))
             } else if !account.isOpen {
                 unclear.append((payment, .closedAccount))

@@ -55,7 +55,10 @@ extension ListDoor {
         var remarks: [Sentence] = found.remarks
         if !queue.ready.isEmpty { remarks.append(Sentence("Loading credits nothing. After it, press «Credit all».")) }
         var outcome = ListOutcome(counts, isNews: loaded.gained > 0, bad: [], remarks: remarks, account: account, stored: stored)
-        outcome.withdrawn = found.withdrawn
+        outcome.withdrawn =
+            found.withdrawn
+            + zip(statement.lines, loaded.keys).filter { $0.0.account.isEmpty && queue.byFormerNumber[$0.1] != nil }
+            .map { PaymentMention($0.0).namesNoAccount }
         let creditAll: String = Routes.address("/ledger/caterers/{caterer}/statement-credits", context.school)
         if !queue.ready.isEmpty { outcome.nextStep = ListOutcome.Step(Sentence("Credit all"), action: creditAll) }
         return outcome
@@ -76,6 +79,8 @@ extension ListDoor {
         case .noAccount: nil
         case .notHeld: Sentence("Payment %@ waits: no school whose money you hold on its day has the account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: its account is closed.", number)
+        case .sharedFormerNumber: Sentence("Payment %@ waits: its former account number fits several accounts.", number)
+        case .beforeOpening: Sentence("Payment %@ waits: the opening balance may contain it.", number)
         case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum from another source in these days.", number)
         }
     }

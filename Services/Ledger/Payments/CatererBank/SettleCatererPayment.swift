@@ -41,7 +41,7 @@ struct SettleCatererPayment: Sendable {
         guard let payment = try ListedPayment.one(number, of: partner, ofCaterer: caterer, in: tx) else { throw Refusal.noPayment }
         do {
             switch decision {
-            case .credit: try credit(payment, to: payment.account, in: tx, outbox, at: now)
+            case .credit: try credit(payment, to: clearAccount(of: payment, in: tx), in: tx, outbox, at: now)
             case .assign(let account): try credit(payment, to: account, in: tx, outbox, at: now)
             case .hand(let school): try hand(payment, to: school, in: tx, at: now)
             case .returned(let paper): try decide(.returned(paper: paper), at: caterer, in: tx, outbox, at: now)
@@ -57,6 +57,18 @@ struct SettleCatererPayment: Sendable {
         }
     }
 
+    /// Returns the account that a payment names by its present or former number, beyond doubt.
+    private func clearAccount(of payment: ListedPayment, in tx: borrowing Transaction) throws -> String {
+        guard payment.school == caterer, payment.waits else { throw Refusal.settledAlready }
+        let queue: CatererQueue = try CatererQueue(of: [payment], HeldSchools(of: caterer, in: tx), in: tx)
+        switch queue.unclear.first?.doubt {
+        case nil: return queue.byFormerNumber[payment.statementKey] ?? payment.account
+        case .noAccount, .notHeld: throw Refusal.notHeld
+        case .closedAccount: throw Refusal.closedAccount
+        case .maybeCredited, .sharedFormerNumber, .beforeOpening: throw Refusal.settledAlready
+        }
+    }
+
     private func credit(_ payment: ListedPayment, to account: String, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         if decision != .credit, payment.paidAccount == account { return }
         guard payment.school == caterer, payment.waits else { throw Refusal.settledAlready }
@@ -66,7 +78,8 @@ struct SettleCatererPayment: Sendable {
         else { throw Refusal.notHeld }
         guard locked.isOpen else { throw Refusal.closedAccount }
         try move(payment, to: locked.schoolID, in: tx)
-        if decision == .credit {
+        // A former number is stored as an assignment: the account's present school may not know it.
+        if decision == .credit, account == payment.account {
             _ = try CreditByRegister(partner: partner, number: number, schoolID: locked.schoolID).run(in: tx, outbox, at: now)
         } else {
             try decide(.assign(account), at: locked.schoolID, in: tx, outbox, at: now)

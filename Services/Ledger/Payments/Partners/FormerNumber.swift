@@ -19,17 +19,24 @@ enum FormerNumber {
                 ) end as accounts
                 from opening_balance b cross join lateral (select number from meals_account where id = b.account_id offset 0) m
                 where b.school_id = l.school_id
-                    and ltrim(b.former_number, '0') = ltrim(coalesce(nullif(l.account_number, ''), \(inPurpose)), '0')
+                    and ltrim(b.former_number, '0') = \(written(toOwnAccount: isToSchool))
             ) fits offset 0
         ) former
         """
 
+    /// The number that line `l` names, without leading zeros.
+    ///
     /// The reader of statements takes only ten digits for an account. A number of another length counts if the purpose calls it an
     /// account and has no other long number, and the payment has surely come to the statement's own bank account.
-    private static let inPurpose: SQL = """
-        case when s.purpose !~ '[0-9]{5}[^0-9].*[0-9]{5}' and s.purpose !~ '(^|[^0-9])[0-9]{10}([^0-9]|$)'
-                and (s.payee_account = ''
-                    or exists (select from bank_period own where own.school_id = l.school_id and own.account = s.payee_account))
-            then substring(s.purpose from '(?:[лЛ][/. ]?[сС][чЧ]?|[сС][чЧ][еЕёЁ][тТ][уУ]?)[ .:№N]*([0-9]{5,})') end
+    static func written(toOwnAccount isOwn: SQL) -> SQL {
         """
+        ltrim(coalesce(nullif(l.account_number, ''),
+            case when s.purpose !~ '[0-9]{5}[^0-9].*[0-9]{5}' and s.purpose !~ '(^|[^0-9])[0-9]{10}([^0-9]|$)'
+                    and (s.payee_account = '' or \(isOwn))
+                then substring(s.purpose from '(?:[лЛ][/. ]?[сС][чЧ]?|[сС][чЧ][еЕёЁ][тТ][уУ]?)[ .:№N]*([0-9]{5,})') end), '0')
+        """
+    }
+
+    private static let isToSchool: SQL =
+        "exists (select from bank_period own where own.school_id = l.school_id and own.account = s.payee_account)"
 }

@@ -154,7 +154,7 @@ struct ListedPayment: Sendable, Equatable {
     ///
     /// A statement shows a payment up to two weeks after its register, as over the New Year, or a weekend before it.
     /// A payment that a statement has recognised after it was credited has both its sources, and is no other day's twin.
-    private static func twin(on account: SQL) -> SQL {
+    static func twin(on account: SQL) -> SQL {
         """
         exists (
             select from (
