@@ -47,21 +47,24 @@ struct AdmissionsPage: Page {
     let admissions: [Row]
     /// Nil while the installation has no caterer.
     let addition: Addition?
+    /// Ledger's page that links contracts to caterers; nil while the school has no admission or no canteen.
+    let contracts: String?
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id: UUID = try visit.uuid("school")
         let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        let (name, all, caterers, open) = try await database.read {
-            tx -> (String, [Admission], [(id: UUID, name: String)], RolesQuestion) in
+        let (record, all, caterers, open) = try await database.read {
+            tx -> (SchoolRecord, [Admission], [(id: UUID, name: String)], RolesQuestion) in
             guard let record: SchoolRecord = try Directory.school(id, in: tx) else { throw Problem.notFound }
             let all: [Admission] = try Admission.all(at: id, in: tx)
             let open: RolesQuestion = try RolesQuestion(among: all, at: id, director: visit.viewer.personID, today: visit.today, in: tx)
-            return (record.name, all, try Admission.caterers(in: tx), open)
+            return (record, all, try Admission.caterers(in: tx), open)
         }
         let refused: UUID? = try? visit.uuid("admission")
         if let refused, !all.contains(where: { $0.id == refused }) { throw Problem.notFound }
         title = visit.tr("Caterers")
-        school = name
+        school = record.name
+        contracts = all.isEmpty || !record.has(module: "canteen") ? nil : Routes.address("/ledger/schools/{school}/supplier/caterers", id)
         question = open.admissions.first.map { ended in
             Question(
                 heading: visit.tr("The admission of «%@» ends. Which roles end with it?", ended.catererName),
