@@ -31,7 +31,8 @@ struct RedateHandover {
         try check(request, planner, in: tx)
         let plan: HandoverPlan = try HandoverPlan(request, planner, visit, in: tx)
         if isShortened, try isShared(plan.load, in: tx) {
-            throw refusal(visit.tr("The new teacher also has her own lessons in this class and subject. Undo the handover and enter it again."))
+            throw refusal(
+                visit.tr("The new teacher also has her own lessons in this class and subject. Undo the handover and enter it again."))
         }
         if !isShortened, plan.isEmpty, handover.offers.isEmpty { throw HandoverForms.nothingToMove(visit) }
         if !isInsisting {
