@@ -66,7 +66,7 @@ extension HotMeals {
             let named: [TableCell] = [.text(row.title), .text("0\(place + 1)")]
             body.append(TableRow(named + row.counts.columns.map { TableCell.number($0) }, place == rows.count - 1 ? .total : .plain))
         }
-        let title: String = visit.tr("Form OO-2, section 1.4")
+        let title: String = visit.tr("Form ОО-2, section 1.4")
         let named: [TableColumn] = [.init(visit.tr("Indicator")), .init(visit.tr("Row no."), .mark)]
         var blocks: [Paper.Block] = notices
         if !rows.isEmpty { blocks.append(.table(DataTable(name: title, columns: named + figures, rows: body))) }

@@ -231,7 +231,7 @@ extension MealMonthPage {
                 pdf: Routes.address("/canteen/schools/{school}/compensation.pdf", school, query: query),
                 xlsx: Routes.address("/canteen/schools/{school}/compensation.xlsx", school, query: query)),
             Document(
-                title: visit.tr("Coverage by hot meals"), about: visit.tr("in the layout of the form OO-2, section 1.4"),
+                title: visit.tr("Coverage by hot meals"), about: visit.tr("in the layout of the form ОО-2, section 1.4"),
                 page: Routes.address("/canteen/schools/{school}/coverage", school, query: query),
                 pdf: Routes.address("/canteen/schools/{school}/coverage.pdf", school, query: query),
                 xlsx: Routes.address("/canteen/schools/{school}/coverage.xlsx", school, query: query)),
