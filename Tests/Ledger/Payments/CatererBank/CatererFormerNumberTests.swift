@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -16,7 +17,7 @@ import Testing
         try await Cabinet.story(bank.home) { _ in
             try await bank.open()
             try await bank.database.transaction { tx in
-                try tx.execute(
+                _ = try tx.execute(
                     """
                     insert into opening_balance (account_id, school_id, amount, day, former_number, sent_at)
                     select m.id, m.school_id, 0, '2026-11-15', f.former, \(bank.home.now)
