@@ -302,7 +302,8 @@ let wholeTests: [Target] = [
         path: "Tests/Rounds", exclude: ["Seeds"], swiftSettings: .strict),
     .testTarget(
         name: "JourneysTests", dependencies: allServices + serviceParts + ["Lists", "Support", "Tables", .jwt],
-        path: "Tests/Journeys", exclude: ["save_lists.py", "validate_openapi.py"], swiftSettings: .strict),
+        path: "Tests/Journeys", exclude: ["Town/recount_town.py", "Town/school_exports.py", "save_lists.py", "validate_openapi.py"],
+        swiftSettings: .strict),
 ]
 let testTargets = sharedTests + serviceTests + wholeTests
 
