@@ -30,17 +30,23 @@ public struct OpeningListSent: VersionedEvent {
     public let balances: [Balance]
     /// The sum of the rows that match no pupil. With the balances it makes the act's total.
     public let setAside: Money
+    /// The former account numbers of those rows; nil from a Canteen that does not tell them.
+    public let setAsideNumbers: [String]?
     public let sentBy: UUID
     public let sentAt: Date
     public let ended: Bool
 
-    public init(listID: UUID, schoolID: UUID, day: Day, balances: [Balance], setAside: Money = .zero, sentBy: UUID, sentAt: Date) {
+    public init(
+        listID: UUID, schoolID: UUID, day: Day, balances: [Balance], setAside: Money = .zero, setAsideNumbers: [String]? = nil,
+        sentBy: UUID, sentAt: Date
+    ) {
         self.listID = listID
         version = 1
         self.schoolID = schoolID
         self.day = day
         self.balances = balances
         self.setAside = setAside
+        self.setAsideNumbers = setAsideNumbers
         self.sentBy = sentBy
         self.sentAt = sentAt
         ended = false
@@ -52,7 +58,7 @@ public struct OpeningListSent: VersionedEvent {
         OpeningListSent(
             listID: Example.request, schoolID: Example.school, day: Example.day,
             balances: [Balance(personID: Example.child, amount: Money(kopecks: 35_000), formerNumber: "0041200731")],
-            setAside: Money(kopecks: 1_200), sentBy: Example.teacher, sentAt: Example.moment)
+            setAside: Money(kopecks: 1_200), setAsideNumbers: ["0041200739"], sentBy: Example.teacher, sentAt: Example.moment)
     }
 }
 

@@ -27,6 +27,8 @@ public enum CellValue: Sendable {
     case count
     /// A quantity or a sum; comes out as `1250.00`.
     case decimal
+    /// A sum of money that may be a debt, written as ``WrittenBalance`` reads it.
+    case balance
     /// One of a few words, each with all that people write for it.
     case word([(word: String, written: [String])])
 
@@ -43,9 +45,17 @@ public enum CellValue: Sendable {
     /// Whether its values add up, so that a merged cell counts once.
     var isQuantity: Bool {
         switch self {
-        case .count, .decimal: true
+        case .count, .decimal, .balance: true
         default: false
         }
+    }
+
+    /// Returns the number that a row adds to the column's total, or that a total states; nil where the cell has none.
+    func addend(in cell: String) -> Decimal? {
+        guard case .balance = self, cell.contains(where: \.isNumber), let sum = WrittenBalance.sum(read(cell).text) else {
+            return Totals.number(in: cell)
+        }
+        return Decimal(sum.kopecks) / 100
     }
 
     /// - Returns: the value as programs read it; as it was written, with the reason, where it cannot be one.
@@ -80,7 +90,7 @@ public enum CellValue: Sendable {
         case .count:
             let (text, refused) = Self.number(written)
             return (NumberSpelling.quantity(text), refused)
-        case .decimal: return (Self.decimal(written), nil)
+        case .decimal, .balance: return (Self.decimal(written), nil)
         case .word(let words):
             let bare = NumberSpelling.label(written).lowercased().filter { $0.isLetter || $0.isNumber }
             return (words.first { $0.written.contains(bare) }?.word ?? written, nil)
@@ -142,7 +152,10 @@ public enum CellValue: Sendable {
 
     /// A value in the form in which people write it: `14.05.2013`, `16,13`.
     public func shown(_ value: String) -> String {
-        if case .decimal = self, Double(value) != nil { return value.replacing(".", with: ",") }
+        switch self {
+        case .decimal, .balance: if Double(value) != nil { return value.replacing(".", with: ",") }
+        default: break
+        }
         guard value.utf8.count >= 10, value.utf8.dropFirst(4).first == 45, Day(String(value.prefix(10))) != nil else { return value }
         return value.prefix(10).split(separator: "-").reversed().joined(separator: ".") + value.dropFirst(10)
     }

@@ -195,7 +195,7 @@ struct RowShape {
         fields.allSatisfy { column, place in
             guard filled.contains(place) else { return true }
             switch column.value {
-            case .number, .count, .decimal, .grades: return row[place].contains(where: \.isNumber)
+            case .number, .count, .decimal, .balance, .grades: return row[place].contains(where: \.isNumber)
             case .word(let words): return words.contains { $0.word == column.value.read(row[place]).text }
             default: return column.value.read(row[place]).refused == nil
             }

@@ -37,7 +37,7 @@ struct RunningTotals {
             filled[column.key, default: RunningSum()].add(1)
         }
         for column in summed where !row[column.key].isEmpty {
-            sums[column.key, default: RunningSum()].add(Totals.number(in: row[column.key]) ?? 0)
+            sums[column.key, default: RunningSum()].add(column.value.addend(in: row[column.key]) ?? 0)
         }
     }
 
@@ -58,7 +58,7 @@ struct RunningTotals {
         let words: [String] = cells[label].foldedWords
         let amount: String? = Totals.amounts.first { stem in words.contains { $0.hasPrefix(stem) } }
         let below: [(stated: Decimal, read: Decimal)] = shape.fields.compactMap { column, place in
-            guard place > label, place < cells.count, let sum = sums[column.key], let stated = Totals.number(in: cells[place])
+            guard place > label, place < cells.count, let sum = sums[column.key], let stated = column.value.addend(in: cells[place])
             else { return nil }
             // «Всего наименований» has its number wherever there was room for it.
             let isCount: Bool = amount == nil && Totals.countsRecords(cells[label]) && count.read(for: stated) == stated

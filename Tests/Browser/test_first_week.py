@@ -211,7 +211,7 @@ def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor: Callab
     hands = Hands(curator)
     hands.register(curator, re.findall(r"/identity/registration\?code=\S+", printed)[0], email=True)
     # The demo's own shop takes the payments of every school.
-    expect(curator.locator(".needs-open > li")).to_have_count(12)
+    expect(curator.locator(".needs-open > li")).to_have_count(13)
     for later in ("/identity/mergings", "/identity/year-change", "/access/visitors"):
         expect(curator.locator(f"a[href='{later}']")).to_have_count(0)
 
@@ -232,6 +232,8 @@ def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor: Callab
     hands.register(visitor().page, invitations[COOK])
     sell_a_lunch(hands, demo, cards[0])
     wait_for(lambda: demo.ask(f"select 1 from access.passage where school_id = '{school}'"), "the first passage")
+    # The first sale takes the offer of opening balances off the list.
+    wait_for(lambda: demo.ask(f"select 1 from ledger.cash_movement where school_id = '{school}'"), "the first sale in the books")
     print(f"{hands.presses} presses")
     assert hands.presses <= MOST_PRESSES
 

@@ -18,6 +18,8 @@ public struct SchoolNeeds: Page {
         case classDays
         /// Appears only while the director has to say which roles end with a caterer's admission.
         case catererRoles
+        /// Is offered only until money moves on the school's accounts.
+        case openingBalances
 
         fileprivate func title(_ visit: Visit) -> String {
             switch self {
@@ -39,6 +41,7 @@ public struct SchoolNeeds: Page {
             case .newTeachers: visit.tr("Teachers of subjects")
             case .clashes: visit.tr("Clashes in the timetable")
             case .catererRoles: visit.tr("Cooks and cashiers")
+            case .openingBalances: visit.tr("Opening balances")
             case .clubs: visit.tr("Clubs of the new year")
             }
         }

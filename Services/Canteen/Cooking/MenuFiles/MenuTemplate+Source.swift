@@ -19,6 +19,6 @@ extension MenuTemplate {
         CopyWords(
             section: "tills", title: Sentence("Copy products and the cyclic menu"),
             hint: Sentence("Products go on sale at once. Families see no menu until the kitchen publishes its days."),
-            done: Sentence("Copied. The kitchen publishes the days of a cyclic menu with «Fill a week».")),
+            done: Sentence("Copied. On the week's page the kitchen presses «Fill from the cyclic menu», and publishes the days.")),
         address: { Routes.address("/canteen/schools/{school}/menu-copy", $0, query: ["saved": $1]) }, read: read)
 }

@@ -271,6 +271,9 @@ struct ImportCategories {
             }
         }
         guard found.count == 1, let child = found.first else {
+            if ClassName(row["class"]) != nil {
+                throw Bad(why: Sentence("Several pupils of this class have this name: write it in full, or give the category on its page."))
+            }
             throw Bad(why: Sentence("Several pupils have this name: add the class or the patronymic, or give the category on its page."))
         }
         return child

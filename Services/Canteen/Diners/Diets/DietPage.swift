@@ -30,6 +30,8 @@ struct DietPage: Page {
     /// The pupil's surname, name and class; only for the staff, who see many children of the same first name.
     let pupil: String?
     let pupilPage: String?
+    /// The school's list of diets; nil for a reader who may not open it.
+    let listPage: String?
     let accent: String
     let diets: [Row]
     let hasDiets: Bool
@@ -102,6 +104,7 @@ extension DietPage {
         let naming: [String?] = [read.child.name?.listed, read.child.className?.description]
         pupil = read.pupilPage == nil ? nil : naming.compactMap(\.self).joined(separator: ", ")
         pupilPage = read.pupilPage
+        listPage = read.isNurse ? Routes.address("/canteen/diets") : nil
         risks = read.risks
         accent = read.child.accent.rawValue
         address = Routes.address("/canteen/children/{child}/diet", child)

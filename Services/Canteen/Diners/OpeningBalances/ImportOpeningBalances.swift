@@ -38,9 +38,9 @@ struct ImportOpeningBalances {
             .init("pupil_code", "ИДН", value: .line),
             .init(
                 "balance", "остаток", "баланс", "сальдо", "сумма", "остаток, руб.", "баланс, руб.", "сумма, руб.", "остаток средств",
-                "остаток на счёте", "текущий баланс", "исходящий остаток", "остаток на конец периода", "переплата", "аванс", value: .decimal
+                "остаток на счёте", "текущий баланс", "исходящий остаток", "остаток на конец периода", "переплата", "аванс", value: .balance
             ),
-            .init("debt", "долг", "задолженность", "долг, руб.", "сумма долга", "сумма задолженности", value: .decimal),
+            .init("debt", "долг", "задолженность", "долг, руб.", "сумма долга", "сумма задолженности", value: .balance),
         ]
     ).readingHeadings()
 
@@ -60,14 +60,14 @@ struct ImportOpeningBalances {
     private var unreadable: [ListOutcome.BadRow]
     private var account: CellAccount = CellAccount()
     private let hasSums: Bool
-    private let unlisted: [ChildRecord]
+    private let roll: OpeningRoll
 
     var canBeLoaded: Bool { hasSums && unreadable.isEmpty && entries.contains { $0.child != nil } }
 
     init(_ table: Table, roll: OpeningRoll) {
         unreadable = table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
         hasSums = table.place(of: "balance") != nil || table.place(of: "debt") != nil
-        unlisted = roll.unlisted
+        self.roll = roll
         for row in hasSums ? table.rows : [] { read(row, roll) }
         // Neither of two rows is surely the pupil's: one may be that of a namesake who has left.
         let places: [UUID?: [Int]] = Dictionary(grouping: entries.indices) { entries[$0].child?.id }
@@ -103,32 +103,78 @@ struct ImportOpeningBalances {
 
     var outcome: ListOutcome {
         var unmatched: [ListOutcome.BadRow] = []
-        var stored: [ListOutcome.Stored] = []
+        var changing: [ListOutcome.Stored] = []
+        var same: [ListOutcome.Stored] = []
         for entry in entries {
             switch entry.match {
             case .none(let why): unmatched.append(.init(line: entry.line, why: why))
             case .pupil(let child):
-                stored.append(
-                    ListOutcome.Stored([
-                        ("Pupil", child.name?.full ?? child.pupilCode), ("Class", entry.className),
-                        ("Former account", entry.formerNumber ?? ""), ("Balance, ₽", Self.shown(entry.amount)),
-                    ]))
+                if isChanging(entry) { changing.append(row(entry, of: child)) } else { same.append(row(entry, of: child)) }
             }
         }
         var outcome: ListOutcome = ListOutcome(
             [.init("balances of pupils", entries.count - unmatched.count), .init("rows to set aside", unmatched.count)],
             isNews: canBeLoaded, bad: (unreadable + unmatched).sorted { $0.line < $1.line }, remarks: remarks, account: account,
-            stored: stored)
-        outcome.heading = Sentence("The list is stored. Go on, and enter the day and the total of the act")
+            stored: changing + same)
+        outcome.heading =
+            changing.isEmpty
+            ? Sentence("The list repeats what is sent already")
+            : Sentence("The list is stored. Go on, and enter the day and the total of the act")
         return outcome
+    }
+
+    private func isChanging(_ entry: Entry) -> Bool {
+        entry.child.map { roll.sent.isChanged($0.id, by: entry.amount, formerNumber: entry.formerNumber) } ?? false
+    }
+
+    /// Returns a row of the preview, with «before → after» for what it corrects.
+    private func row(_ entry: Entry, of child: ChildRecord) -> ListOutcome.Stored {
+        let before: Money? = roll.sent.amounts[child.id].flatMap { $0 == entry.amount ? nil : $0 }
+        let numbers: [String?] = [roll.sent.replacedNumber(of: child.id, by: entry.formerNumber), entry.formerNumber]
+        let sums: [Money?] = [before, entry.amount]
+        return ListOutcome.Stored([
+            ("Pupil", child.name?.full ?? child.pupilCode), ("Class", entry.className),
+            ("Former account", numbers.compactMap(\.self).joined(separator: " → ")),
+            ("Balance, ₽", sums.compactMap { $0.map(Self.shown) }.joined(separator: " → ")),
+        ])
+    }
+
+    /// Says what the list changes beside the earlier ones; nil if it names none of their pupils.
+    private var correction: Sentence? {
+        let known: [Money] = entries.compactMap { entry in entry.child.flatMap { roll.sent.amounts[$0.id] } }
+        guard !known.isEmpty else { return nil }
+        let count: Int = entries.count(where: isChanging)
+        guard count > 0 else { return Sentence("This list changes no balance and no former number. There is no need to send it.") }
+        let after: Money = entries.filter { $0.child != nil }.map(\.amount).total
+        return Sentence(
+            "This list corrects an earlier one. Rows that change: %@. Its pupils' opening balances were %@ ₽, and become %@ ₽.",
+            "\(count)", Self.shown(known.total), Self.shown(after))
+    }
+
+    /// Warns of each former number that an earlier list has given to another pupil, who keeps it.
+    private var takenNumbers: [Sentence] {
+        let renumbered: Set<UUID> = Set(entries.filter { $0.formerNumber != nil }.compactMap { $0.child?.id })
+        var owners: [Substring: [UUID]] = [:]
+        for (person, number) in roll.sent.formerNumbers where !renumbered.contains(person) {
+            owners[OpeningRoll.withoutZeros(number), default: []].append(person)
+        }
+        return entries.compactMap { entry in
+            guard let child = entry.child, let number = entry.formerNumber, let others = owners[OpeningRoll.withoutZeros(number)] else {
+                return nil
+            }
+            return Sentence(
+                "%@: an earlier list has given the former account %@ to another pupil (%@). Payments to it will wait for the accountant.",
+                child.listedName, number, Self.few(others.compactMap { roll.names[$0] }.sorted()))
+        }
     }
 
     private var remarks: [Sentence] {
         guard hasSums else { return [Sentence("The list needs a column «Остаток».")] }
         guard unreadable.isEmpty else { return [Sentence("The list can be loaded only when every row has a readable sum.")] }
         var remarks: [Sentence] = [Sentence("All rows make %@ ₽.", Self.shown(entries.map(\.amount).total))]
+        if let correction { remarks.append(correction) }
         let listed: Set<UUID> = Set(entries.compactMap { $0.child?.id })
-        let missing: [String] = unlisted.filter { !listed.contains($0.id) }.map { $0.listedName }
+        let missing: [String] = roll.unlisted.filter { !listed.contains($0.id) }.map { $0.listedName }
         if !missing.isEmpty {
             remarks.append(Sentence("Pupils without a row: %@ (%@). Their accounts do not change.", "\(missing.count)", Self.few(missing)))
         }
@@ -139,7 +185,7 @@ struct ImportOpeningBalances {
                 Sentence(
                     "Several pupils have the former account %@. Payments to it will wait for the accountant.", Self.few(shared.sorted())))
         }
-        return remarks
+        return remarks + takenNumbers
     }
 
     /// Replaces the school's draft. The caller holds ``AdvisoryLock/openingLists``.

@@ -27,6 +27,9 @@ struct OpeningBalancesPage: Page {
     let action: String?
     let fields: [Field]
     let isSetAside: Bool
+    /// Whether the draft changes nothing, and whether the reader has chosen to send it all the same.
+    let isRepeat: Bool
+    let isRepeatMeant: Bool
     /// The newest first.
     let sent: [List]
 
@@ -46,6 +49,8 @@ struct OpeningBalancesPage: Page {
         action = unsent?.loadedBy == visit.viewer.personID ? Routes.address("/canteen/schools/{school}/opening-balances", school) : nil
         fields = [form.field(inputs.day), form.field(inputs.total)]
         isSetAside = form.errors[inputs.list] == nil && form.reader?[inputs.setsAside] == true
+        isRepeat = unsent.map(SentBalances(lists).isRepeated) ?? false
+        isRepeatMeant = form.errors[inputs.list] == nil && form.reader?[inputs.repeats] == true
         sent = lists.filter { $0.sentAt != nil }.map { Self.shown($0, visit) }
     }
 

@@ -36,6 +36,9 @@ struct OpeningList: Sendable, Record {
     var total: Money { rows.map(\.amount).total }
     var setAside: [Row] { rows.filter { $0.personID == nil } }
 
+    /// Whether it is sent and not declined.
+    var stands: Bool { sentAt != nil && isConfirmed != false }
+
     /// Nil for a draft.
     var event: OpeningListSent? {
         guard let day, let sentAt else { return nil }
@@ -43,8 +46,8 @@ struct OpeningList: Sendable, Record {
             row.personID.map { OpeningListSent.Balance(personID: $0, amount: row.amount, formerNumber: row.formerNumber) }
         }
         return OpeningListSent(
-            listID: id, schoolID: school, day: day, balances: balances, setAside: setAside.map(\.amount).total, sentBy: loadedBy,
-            sentAt: sentAt)
+            listID: id, schoolID: school, day: day, balances: balances, setAside: setAside.map(\.amount).total,
+            setAsideNumbers: setAside.compactMap(\.formerNumber), sentBy: loadedBy, sentAt: sentAt)
     }
 
     init(row: DatabaseRow) throws {

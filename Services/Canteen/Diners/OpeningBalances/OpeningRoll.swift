@@ -23,12 +23,16 @@ struct OpeningRoll {
 
     /// The present pupils whom no earlier list names.
     let unlisted: [ChildRecord]
+    let sent: SentBalances
+    /// The names of all its pupils.
+    let names: [UUID: String]
     private let bySurname: [String: [Candidate]]
 
     init(of school: UUID, in tx: borrowing Transaction) throws {
         let present: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
         var earlier: [UUID: [OpeningList.Row]] = [:]
-        for list in try OpeningList.all(of: school, in: tx) where list.sentAt != nil && list.isConfirmed != false {
+        let lists: [OpeningList] = try OpeningList.all(of: school, in: tx)
+        for list in lists where list.stands {
             for row in list.rows { if let person = row.personID { earlier[person, default: []].append(row) } }
         }
         let gone: [ChildRecord] = try Directory.children(Array(Set(earlier.keys).subtracting(present.map(\.id))), in: tx)
@@ -40,6 +44,8 @@ struct OpeningRoll {
                 formerNumbers: Set(rows.compactMap(\.formerNumber).map(Self.withoutZeros)))
         }
         unlisted = present.filter { earlier[$0.id] == nil }
+        sent = SentBalances(lists)
+        names = Dictionary((present + gone).map { ($0.id, $0.listedName) }) { first, _ in first }
         bySurname = Dictionary(grouping: candidates) { $0.words.first ?? "" }
     }
 
@@ -63,10 +69,19 @@ struct OpeningRoll {
             }
         }
         if found.count > 1 { found = found.filter { $0.has(formerNumber) } }
-        guard found.count == 1 else {
-            return .none(why: Sentence("Several pupils have this name: add the class, the patronymic or a column «ИДН»."))
-        }
+        guard found.count == 1 else { return .none(why: Self.hint(aboutNamesakes: words, hasClass: !className.isEmpty)) }
         return .pupil(found[0].child)
+    }
+
+    /// Asks only for what the row lacks.
+    static func hint(aboutNamesakes words: [String], hasClass: Bool) -> Sentence {
+        let isFull: Bool = words.count > 2 && words.allSatisfy { $0.count > 1 }
+        return switch (hasClass, isFull) {
+        case (false, false): Sentence("Several pupils have this name: add the class, the patronymic or a column «ИДН».")
+        case (false, true): Sentence("Several pupils have this name: add the class or a column «ИДН».")
+        case (true, false): Sentence("Several pupils of this class have this name: write it in full, or add a column «ИДН».")
+        case (true, true): Sentence("Several pupils of this class have this name: add a column «ИДН».")
+        }
     }
 
     static func withoutZeros(_ number: String) -> Substring { number.drop { $0 == "0" } }

@@ -17,13 +17,17 @@ struct SendOpeningList: Inputs {
         "total", .tr("Total of the act"), in: (-Money.mostWritten)...Money.mostWritten,
         hint: .tr("All balances less all debts. Copy it from the former operator's act."))
     let setsAside: Input<Bool> = .tick("set-aside")
+    let repeats: Input<Bool> = .tick("repeat")
 
     static func send(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
-        let (id, day, total, setsAside) = try await visit.formReader().read(inputs.list, inputs.day, inputs.total, inputs.setsAside)
+        let reader: FormReader = try await visit.formReader()
+        let (id, day, total, setsAside) = try reader.read(inputs.list, inputs.day, inputs.total, inputs.setsAside)
+        let repeats: Bool = reader[inputs.repeats] == true
         try await database.transaction { tx in
             try tx.lock(.openingLists, of: school)
-            guard let list = try OpeningList.all(of: school, in: tx).first(where: { $0.id == id }) else {
+            let lists: [OpeningList] = try OpeningList.all(of: school, in: tx)
+            guard let list = lists.first(where: { $0.id == id }) else {
                 throw FieldErrors(inputs.list, visit.tr("Another list has been loaded meanwhile. Check it before you send it."))
             }
             if list.sentAt != nil {
@@ -32,6 +36,9 @@ struct SendOpeningList: Inputs {
             }
             guard list.loadedBy == visit.viewer.personID else {
                 throw FieldErrors(inputs.list, visit.tr("Only the person who has loaded a list can send it."))
+            }
+            guard repeats || !SentBalances(lists).isRepeated(by: list) else {
+                throw FieldErrors(inputs.list, visit.tr("This list changes no balance and no former number. There is no need to send it."))
             }
             guard list.total == total else {
                 throw FieldErrors(

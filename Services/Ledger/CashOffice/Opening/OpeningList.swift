@@ -80,6 +80,25 @@ struct OpeningList: Sendable, Record {
             """, as: Line.self)
     }
 
+    /// Returns its former numbers that several accounts of the school will have once it is confirmed (IN-5).
+    func sharedNumbers(in tx: borrowing Transaction) throws -> [String] {
+        try tx.rows(
+            """
+            with listed as (
+                select m.id, l.former_number from opening_line l
+                cross join lateral (select id from meals_account where person_id = l.person_id offset 0) m
+                where l.list_id = \(id) and l.former_number is not null and not exists (
+                    select from opening_balance b where b.account_id = m.id and b.school_id = \(school) and b.sent_at > \(sentAt))
+            )
+            select min(former_number) filter (where is_listed) from (
+                select former_number, true as is_listed from listed
+                union all
+                select former_number, false from opening_balance where school_id = \(school) and account_id not in (select id from listed)
+            ) numbers
+            group by ltrim(former_number, '0') having count(*) > 1 and bool_or(is_listed) order by 1
+            """, as: String.self)
+    }
+
     /// Returns a school's lists in the order in which they were sent.
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [OpeningList] {
         try all(where: "school_id = \(school) order by sent_at, id", in: tx)

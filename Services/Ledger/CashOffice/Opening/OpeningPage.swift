@@ -28,6 +28,8 @@ struct OpeningPage: Page {
     /// The list that waits.
     let list: UUID?
     let facts: [Fact]
+    /// What to know before confirming it.
+    let warnings: [String]
     /// Those that change an account come first.
     let lines: [Line]
     let fields: [Field]
@@ -39,9 +41,10 @@ struct OpeningPage: Page {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let (terms, lists, listed) = try await database.read { tx in
+        let (terms, lists, listed, shared) = try await database.read { tx in
             let lists: [OpeningList] = try OpeningList.all(of: school, in: tx)
-            return try (SupplyTerms(of: school, in: tx), lists, lists.first { $0.decision == nil }?.lines(in: tx) ?? [])
+            let waiting: OpeningList? = lists.first { $0.decision == nil }
+            return try (SupplyTerms(of: school, in: tx), lists, waiting?.lines(in: tx) ?? [], waiting?.sharedNumbers(in: tx) ?? [])
         }
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let inputs: OpeningForm = OpeningForm.inputs
@@ -51,9 +54,12 @@ struct OpeningPage: Page {
         alarm = form.errors[inputs.list]
         list = waiting?.id
         facts = waiting.map { Self.facts(of: $0, listed, visit) } ?? []
+        warnings = Self.warnings(about: listed, sharedNumbers: shared, visit)
         lines = (listed.filter { $0.difference != .zero } + listed.filter { $0.difference == .zero }).map { line in
             Line(
-                account: line.number?.spacedNumber ?? "—", formerNumber: line.formerNumber ?? "", amountText: visit.money(line.amount),
+                account: line.number?.spacedNumber ?? "—", formerNumber: line.formerNumber ?? "",
+                amountText: [line.difference == .zero ? nil : line.known, line.amount].compactMap { $0.map { visit.money($0) } }
+                    .joined(separator: " → "),
                 difference: line.difference, differenceText: line.difference == .zero ? "—" : visit.signed(line.difference))
         }
         let last: OpeningList? = lists.confirmed.last
@@ -82,6 +88,20 @@ struct OpeningPage: Page {
             Fact(name: visit.tr("Accounts that change"), value: "\(lines.count { $0.difference != .zero })"),
             Fact(name: visit.tr("To be posted"), value: visit.signed(lines.map(\.difference).total)),
         ]
+    }
+
+    private static func warnings(about lines: [OpeningList.Line], sharedNumbers: [String], _ visit: Visit) -> [String] {
+        var warnings: [String] = []
+        if !sharedNumbers.isEmpty {
+            warnings.append(
+                visit.tr(
+                    "Several accounts will have the former number %@. Payments to it will wait for your decision.",
+                    sharedNumbers.joined(separator: ", ")))
+        }
+        if !lines.isEmpty, lines.allSatisfy({ $0.known != nil && $0.difference == .zero }) {
+            warnings.append(visit.tr("This list changes no balance. Confirming it records its former numbers and who held the money."))
+        }
+        return warnings
     }
 
     private static func words(ofDecided list: OpeningList, _ visit: Visit) -> String? {

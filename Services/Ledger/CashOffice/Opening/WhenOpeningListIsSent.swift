@@ -13,14 +13,15 @@ enum WhenOpeningListIsSent {
         let people: [UUID] = list.balances.map(\.personID)
         let amounts: [Money] = list.balances.map(\.amount)
         let numbers: [String] = list.balances.map { $0.formerNumber ?? "" }
+        let aside: [String] = (list.setAsideNumbers ?? []).map { String($0.drop { $0 == "0" }) }.filter { !$0.isEmpty }
         guard Set(people).count == people.count, amounts.allSatisfy({ $0.absolute <= .mostWritten }) else {
             throw Unacceptable("opening list \(list.listID.text) names a pupil twice or has an impossible sum")
         }
         let added: Int = try tx.execute(
             """
-            insert into opening_list (id, school_id, day, total, set_aside, sent_by, sent_at)
+            insert into opening_list (id, school_id, day, total, set_aside, sent_by, sent_at, set_aside_numbers)
             values (\(list.listID), \(list.schoolID), \(list.day), \(amounts.total + list.setAside), \(list.setAside), \(list.sentBy),
-                \(list.sentAt))
+                \(list.sentAt), \(aside))
             on conflict (id) do nothing
             """)
         guard added == 1 else { return }

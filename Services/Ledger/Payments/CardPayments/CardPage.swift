@@ -80,6 +80,8 @@ struct CardPage: Page {
     var takesSBP: Bool = false
     /// The address of ``transferCode`` as a picture to save.
     var picturePath: String?
+    /// Says that the number of the school's former system still finds the account.
+    var formerNumber: String?
 }
 
 extension CardPage {
@@ -93,6 +95,7 @@ extension CardPage {
         let shares: TopUpShares
         /// The debt, if the school is closed.
         let payable: Money?
+        let formerNumber: String?
     }
 
     /// - Parameter wrong: what is wrong with the form that was sent.
@@ -110,7 +113,8 @@ extension CardPage {
                 outlook: tx.outlook(of: account.id, on: visit.today), terms: terms,
                 details: isClosed ? nil : tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child),
                 shop: tx.schoolShop(of: account.schoolID, among: shops),
-                shares: TopUpShares(with: account, for: visit, in: tx), payable: payable)
+                shares: TopUpShares(with: account, for: visit, in: tx), payable: payable,
+                formerNumber: isClosed || !account.isOpen ? nil : FormerNumber.working(for: account, in: tx))
         }
         guard let read else { throw Problem.notFound }
         let (account, terms) = (read.account, read.terms)
@@ -163,6 +167,9 @@ extension CardPage {
         closing = read.payable.map { _ in visit.tr("The school is closed: only an account's debt can be paid.") }
         isClosed = read.payable != nil && most == nil
         takesSBP = isTaken && read.shop?.takesSBP == true
+        formerNumber = read.formerNumber.map {
+            visit.tr("A saved bank transfer with the former account number %@ still works, if it has the receiver's present details.", $0)
+        }
         if transferCode != nil { picturePath = TransferCodePicture.address(of: child, sum: sum) }
     }
 

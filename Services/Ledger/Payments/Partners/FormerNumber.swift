@@ -1,4 +1,5 @@
 import Directory
+import Foundation
 import Postgres
 
 /// Finds accounts by the numbers that they had in their school's former system (IN-5).
@@ -23,6 +24,29 @@ enum FormerNumber {
             ) fits offset 0
         ) former
         """
+
+    /// The condition that line `l`, whose statement is `s`, names the number of a row that a confirmed list has set aside.
+    static let isSetAside: SQL = """
+        exists (
+            select from opening_list aside where aside.school_id = l.school_id and aside.is_confirmed
+                and ltrim(coalesce(nullif(l.account_number, ''), \(inPurpose)), '0') = any(aside.set_aside_numbers) offset 0)
+        """
+
+    /// Returns an account's former number at its school, if a transfer that names it finds this account and no other.
+    static func working(for account: Account, in tx: borrowing Transaction) throws -> String? {
+        try tx.first(
+            """
+            select b.former_number from opening_balance b
+            where b.account_id = \(account.id) and b.school_id = \(account.schoolID) and length(b.former_number) >= 5
+                and b.former_number <> \(account.number)
+                and not exists (
+                    select from opening_balance other where other.school_id = b.school_id and other.account_id <> b.account_id
+                        and ltrim(other.former_number, '0') = ltrim(b.former_number, '0'))
+                and not exists (
+                    select from meals_account own
+                    where own.number = lpad(b.former_number, 10, '0') and own.school_id = b.school_id and own.id <> b.account_id)
+            """, as: String.self)
+    }
 
     /// The reader of statements takes only ten digits for an account. A number of another length counts if the purpose calls it an
     /// account and has no other long number, and the payment has surely come to the statement's own bank account.

@@ -24,6 +24,8 @@ struct ListedPayment: Sendable, Equatable {
     let formerAccounts: [String]
     /// Whether `account` was found by a former number.
     let isByFormerNumber: Bool
+    /// Whether it is on no account and names the former number of a row that a list of opening balances has set aside.
+    let namesSetAsideRow: Bool
     let amount: Money
     let words: PayerWords
     let payerDigest: String
@@ -192,6 +194,7 @@ struct ListedPayment: Sendable, Equatable {
             select l.school_id, l.partner_id, partner.name, partner.title, l.number, l.day, l.amount,
                 coalesce(former.account, l.account_number) as account_number, former.accounts as former_accounts,
                 former.account is not null as is_by_former_number,
+                p.number is null and \(FormerNumber.isSetAside) as names_set_aside_row,
                 case when s.number is not null and length(l.number) = 20 then s.document::integer::text
                     else l.number end as shown_number,
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
@@ -218,7 +221,7 @@ extension ListedPayment: Record {
             school: row["school_id"], partnerID: row["partner_id"], partnerName: row["name"],
             partnerTitle: row["title"], number: row["number"], shownNumber: row["shown_number"], day: row["day"],
             account: row["account_number"], formerAccounts: row["former_accounts"], isByFormerNumber: row["is_by_former_number"],
-            amount: row["amount"],
+            namesSetAsideRow: row["names_set_aside_row"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
             isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysOrder: row["pays_order"],

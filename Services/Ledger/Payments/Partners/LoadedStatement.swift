@@ -71,6 +71,7 @@ struct LoadedStatement {
         case .writtenOff: Sentence("Payment %@ waits: the pupil has left, and his debt was written off.", number)
         case .sharedFormerNumber: Sentence("Payment %@ waits: its former account number fits several accounts.", number)
         case .beforeOpening: Sentence("Payment %@ waits: the opening balance may contain it.", number)
+        case .setAside: Sentence("Payment %@ waits: its number is among the set-aside rows of the opening balances.", number)
         case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum from another source in these days.", number)
         }
     }

@@ -19,6 +19,8 @@ struct PaymentQueue: Sendable {
         case sharedFormerNumber
         /// It names a number of the former system and is not dated after the opening day, so the opening balance may contain it.
         case beforeOpening
+        /// Its number of the former system is that of a row which was set aside, and so has no account.
+        case setAside
     }
 
     /// The payments that can be credited together.
@@ -39,7 +41,8 @@ struct PaymentQueue: Sendable {
             if payment.hasDoubtfulFormerNumber {
                 unclear.append((payment, payment.formerAccounts.count > 1 ? .sharedFormerNumber : .beforeOpening))
             } else if !payable.contains(payment.account) {
-                unclear.append((payment, payment.account.isEmpty ? .noAccount : .unknownAccount))
+                let doubt: Doubt = payment.account.isEmpty ? .noAccount : .unknownAccount
+                unclear.append((payment, payment.namesSetAsideRow ? .setAside : doubt))
             } else if payment.hasTwin {
                 unclear.append((payment, .maybeCredited))
             } else if let debt = debts[payment.account], debt < payment.amount {

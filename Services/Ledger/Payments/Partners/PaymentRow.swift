@@ -75,6 +75,7 @@ struct PaymentRow: Encodable, Sendable, Equatable {
             visit.tr("its account has got this sum from another source in these days; if it is the same money, mark it as not ours")
         case .sharedFormerNumber: visit.tr("its former account number fits several accounts")
         case .beforeOpening: visit.tr("it is not later than the opening day, so the opening balance may contain it")
+        case .setAside: visit.tr("its number is among the set-aside rows of the opening balances; the director sees whose it is")
         case nil: ""
         }
     }

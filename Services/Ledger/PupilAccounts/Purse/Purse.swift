@@ -51,7 +51,7 @@ struct Purse: Encodable, Sendable, Equatable {
     let topUpPath: String
     /// Whether the list of purses leads its reader to the limit.
     var offersLimit = false
-    /// Nil once the account is closed.
+    /// Nil for a closed account and for that of a member of staff.
     var autoTopUpPath: String?
     /// The same address while the reader's own automatic top-up waits for his yes.
     var pausedTopUpPath: String?
@@ -90,7 +90,7 @@ extension Purse {
             topUpPath: Routes.address("/ledger/children/{child}/top-up", account.personID))
         holder = name
         owed = OwedView(outlook.dues, on: account, visit)
-        if isOpen { autoTopUpPath = Routes.address("/ledger/children/{child}/auto-top-up", account.personID) }
+        if isOpen, !account.isStaff { autoTopUpPath = Routes.address("/ledger/children/{child}/auto-top-up", account.personID) }
         if outlook.pausedPayers.contains(visit.viewer.personID) { pausedTopUpPath = autoTopUpPath }
     }
 }

@@ -177,6 +177,7 @@ import Web
             try await expectEqual(mother.post(path, ["kind": "allergy", "what": "фейхоа"]).status, .seeOther)
             try await canteen.order(canteen.today + 1, at: canteen.now)
             let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
+            try await expect(!teacher.get(path).body.contains("href=\"/canteen/diets\""))
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let home = "/canteen/classes/\(canteen.ownClass.text)"

@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Canteen
@@ -47,8 +48,10 @@ private struct Head {
         try await canteen.database.read { [school = canteen.school] in try OpeningList.all(of: school, in: $0) }
     }
 
-    func send(_ list: OpeningList?, total: String, setsAside: Bool = false) async throws -> Int {
-        let form: [String: String] = ["list": list?.id.text ?? "", "day": canteen.today.iso, "total": total, "set-aside": "\(setsAside)"]
+    func send(_ list: OpeningList?, total: String, setsAside: Bool = false, repeats: Bool = false) async throws -> Int {
+        let form: [String: String] = [
+            "list": list?.id.text ?? "", "day": canteen.today.iso, "total": total, "set-aside": "\(setsAside)", "repeat": "\(repeats)",
+        ]
         return try await browser.post(root + "/opening-balances", form).status.code
     }
 }
@@ -71,6 +74,7 @@ private struct Head {
             let event: OpeningListSent = try #require(try await head.lists().first?.event)
             expectEqual(event.balances, [.init(personID: head.canteen.masha, amount: Money(roubles: 350), formerNumber: "0041200731")])
             expectEqual(event.setAside, Money(roubles: -128))
+            expectEqual(event.setAsideNumbers, ["0041200732"])
 
             let review: OpeningReviewChanged = OpeningReviewChanged(
                 listID: event.listID, schoolID: event.schoolID, day: event.day, total: Money(roubles: 222), sentBy: event.sentBy,
@@ -102,6 +106,39 @@ private struct Head {
             expectEqual(draft?.rows.map(\.personID), [canteen.timur])
             expectEqual(draft?.total, Money(roubles: -7))
         }
+    }
+
+    @Test("IN-1: the row of the total is checked by the rule that reads the other rows") func totals() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            for (debt, total, differs) in [("(40)", "-30", false), ("40-", "(30,00)", false), ("–40", "30-", false), ("(40)", "10", true)] {
+                let preview: String = try await head.load("ФИО;Класс;Остаток\nКим Мария;3Б;10\nКим Тимур;7А;\(debt)\nИтого;;\(total)\n")
+                expectEqual(preview.contains("указан итог"), differs)
+            }
+        }
+    }
+
+    @Test("IN-4, IN-5: a correction shows what it changes and whose number it takes, and a repeat is sent only on purpose")
+    func correcting() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let header: String = "ФИО;Класс;Лицевой счёт;Остаток\n"
+            try await head.load(header + "Ким Мария;3Б;0041200731;350\n")
+            try await expectEqual(head.send(head.lists().first, total: "350"), 303)
+            try await expect(head.load(header + "Ким Мария;3Б;;300\n").contains("350,00 → 300,00"))
+            try await expect(head.load(header + "Ким Тимур;7А;41200731;5\n").contains("за другим учеником"))
+            try await expect(!head.load(header + "Ким Тимур;7А;41200731;5\nКим Мария;3Б;77777;350\n").contains("за другим учеником"))
+            try await expect(head.load(header + "Ким Мария;3Б;41200731;350\n").contains("Отправлять его не нужно"))
+            let draft: OpeningList? = try await head.lists().first { $0.sentAt == nil }
+            try await expectEqual(head.send(draft, total: "350"), 422)
+            try await expectEqual(head.send(draft, total: "350", repeats: true), 303)
+        }
+    }
+
+    @Test("IN-1: the hint about namesakes asks only for what the row lacks") func namesakes() {
+        expectEqual(
+            OpeningRoll.hint(aboutNamesakes: ["иванов", "иван"], hasClass: true),
+            Sentence("Several pupils of this class have this name: write it in full, or add a column «ИДН»."))
     }
 
     @Test("IN-1: a balance is read as people and spreadsheets write it") func spellings() {

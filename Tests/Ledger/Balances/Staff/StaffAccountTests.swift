@@ -107,6 +107,7 @@ extension SchoolOfTests {
             }
             let topUp = "/ledger/children/\(teacher.text)/top-up"
             try await expect(own.get(topUp).body.contains("/ledger/my-account"))
+            try await expect(!own.get(topUp).body.contains("/auto-top-up"))
             try await expectEqual(own.get("/ledger/children/\(teacher.text)/auto-top-up").status, .notFound)
             let family: String = try await own.get("/ledger/money.json").body
             #expect(family.contains("0270000003") && !family.contains(account.number))

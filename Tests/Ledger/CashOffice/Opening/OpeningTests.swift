@@ -20,8 +20,8 @@ extension SchoolOfTests {
             sum.map { .init(personID: children[place], amount: Money(roubles: $0), formerNumber: numbers.dropFirst(place).first) }
         }
         return OpeningListSent(
-            listID: .v7(), schoolID: school, day: today - 5, balances: balances, sentBy: .derived(from: school, "head"),
-            sentAt: now + Double(minute * 60))
+            listID: .v7(), schoolID: school, day: today - 5, balances: balances, setAsideNumbers: ["0041200739"],
+            sentBy: .derived(from: school, "head"), sentAt: now + Double(minute * 60))
     }
 
     fileprivate func hear(_ list: OpeningListSent) async throws {
@@ -147,13 +147,60 @@ extension SchoolOfTests {
         try await expectNil(school.firstDifference())
     }
 
+    @Test("IN-1: the checklist offers opening balances until a list is confirmed or money moves", arguments: [true, false])
+    func offering(hasList: Bool) async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let head: UUID = .v7()
+            let told: SchoolChanged = SchoolChanged(
+                schoolID: school.school, version: 9, name: "Школа", timeZone: "Europe/Moscow", modules: ["wallet", "canteen"], contacts: [])
+            let rights: RightsChanged = RightsChanged(
+                personID: head, version: 1, roles: [RoleHeld(schoolID: school.school, role: .director)], children: [])
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(told)], in: tx)
+                try Directory.apply([Told(rights)], in: tx)
+            }
+            let director: Browser = try await cabinet.reader(head)
+            let address: String = "/ledger/schools/\(school.school.text)/needs"
+            try await expect(director.get(address).body.contains("/canteen/schools/\(school.school.text)/opening-balances"))
+            if hasList { try await school.answer(school.list([350])) } else { try await school.topUp(school.masha, 100) }
+            let after: String = try await director.get(address).body
+            expect(!after.contains("/opening-balances"))
+            expectEqual(after.contains("openingBalances"), hasList)
+        }
+    }
+
+    @Test("IN-5: the accountant is warned of a former number of two accounts, and a family sees only one that works")
+    func sharing() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let page: String = "/ledger/schools/\(school.school.text)/opening-balances"
+            let account: Account = try #require(try await school.account(school.children[0]))
+            try await school.answer(school.list([350], numbers: ["0041200731"]))
+            try await expectEqual(school.database.read { try FormerNumber.working(for: account, in: $0) }, "0041200731")
+            let swapped: OpeningListSent = school.list([300, 5], numbers: ["77777", "41200731"], minute: 1)
+            try await school.hear(swapped)
+            let correction: String = try await accountant.get(page).body
+            expect(correction.contains("→") && !correction.contains("у нескольких счетов"))
+            try await school.answer(swapped, .decline)
+            let second: OpeningListSent = school.list([nil, 5], numbers: ["", "41200731"], minute: 2)
+            try await school.hear(second)
+            try await expect(accountant.get(page).body.contains("41200731 окажется у нескольких счетов"))
+            try await school.answer(second)
+            try await expectNil(school.database.read { try FormerNumber.working(for: account, in: $0) })
+        }
+    }
+
     @Test("IN-5: a former number finds the child, unless it fits two accounts or the payment is not after the opening day")
     func formerNumbers() async throws {
         try await Cabinet.story(school) { cabinet in
             let school: SchoolOfTests = cabinet.school
             let accountant: Browser = try await cabinet.bookkeeper()
             let root: String = "/ledger/schools/\(school.school.text)"
-            let paid: [(day: Int, account: String)] = [(20, "0041200731"), (20, "555555"), (15, "0041200731"), (20, "0270000001")]
+            let paid: [(day: Int, account: String)] = [
+                (20, "0041200731"), (20, "555555"), (15, "0041200731"), (20, "0270000001"), (19, "0041200739"),
+            ]
             let documents: [String] = paid.enumerated().map { place, payment in
                 """
                 СекцияДокумент=Платежное поручение
@@ -178,7 +225,7 @@ extension SchoolOfTests {
             let (queue, differences) = try await school.database.read { tx in
                 try (PaymentQueue(at: school.school, in: tx, at: school.now), tx.registerDifferences(schools: [school.school]))
             }
-            expectEqual(queue.unclear.map(\.doubt), [.beforeOpening, .sharedFormerNumber])
+            expectEqual(queue.unclear.map(\.doubt), [.beforeOpening, .setAside, .sharedFormerNumber])
             expect(differences.allSatisfy { $0.ours == nil })
         }
     }
