@@ -120,4 +120,46 @@ import Testing
         let withoutGates: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
         #expect(withoutGates.contains("4 обеда") && !withoutGates.contains("дня в школе"), "\(withoutGates)")
     }
+
+    /// Lets Masha alone enter on some days of the week, in a class that is expected at 8:30 at working gates.
+    private func enter(on days: [Int]) async throws {
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        try await dropTimetable(start: TimeOfDay("08:30"))
+        let entries: [Notice] = days.map { day in
+            Notice(
+                id: .v7(), childID: school.masha, schoolID: school.school, day: school.day - 4 + day, at: week.at(day, 8, 10),
+                audience: .family, topic: .attendance, facts: .entered(place: "Вход"), version: 1)
+        }
+        let gates: PassagesConfirmed = PassagesConfirmed(
+            schoolID: school.school, checkedAt: school.at(23), day: school.day, passageCount: 0,
+            buildings: [.init(buildingID: school.school, completeUntil: school.at(23))])
+        try await school.database.transaction { tx in
+            try Notice.tell(entries, in: tx)
+            try GateHorizon.store([gates], in: tx)
+        }
+        try await week.play()
+    }
+
+    @Test("BS-3: days before the gates are no missed days, and a missing entry at working gates leads") func missing() async throws {
+        try await enter(on: [4])
+        let weekly: QueuedLetter = try #require(try await week.letter(.weekly, to: school.mother))
+        expect(weekly.subject.unbound.hasPrefix("Егор: вход не отмечен"), "\(weekly.subject)")
+        let text: String = weekly.text.unbound
+        expect(!text.contains("1 день в школе") && text.ranges(of: "учебный день").count == 8, "\(text)")
+        let daily: QueuedLetter = try #require(try await week.letter(.daily, to: school.mother))
+        expect(daily.subject.hasPrefix("Егор: ") && daily.subject.unbound.contains("вход не отмечен"), "\(daily.subject)")
+        let tuesday: String = try await page(at: week.at(1, 10))
+        expect(!tuesday.contains("вход не отмечен"), "\(tuesday)")
+    }
+
+    @Test("BS-3: a day before a child's first card is no missed day") func beforeCard() async throws {
+        try await enter(on: [0, 1, 2, 3, 4])
+        try await school.database.execute(
+            """
+            insert into known_card (id, person_id, status, changed_at, version)
+            values (\(UUID.v7()), \(school.egor), 'active', \(week.at(4, 7)), 1)
+            """)
+        let text: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
+        expectEqual(text.ranges(of: "учебный день").count, 4)
+    }
 }

@@ -12,6 +12,8 @@ struct MissingConsent: Encodable, Sendable {
     let person: String
     /// Whether the user may give the consent; false with delegated access, and `href` then leads to the e-mail page.
     var mayDecide = true
+    /// False for the reader's own consent.
+    var isOfChild: Bool = false
 }
 
 extension MissingConsent {
@@ -39,7 +41,7 @@ extension MissingConsent {
             let mayDecide = own.contains(child.id)
             let href = mayDecide ? page : "/notifier/letters"
             let advice = mayDecide ? "" : " " + visit.tr("A parent must give it.")
-            all.append(MissingConsent(text: text + advice, href: href, person: child.name, mayDecide: mayDecide))
+            all.append(MissingConsent(text: text + advice, href: href, person: child.name, mayDecide: mayDecide, isOfChild: true))
         }
         return all
     }

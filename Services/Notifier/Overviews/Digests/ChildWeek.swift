@@ -24,6 +24,8 @@ struct ChildWeek: Sendable {
         var presence: Presence?
         /// Whether it is a school day for which the class has no timetable.
         var hasRoutine: Bool = false
+        /// Whether he was expected at his class's usual start, and working gates have not seen him.
+        var missesEntry: Bool = false
     }
 
     /// The marks of a subject, with Journal's average.
@@ -81,7 +83,7 @@ struct ChildWeek: Sendable {
 
     var isWoman: Bool { child.gender == .female }
     /// Whether the week has nothing to report; a timetable and a balance alone do not count.
-    var isEmpty: Bool { notices.isEmpty && taught.isEmpty && coming.isEmpty }
+    var isEmpty: Bool { notices.isEmpty && taught.isEmpty && coming.isEmpty && !days.contains(where: \.missesEntry) }
     var standing: [Notice] { notices.filter { !$0.isEnded } }
 
     /// The days with more missed lessons than the register has entries for.
@@ -137,7 +139,8 @@ struct ChildWeek: Sendable {
             return whole
         }
         isToldInDays = week.contains { !hasGradebook(on: $0) || material.hasRoutine(record, on: $0) }
-        if isToldInDays { days = Self.withPresence(days, of: record, standing, gateGap: gateGap, in: zone, material) }
+        let hasGate: Bool = modules.has(.entrance) && material.horizon(of: record, at: now) != nil
+        if isToldInDays { days = Self.withPresence(days, of: record, standing, hasGate: hasGate, gateGap: gateGap, in: zone, material) }
         let schoolDays: Set<Day> = Set(days.filter { !$0.lessons.isEmpty || $0.hasRoutine }.map(\.day))
         self.schoolDays = schoolDays
         self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || schoolDays.contains($0.day) || $0.entered != nil } : []
@@ -154,15 +157,20 @@ struct ChildWeek: Sendable {
     }
 
     private static func withPresence(
-        _ days: [OneDay], of child: ChildRecord, _ notices: [Notice], gateGap: Date?, in zone: SchoolZone, _ material: WeekMaterial
+        _ days: [OneDay], of child: ChildRecord, _ notices: [Notice], hasGate: Bool, gateGap: Date?, in zone: SchoolZone,
+        _ material: WeekMaterial
     ) -> [OneDay] {
-        // Without a passage in the whole week, his building may have no gate.
-        let hasGate: Bool = notices.contains { $0.kind == .entered || $0.kind == .left }
+        // Where Access names no gate in his building, only a passage of his own proves one.
+        let isGated: Bool = hasGate || notices.contains { $0.kind == .entered || $0.kind == .left }
+        let watch: GateWatch = material.own(of: child).watch
         return days.map { plain in
             var one: OneDay = plain
             one.hasRoutine = material.hasRoutine(child, on: one.day)
-            one.presence = material.presence(
-                of: child, on: one.day, notices, gatesUntil: hasGate ? gateGap ?? .distantFuture : nil, in: zone)
+            let day: Day = one.day
+            let isOnTrip: Bool = material.outings(of: child).contains { $0.kind == .trip && $0.touches(day, in: zone) }
+            let isWatched: Bool = isGated && !isOnTrip && material.isEnrolled(child, on: day) && watch.covers(day, in: zone)
+            one.presence = material.presence(of: child, on: day, notices, gatesUntil: isWatched ? gateGap ?? .distantFuture : nil, in: zone)
+            one.missesEntry = one.presence == .noEntry && one.hasRoutine && material.learningDay(day, of: child)?.routine?.start != nil
             return one
         }
     }

@@ -10,10 +10,18 @@ struct FormerClasses: Sendable {
     /// By child, his first day in the present class, where he has been in another.
     private(set) var moves: [UUID: Day] = [:]
 
+    /// By child, the first day of his earliest stay, where it is known.
+    private(set) var arrivals: [UUID: Day] = [:]
+
     /// Runs one statement, and a few more if somebody has moved.
     init(of children: [UUID], week: ClosedRange<Day>, in tx: borrowing Transaction) throws {
         var ended: [Day: [ClassStay]] = [:]
-        for stay in try Directory.stays(ofPupils: children, in: tx) {
+        let all: [ClassStay] = try Directory.stays(ofPupils: children, in: tx)
+        arrivals = Dictionary(grouping: all, by: \.personID).compactMapValues { (stays: [ClassStay]) -> Day? in
+            let firstDays: [Day] = stays.compactMap(\.from)
+            return firstDays.count == stays.count ? firstDays.min() : nil
+        }
+        for stay in all {
             guard let last = stay.until else { continue }
             moves[stay.personID] = last + 1
             if last + 1 >= week.lowerBound { ended[last, default: []].append(stay) }

@@ -20,7 +20,7 @@ extension LetterContent.Draft {
     ) {
         let today: Day = story.day
         let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
-        guard !changed.isEmpty || !topics.isEmpty || !asked.isEmpty else { return nil }
+        guard !changed.isEmpty || !topics.isEmpty || !asked.isEmpty || story.missesEntry else { return nil }
         var background: ChildReport.Background = story.background
         background.asked = asked.map(\.matter)
         background.topUp = story.account?.topUp(for: story.child.id)
@@ -78,6 +78,7 @@ extension LetterContent.Draft {
         var opening: ChildOpening = ChildOpening(
             report, of: story.child, card, today: today, canWait: { next.isInTime(for: $0, story.account) }, words)
         opening.addAbsence(of: story)
+        opening.addMissingEntry(of: story)
         opening.routine = opening.routine(of: story, changed)
         self.init(kid: kid, opening: opening)
     }

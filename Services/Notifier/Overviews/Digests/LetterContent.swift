@@ -148,6 +148,7 @@ struct LetterContent: Sendable, Codable {
                     card: material.cards[child.record.id], asked: asked, next, own)
                 guard let draft else { continue }
                 drafts.append(draft)
+                hasNews = hasNews || story.missesEntry
                 hasNews = hasNews || changed.contains { !$0.isConfirmation(beside: story.trips) } || draft.kid.told?.topics.isEmpty == false
             case .week(let days):
                 let week = ChildWeek(
@@ -218,6 +219,7 @@ extension LetterContent.Draft {
         var opening: ChildOpening = ChildOpening(
             report, of: story.child, card, today: day, week: story.week, canWait: { next.isInTime(for: $0, story.account) }, words)
         opening.addAbsences(of: story)
+        opening.addMissingEntries(of: story)
         opening.asides = opening.asides(of: story)
         self.init(kid: LetterContent.Kid(story, report, sentOn: day, words), opening: opening)
     }

@@ -52,6 +52,7 @@ struct WeekMaterial: Sendable {
         var representatives: [UUID] = []
         /// The latest confirmation of his school's passages.
         var gates: PassagesConfirmed?
+        var watch: GateWatch = GateWatch()
     }
 
     let week: ClosedRange<Day>
@@ -135,7 +136,7 @@ struct WeekMaterial: Sendable {
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
-        own = try Self.own(of: children, groups, coming, ahead: from...lastDue, sentOn: day, readers: readers, in: tx)
+        own = try Self.own(of: children, groups, coming, week: week, ahead: from...lastDue, sentOn: day, readers: readers, in: tx)
         let confirmed: [UUID] = own.values.compactMap(\.gates?.schoolID).withoutRepeats
         schools = try confirmed.isEmpty ? [] : Directory.schools(confirmed, in: tx)
     }
@@ -161,8 +162,8 @@ struct WeekMaterial: Sendable {
     }
 
     private static func own(
-        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], _ coming: [UUID: [Itinerary.Place]], ahead: ClosedRange<Day>,
-        sentOn day: Day, readers: [UUID], in tx: borrowing Transaction
+        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], _ coming: [UUID: [Itinerary.Place]], week: ClosedRange<Day>,
+        ahead: ClosedRange<Day>, sentOn day: Day, readers: [UUID], in tx: borrowing Transaction
     ) throws -> [UUID: Own] {
         let places: [(child: UUID, group: UUID)] = children.flatMap { child -> [(child: UUID, group: UUID)] in
             let later: [UUID] = (coming[child.id] ?? []).flatMap(\.classAndGroups)
@@ -189,6 +190,7 @@ struct WeekMaterial: Sendable {
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
                 \(ChildStanding.json(of: "c.id", on: day)) as standing,
                 array(select guardian_id from legal where child_id = c.id) as representatives,
+                \(GateWatch.json(of: "c.id", at: "c.attended", days: week)) as watch,
                 (select confirmation from gate_confirmation where school_id = c.attended) as gates
             from unnest(\(children.map(\.id)), \(children.map(\.schoolID))) as c (id, attended)
             """
@@ -197,7 +199,8 @@ struct WeekMaterial: Sendable {
                 standing: ChildStanding(day: day),
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
                 tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
-                representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value)
+                representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value,
+                watch: row["watch", as: JSON<GateWatch>.self].value)
             return try (row["id"], own, row["standing", as: JSON<ChildStanding.Stored>.self].value)
         }
         var found: [UUID: Own] = [:]
@@ -235,10 +238,13 @@ struct WeekMaterial: Sendable {
     }
 
     /// Returns since when the data of the gates in a child's building are missing; nil if they are not.
-    func gateGap(of child: ChildRecord, at now: Date) -> Date? {
+    func gateGap(of child: ChildRecord, at now: Date) -> Date? { horizon(of: child, at: now)?.missingSince }
+
+    /// Returns where the passages of a child's building end; nil unless Access says that it has a gate.
+    func horizon(of child: ChildRecord, at now: Date) -> GateHorizon? {
         guard let event = own[child.id]?.gates, let school = schools.first(where: { $0.id == event.schoolID }), let home = child.classID
         else { return nil }
-        return GateHorizon(of: school.buildingID(ofClass: home), in: event, at: now)?.missingSince
+        return GateHorizon(of: school.buildingID(ofClass: home), in: event, at: now)
     }
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
@@ -250,6 +256,11 @@ struct WeekMaterial: Sendable {
     /// Returns the school that a child attends on a day of the week or after it.
     func school(of child: ChildRecord, on day: Day) -> UUID {
         former.place(of: child.id, on: day)?.schoolID ?? itinerary(of: child).school(of: child, on: day)
+    }
+
+    /// Whether a child was a pupil of his present school on a day.
+    func isEnrolled(_ child: ChildRecord, on day: Day) -> Bool {
+        (former.arrivals[child.id] ?? day) <= day && school(of: child, on: day) == child.schoolID
     }
 
     /// Returns every school that a child attends in the week or after it.

@@ -64,7 +64,7 @@ struct WeekWords {
     // MARK: - The days at school
 
     private var columns: [LetterWeek.Column] {
-        guard week.days.contains(where: { !$0.lessons.isEmpty || $0.entered != nil }) else { return [] }
+        guard week.days.contains(where: { !$0.lessons.isEmpty || $0.entered != nil || $0.presence == .noEntry }) else { return [] }
         return week.days.map { one in
             let entered = one.entered.map(format.time)
             let left = one.left.map(format.time)

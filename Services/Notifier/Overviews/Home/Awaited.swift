@@ -39,9 +39,12 @@ struct Awaited: Encodable, Sendable {
         }
         // One row for all of them, as they are given on one page.
         let own = missing.filter(\.mayDecide)
+        let children: String = own.filter(\.isOfChild).map(\.person).joined(separator: ", ")
+        let request: String =
+            own.allSatisfy(\.isOfChild) ? visit.tr("%@: give consent to get e-mails", children) : visit.tr("Give consent to get e-mails")
         let consents = own.prefix(1).map { first in
             Line(
-                child: nil, text: visit.tr("Give consent to get e-mails"),
+                child: nil, text: request,
                 detail: visit.tr("The school needs it to process personal data."),
                 action: visit.tr("Open the consents"),
                 address: first.href, isDueToday: true)

@@ -26,6 +26,8 @@ struct ChildDay: Sendable {
     let showsGradebook: Bool
     /// Whether the reader may be told that no entry was seen. A building other than the main one may have no gate.
     let awaitsEntry: Bool
+    /// Whether the gates recorded others on this day, and could have recorded him.
+    private let isWatched: Bool
     /// Nil if the gates' data cover the whole day, if Access does not say, and for a reader who is not told of passages.
     let horizon: GateHorizon?
     let notices: [Notice]
@@ -102,7 +104,8 @@ struct ChildDay: Sendable {
         routine = material.lessons.routine(of: child, on: day)
         let showsGradebook: Bool = sharing.diary && material.modules(of: material.lessons.school(of: child)).has(.gradebook)
         self.showsGradebook = showsGradebook
-        awaitsEntry = sharing.attendance && modules.has(.entrance) && child.classID.map { material.classesApart.contains($0) } != true
+        awaitsEntry = sharing.attendance && modules.has(.entrance) && material.mayEnter(child)
+        isWatched = material.watch(of: child.id).covers(day, in: zone)
         horizon = sharing.attendance && modules.has(.entrance) ? material.horizon(of: child, at: now) : nil
         notices = material.notices(of: child.id)
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
@@ -180,6 +183,14 @@ struct ChildDay: Sendable {
             guard awaitsEntry, !isExcused, homeKind == nil, let latestEnd else { return nil }
             return horizon.completeUntil < latestEnd ? horizon.completeUntil : nil
         }
+    }
+
+    /// Whether he was expected at his class's usual start, nothing explains his absence, and working gates have not seen him (BS-3).
+    var missesEntry: Bool {
+        guard let start = routine?.start, awaitsEntry, isWatched, !sharing.isPupil, !wasSeenAtSchool, gateGap == nil else { return false }
+        guard absences.isEmpty, homeKind == nil, trip == nil else { return false }
+        // He may merely be late in the first half hour.
+        return zone.date(day, start) + 30 * 60 <= min(now, horizon?.completeUntil ?? now)
     }
 
     /// Whether a day without a timetable is over for him: he has left the school, or it is evening.

@@ -15,6 +15,7 @@ struct DayMaterial: Sendable {
         /// The latest confirmation of the school that he attends on the day.
         let gates: PassagesConfirmed?
         let cards: [CardBlock.Card]?
+        let watch: GateWatch
     }
 
     let day: Day
@@ -68,6 +69,7 @@ struct DayMaterial: Sendable {
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
                 \(ChildStanding.json(of: "wanted.id", on: day)) as standing,
                 \(readers.isEmpty ? KnownCards.json(of: "wanted.id") : "null::jsonb" as SQL) as cards,
+                \(GateWatch.json(of: "wanted.id", at: "wanted.attended", days: day...day)) as watch,
                 (select confirmation from gate_confirmation where school_id = wanted.attended) as gates
             from unnest(\(places.map(\.key)), \(places.map(\.value))) as wanted (id, attended)
             """
@@ -76,7 +78,7 @@ struct DayMaterial: Sendable {
             let standing = try Standing(
                 state: ChildStanding(day: day), absences: absences, comingAbsence: row["coming_absence"],
                 representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value,
-                cards: row["cards", as: JSON<[CardBlock.Card]>?.self]?.value)
+                cards: row["cards", as: JSON<[CardBlock.Card]>?.self]?.value, watch: row["watch", as: JSON<GateWatch>.self].value)
             return try (row["id"], standing, row["standing", as: JSON<ChildStanding.Stored>.self].value)
         }
         var standings: [UUID: Standing] = [:]
@@ -95,6 +97,18 @@ struct DayMaterial: Sendable {
     func comingAbsence(of child: UUID) -> Day? { standings[child]?.comingAbsence }
     /// Nil while Notifier's copy of the child's cards may be incomplete, and for letters.
     func cards(of child: UUID) -> [CardBlock.Card]? { standings[child]?.cards }
+
+    func watch(of child: UUID) -> GateWatch { standings[child]?.watch ?? GateWatch() }
+
+    /// Whether a gate may record a child on the day: he learns in the main building, and neither its gates nor his card are still to come.
+    func mayEnter(_ child: ChildRecord) -> Bool {
+        if child.classID.map(classesApart.contains) == true || standings[child.id]?.gates?.buildings.isEmpty == true { return false }
+        let watch: GateWatch = watch(of: child.id)
+        // An Access that has sent all cards also confirms the passages of every school that has a gate.
+        let hasNoGate: Bool = watch.areCardsKnown && watch.firstDay == nil && standings[child.id]?.gates == nil
+        if watch.hasNoCard || hasNoGate, lessons.routine(of: child, on: day) != nil { return false }
+        return !watch.begins(after: day, in: zone(of: child.schoolID))
+    }
 
     /// Returns where the passages of a child's building end; nil if they cover the whole day, or Access does not say.
     func horizon(of child: ChildRecord, at now: Date) -> GateHorizon? {

@@ -28,6 +28,17 @@ extension ChildOpening {
                 noun: words.tr("%@ this week", words.trn(missed, "%d lesson missed", "%d lessons missed"))))
     }
 
+    /// Leads with a missing entry in the words of the home page, which claim no absence.
+    mutating func addMissingEntry(of story: ChildDay) {
+        if story.missesEntry { add(maker.event(.unexplainedAbsence, words.status(of: story))) }
+    }
+
+    mutating func addMissingEntries(of week: ChildWeek) {
+        let days: [Day] = week.days.filter(\.missesEntry).map(\.day)
+        guard !days.isEmpty else { return }
+        add(maker.event(.unexplainedAbsence, words.tr("entry not recorded on %@", words.dates(days))))
+    }
+
     private mutating func add(_ clause: Clause) { clauses = (clauses + [clause]).sorted { $0.weight < $1.weight } }
 
     /// Returns the hours at school or the reason for a day at home, or else a top-up.
