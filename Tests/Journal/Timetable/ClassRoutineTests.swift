@@ -185,6 +185,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 for word in ["уроков нет", "оценк", "Журналы", "журналы", "[["] { #expect(!main.contains(word), "\(path): \(word)") }
             }
             try await expectEqual(head.get(root + "/needs").body.contains(form), !hasTimetable)
+            let teacher: String = try await head.get(root + "/teachers/\(school.classTeacher.text)").body
+            expect(hasTimetable || teacher.contains("расписания пока нет") && !teacher.contains("уроков нет"))
             _ = try await head.post(form, fields(5))
             try await expect(!head.get(root + "/needs").body.contains(form))
         }

@@ -248,7 +248,9 @@ extension TimetablePage {
             if let off = plain.off {
                 part.off = off.isEmpty ? visit.tr("A day off") : off
             } else {
-                part.off = name ?? (plain.afterLessons.isEmpty ? visit.tr("no lessons") : nil)
+                // Without a timetable, nobody knows whether he has lessons (BS-3).
+                let empty: String = timetable.hasWeek(nil, on: day) ? visit.tr("no lessons") : visit.tr("no timetable yet")
+                part.off = name ?? (plain.afterLessons.isEmpty ? empty : nil)
             }
             return part
         }
