@@ -52,6 +52,7 @@ import Web
             let form = try await browser.get("/identity/registration?code=\(code)")
             #expect(form.status == .ok)
             #expect(form.body.contains("Регистрация родителя"))
+            expect(form.body.contains("Анна") && form.body.contains("Пётр") && !form.body.contains("открывает дневник"))
             // ID-11: a sheet that lies around tells no phone and no address.
             #expect(!form.body.contains("olga@example.org") && !form.body.contains("79160000001"))
             let missing = try await browser.post("/identity/registration", ["code": code, "login": "olga", "password": "gz7mtk4q"])

@@ -15,7 +15,8 @@ struct FoundSchoolCommand: AsyncParsableCommand {
         discussion: """
             Everything else is done in the browser: the curator registers with the code and loads the school's lists. He also runs the \
             system there until he gives that role to somebody else. Repeating the command prints a new invitation as long as he has not \
-            registered. A code that another school has is refused.
+            registered. A code that another school has is refused. The curator is always a new person, even if another school has one of \
+            that name. To run both schools from one account, he registers and offers that account the role on the page of staff.
             """)
 
     @OptionGroup var options: ServiceOptions

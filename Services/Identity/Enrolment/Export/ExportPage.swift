@@ -108,7 +108,7 @@ struct DeletionPage: Page {
         requested = state.open.map { visit.format.date(visit.zone.day(of: $0.requestedAt), thisYear: visit.today.year) }
         due = state.open.map { visit.format.date(visit.zone.day(of: $0.dueAt), thisYear: visit.today.year) }
         warning = child == nil && !state.lonely.isEmpty
-            ? visit.tr("Nobody else sees the diary of %@.", state.lonely.map(\.short).joined(separator: ", ")) : nil
+            ? visit.tr("Nobody else has access to the pages of %@.", state.lonely.map(\.short).joined(separator: ", ")) : nil
         kept = [
             visit.tr("Transactions stay in the school's records for five years, by account number and without a name."),
             visit.tr("An order to pay money out to a bank stays in the books by law, with the recipient who is named in it."),

@@ -92,6 +92,24 @@ struct Invitation: Sendable, Equatable {
         return found
     }
 
+    /// Returns the given names of the other children whom the school lists for the parent who has yet to register with this code.
+    func siblings(in transaction: borrowing Transaction) throws -> [String] {
+        guard kind == .guardian, !isRegistered, let personID, let childID else { return [] }
+        return try transaction.rows(
+            """
+            select c.given_name from guardianship g join person c on c.id = g.child_id join pupil u on u.person_id = c.id
+            where g.guardian_id = \(personID) and c.id <> \(childID) and u.school_id = \(schoolID) and not g.ended and not c.ended
+            order by c.given_name
+            """, as: String.self)
+    }
+
+    /// Why a code that is not a parent's adds no child. It is English; the catalogue has the Russian.
+    var whyNoChild: String {
+        kind == .staff
+            ? "This is a staff code: it makes a separate account. For a role in this account, ask that school to offer it on «Staff»."
+            : "This code is for the pupil, not for the parent."
+    }
+
     /// Marks it used: a code is good once (ID-05).
     func use(by personID: UUID, now: Date, in transaction: borrowing Transaction) throws {
         try transaction.execute(

@@ -26,7 +26,7 @@ struct AddChild: Sendable {
             return try await database.transaction { transaction in
                 let invitation = try Invitation.find(hash, now: now, lock: true, in: transaction)
                 guard invitation.kind.isForGuardian, let child = invitation.childName else {
-                    return .refused("This code is for the pupil, not for the parent.")
+                    return .refused(invitation.whyNoChild)
                 }
                 // ID-26: combining access to several diaries is possible only for adults.
                 let kind = try transaction.first("select kind from person where id = \(guardianID)", as: String.self)

@@ -215,9 +215,7 @@ struct RegisterByCode: Sendable {
                     throw RegistrationRefused(fields: ["children": FieldMessage("This code was printed for somebody else.", about: code.text)])
                 }
                 guard invitation.kind.isForGuardian else {
-                    throw RegistrationRefused(fields: [
-                        "children": FieldMessage("This code is for the pupil, not for the parent.", about: code.text)
-                    ])
+                    throw RegistrationRefused(fields: ["children": FieldMessage(invitation.whyNoChild, about: code.text)])
                 }
                 return invitation
             } catch let refused as InvitationRefused {

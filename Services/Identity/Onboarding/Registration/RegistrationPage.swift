@@ -69,11 +69,14 @@ struct RegistrationPage: Page {
     let policy: String
     /// Whether the code opens only a part of what is the person's.
     var isKnownElsewhere = false
+    /// Whether to tell how a role reaches an account that the person has at another school.
+    var explainsRoleOffer: Bool = false
 
     /// - Parameter isAlone: whether no curator could give him a new password, so that he needs an e-mail address.
+    /// - Parameter siblings: the given names of the other children whom a parent gets with this code.
     init(
         _ visit: Visit, _ invitation: Invitation, _ asked: AskedConsents, _ typed: RegisterByCode?,
-        code: InvitationCode, wrong: [String: FieldMessage], isAlone: Bool = false
+        code: InvitationCode, wrong: [String: FieldMessage], isAlone: Bool = false, siblings: [String] = []
     ) {
         func field(_ name: String, _ value: String?) -> FilledField {
             FilledField(value: value ?? "", wrong: wrong[name].map(visit.sentence))
@@ -99,7 +102,7 @@ struct RegistrationPage: Page {
         switch invitation.kind {
         case .guardian:
             heading = visit.tr("Parent registration")
-            explanation = visit.tr("The code opens the diary: %@.", child)
+            explanation = visit.tr("The code gives access to the pages of: %@.", ([child] + siblings).joined(separator: ", "))
         case .family:
             heading = visit.tr("Registration by a family's invitation")
             // A sheet may lie around: given names only.

@@ -54,7 +54,11 @@ struct RegistrationRoutes: Sendable {
                 guard invitation.kind == .staff, let person: UUID = invitation.personID else { return false }
                 return try OutOfReach.isOfEveryCurator(person, in: transaction)
             }
-            var page = RegistrationPage(visit, invitation, asked, typed, code: code, wrong: wrong, isAlone: isAlone)
+            let siblings: [String] = try await cabinet.database.read { transaction in
+                try reach == .whole ? invitation.siblings(in: transaction) : []
+            }
+            var page = RegistrationPage(visit, invitation, asked, typed, code: code, wrong: wrong, isAlone: isAlone, siblings: siblings)
+            page.explainsRoleOffer = invitation.kind == .staff && reach == .whole && !invitation.isRegistered
             page.isKnownElsewhere = reach == .lacksSchool
             return .page(page, wrong.isEmpty ? .ok : .unprocessableContent)
         } catch let refused as InvitationRefused {

@@ -93,7 +93,8 @@ struct StaffPage: Page {
                 appoint: Routes.address("/identity/schools/{school}/appointment", rules.id),
                 number: .text(
                     "number", visit.tr("Number in the lists"), value: typed?.number ?? "",
-                    hint: visit.tr("A parent of this school gets the role at once. Somebody of another school gets an offer."),
+                    hint: visit.tr("A parent of this school gets the role at once. Somebody of another school gets an offer.")
+                        + " " + visit.tr("That school finds the number under the person's name on «Staff»."),
                     wrong: typed?.wrong["number"], autocomplete: "off", most: 40, isRequired: true, id: "number-\(rules.id.text)"),
                 from: .text(
                     "from", visit.tr("The person's school, if it is another one"), value: typed?.from ?? "",
@@ -151,6 +152,8 @@ struct RolesPage: Page {
     let section = "staff"
     let id: UUID
     let name: String
+    /// The number by which another school offers him a role.
+    let number: String?
     let places: [Place]
     let hasNone: Bool
     let worksElsewhere: Bool
@@ -170,6 +173,7 @@ struct RolesPage: Page {
         title = visit.tr("Roles: %@", card.name.full)
         id = card.id
         name = card.name.full
+        number = card.rosterNumber
         let held = all.filter { role in schools.contains { $0.rules.id == role.schoolID } }
         worksElsewhere = held.count < all.count
         var names: [String] = []

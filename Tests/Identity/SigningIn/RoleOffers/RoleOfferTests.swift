@@ -58,6 +58,20 @@ import Testing
         }
     }
 
+    @Test("SC-06: a staff code points to the role offer, and the page of roles shows the number that an offer needs")
+    func signposts() async throws {
+        try await story { curator, _, _ in
+            let page: String = try await curator.get("/identity/people/\(school.id("X1").text)/roles").body
+            expect(page.contains("Номер в списках: <b>X1</b>"))
+        }
+        let command: IssueInvitations = try await IssueInvitations(
+            circle: .staff(school: school.place(coded: "demo")), kinds: [.staff], only: [school.id("S2")], issuedBy: nil, now: Date())
+        let code: String = try #require(try await command.run(school.database, school.bench).first).code.text
+        let outcome: AddChild.Outcome = try await AddChild(guardianID: school.id("X1"), code: code, address: "10.0.0.1", now: Date())
+            .run(school.database, school.outbox, school.bench)
+        expect("\(outcome)".contains("This is a staff code"))
+    }
+
     @Test("SC-06: an offer gives nothing once it is declined, withdrawn, too old, or its maker has lost his post")
     func over() async throws {
         try await story { curator, path, vera in
