@@ -7,6 +7,7 @@ from opening import terms
 from school import DATA, Demo
 from talk import upload
 
+CYCLE, RATION = DATA / "menu-federal-tm2025" / "cycle10.csv", "1-4 классы"
 #: Answers of the federal index, by their place in its form.
 INDEX = {
     "position": "директор", "approver": "Соколова Е. В.", "C4": "https://shkola.example/food/prikaz.pdf", "C6": "+7 495 000-01-07",
@@ -20,6 +21,5 @@ def cook(demo: Demo) -> str:
     kitchen = demo.signed_in("kitchen")
     demo.send(kitchen, "/canteen/kitchen/federal/index", {**INDEX, "valid": terms(demo.today)[0][1]})
     demo.send(kitchen, "/canteen/kitchen/lending", {"lend": "150"})
-    cycle = DATA / "menu-federal-tm2025" / "cycle10.csv"
-    upload(demo, kitchen, "/canteen/kitchen/cycle", {"ration": "1-4 классы"}, cycle.name, cycle.read_bytes(), field="list")
+    upload(demo, kitchen, "/canteen/kitchen/cycle", {"ration": RATION}, CYCLE.name, CYCLE.read_bytes(), field="list")
     return "a menu of ten days, the index of the school's site"

@@ -7,6 +7,7 @@ from waiting import awaited
 CODE, NAME = "river", "Городской округ Речной"
 KEEPER = "Белозёрова Ольга Сергеевна"
 BODY = {"surname": "Громова", "given": "Нина", "patronymic": "Павловна"}
+OFFICER = {"surname": "Наумова", "given": "Вера", "patronymic": "Андреевна"}
 #: In roubles. On any day of the year the nominal covers the normative cost of the palace's robotics.
 TERMS = {
     "nominal": "24000", "programmes": "2", "cap": "6000000", "rate-technical": "180", "rate-science": "150", "rate-arts": "130",
@@ -41,7 +42,7 @@ def found(demo: Demo) -> str:
 
 
 def appoint(demo: Demo, place: str) -> None:
-    """The first person has both roles. She enters the authorised body, who leaves her the register alone."""
+    """The first person has both roles. She enters the authorised body, who leaves her the register alone and enters the officer."""
 
     def holding(role: str, surname: str) -> list[list[str]]:
         """Somebody's roster number and the identifier of the role; nothing where it is not held."""
@@ -56,3 +57,6 @@ def appoint(demo: Demo, place: str) -> None:
     give_sign_in(demo, "authorisedBody", holding("authorisedBody", BODY["surname"])[0][0])
     for _, role in holding("authorisedBody", keeper):
         demo.send(demo.signed_in("authorisedBody"), f"{staff}/roles/{role}/end", {})
+    if not holding("educationOfficer", OFFICER["surname"]):
+        demo.send(demo.signed_in("authorisedBody"), f"{staff}/staff/new", OFFICER | {"role": "educationOfficer"})
+    give_sign_in(demo, "educationOfficer", holding("educationOfficer", OFFICER["surname"])[0][0])
