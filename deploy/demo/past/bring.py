@@ -20,6 +20,8 @@ from past.start import Start, family_classes
 
 #: The same school each time.
 SEED = 1809
+#: The department's chart counts so many past days. A pupil who had lessons on one of them and no passage would count as absent.
+CHARTED = datetime.timedelta(days=13)
 
 
 def prepare(demo: Demo, folder: Path, start: Start) -> Year:
@@ -159,8 +161,9 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
         *results.of_running_period(marks, subjects, classes, year, today, random.Random(SEED), is_untouched)])
     write(folder / "remarks.csv", ["pupil_number", "date", "text", "for", "subject"],
           list(pupils.words(everybody, lessons, rows(LISTS / "remarks.csv"), chance)))
+    cards_from = min(start.day, today - CHARTED)
     log, users = passages.log(
-        everybody, lessons, chance, lambda pupil, day: pupil.number in siblings or (day >= start.day and pupil.number != AT_HOME))
+        everybody, lessons, chance, lambda pupil, day: pupil.number in siblings or (day >= cards_from and pupil.number != AT_HOME))
     (folder / "gate.dat").write_text(log)
     write(folder / "gate-users.csv", ["user", "person_number"], users)
 
