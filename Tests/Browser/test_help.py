@@ -48,6 +48,9 @@ def test_instructions_lead_to_pages_that_open_and_videos_play(visitor, who):
                   "gradebook", "afternoon-groups", "extended-day", "days-at-home", "own-curricula", "moves", "families", "messages",
                   "moving-in"]),
     ("registerKeeper", ["certificates"]),
+    ("educationOfficer", ["department"]),
+    ("catererManager", ["caterer"]),
+    ("catererAccountant", ["caterer"]),
 ])
 def test_each_role_finds_the_guides_to_its_work(visitor, who, guides):
     links = visitor(who, PHONE).go("/notifier/help").locator("[aria-labelledby=guides] a")

@@ -26,9 +26,10 @@ READERS = {
     "organiser": "curator",
 } | {role: role for role in (
     "subjectTeacher", "accountant", "cashier", "kitchen", "guard", "librarian", "curator", "tutor", "nurse", "operator",
-    "director", "secretary", "registerKeeper", "authorisedBody")}
+    "director", "secretary", "registerKeeper", "authorisedBody", "educationOfficer", "catererManager", "catererAccountant")}
 FAMILY = {"guardian", "pupil"}
-MUNICIPALITY = {"registerKeeper", "authorisedBody"}
+#: They work for a municipality or a caterer, and at no school.
+PARTNERS = {"registerKeeper", "authorisedBody", "educationOfficer", "catererManager", "catererAccountant"}
 MOTHER = "leaver's mother"
 EVERYBODY = {*READERS, MOTHER}
 STAFF = set(READERS) - FAMILY
@@ -79,10 +80,10 @@ UNLINKED = [
     ("/access/attendance", HEADS, "of own children"),
     ("/identity/people/_/snils", {"secretary"}, "only the curator enters the number"),
     ("/ledger/(money|services)", {"accountant"}, "of own children"),
-    ("/access/my-books", FAMILY | MUNICIPALITY, "of a school's staff; a family has /access/library"),
+    ("/access/my-books", FAMILY | PARTNERS, "of a school's staff; a family has /access/library"),
     ("/journal/(reviews|reports/own(/view)?)", {"director"}, "of the groups that one teaches"),
     ("/ledger/schools/_/certificate-(regulation|requests|terms)", {"accountant"}, "the municipality keeps them"),
-    ("/notifier/(announcements|appeals|events|messages(/new|/hours)?|news|subscription)", MUNICIPALITY, "a school's talk"),
+    ("/notifier/(announcements|appeals|events|messages(/new|/hours)?|news|subscription)", PARTNERS, "a school's talk"),
     ("/access/.*|/canteen/(meals|children/_/(bans|diet|menu))|/identity/family(/study-certificates)?"
      "|/ledger/(services|children/_/(auto-top-up|limit|top-up))|/notifier/(children/_/day|letters(/next)?)"
      "|/journal/(timetable|children/_/(absence|calendar|clubs|diary|statistics))",

@@ -1,0 +1,28 @@
+"""The first pages of the demo's education officer and caterer."""
+
+from typing import Any
+
+import small_school
+from playwright.sync_api import expect
+from school import SCHOOL, Demo
+
+
+def test_the_officer_has_charts_and_one_row_of_three_services_for_each_school(visitor: Any) -> None:
+    """CT-1, CT-2, CT-8."""
+    page = visitor("educationOfficer").go("/")
+    expect(page.locator(".town-charts svg[role=img]")).to_have_count(2)
+    for name in (SCHOOL, small_school.NAME):
+        row = page.locator("[data-schools] tbody tr", has_text=name)
+        for fragment in range(2):
+            expect(row.locator(f"[data-from='{fragment}']").first).to_be_visible()
+    expect(page.locator("[data-schools] tbody tr", has_text=SCHOOL)).not_to_contain_text("нет данных")
+
+
+def test_the_caterer_has_todays_portions_by_dish_and_the_school_without_a_menu(visitor: Any, demo: Demo) -> None:
+    """CT-6, CT-8. Today is the only day that is a school day on every date."""
+    one = visitor("catererManager")
+    page = one.go("/")
+    expect(page.locator("#by-school li")).to_have_count(2)
+    one.go(f"/canteen/caterers/{demo.facts['caterer']}/portions?day={demo.today}")
+    expect(page.locator("#by-dish tbody tr").first).to_be_visible()
+    expect(page.locator(".notice--waits")).to_contain_text(small_school.NAME)
