@@ -42,7 +42,7 @@ class Lesson(NamedTuple):
 
 
 def schools(town: Town) -> list[tuple[str, str]]:
-    """Identifiers and codes, in the order of the copies. The demo's municipality and its palace of creativity are not among them."""
+    """Identifiers and codes, in the order of the copies. The demo's municipality, caterer and palace are not among them."""
     return town.rows("select id::text, code from identity.school where code ~ '^demo' order by code")
 
 
