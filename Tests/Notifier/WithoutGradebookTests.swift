@@ -152,6 +152,32 @@ import Testing
         expect(!tuesday.contains("вход не отмечен"), "\(tuesday)")
     }
 
+    @Test("BS-3: a trip earlier in the week is no missing entry") func pastTrip() async throws {
+        try await enter(on: [0, 1, 2, 3, 4])
+        let trip: UUID = .v7()
+        let monday: Day = school.day - 4
+        try await school.database.transaction { [school, week] tx in
+            try Announcement(
+                id: trip, schoolID: school.school, writtenBy: .v7(), title: "В мире звёзд", text: "", audiences: [],
+                asksConfirmation: false, publishedAt: week.at(0, 6), lastDay: monday + 3, isWithdrawn: false, readAt: nil, confirmedAt: nil
+            ).publish(in: tx)
+            try tx.execute(
+                """
+                insert into trip (announcement_id, destination, from_on, until_on, leaves_at, returns_at, begins_at, price_kopecks,
+                    cancels_meals, asks_contact, notes, consent, terms)
+                values (\(trip), 'Планетарий', \(monday), \(monday + 3), '8:00', '18:00', \(week.at(0, 8)), 0, false, false, '', '', 1)
+                """)
+            try tx.execute(
+                """
+                insert into trip_place (id, trip_id, child_id, version, goes, owed_kopecks, changed_at)
+                values (\(UUID.v7()), \(trip), \(school.egor), 1, true, 0, now())
+                """)
+        }
+        let text: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
+        expectEqual(text.ranges(of: "учебный день").count, 4)
+        expect(!text.contains("Планетарий"), "\(text)")
+    }
+
     @Test("BS-3: a day before a child's first card is no missed day") func beforeCard() async throws {
         try await enter(on: [0, 1, 2, 3, 4])
         try await school.database.execute(

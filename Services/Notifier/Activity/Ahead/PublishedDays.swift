@@ -83,7 +83,7 @@ struct PublishedDays: Sendable {
     }
 
     /// - Parameter homes: each child's class.
-    /// - Parameter earliest: from which day on the days are read, where that is before `day`.
+    /// - Parameter earliest: from which day on the days and outings are read, where that is before `day`.
     init(
         of children: [ChildRecord], homes: [UUID: UUID], classes: [UUID], groups: [UUID], from day: Day, earliest: Day? = nil,
         in tx: borrowing Transaction
@@ -122,7 +122,7 @@ struct PublishedDays: Sendable {
             from absence_note note where child_id = any(\(children.map(\.id)))
                 and until_on > \(day - Self.memory) and not ended
             union all
-            \(Outing.rows(of: children.map(\.id), on: day...last))
+            \(Outing.rows(of: children.map(\.id), on: min(earliest ?? day, day)...last))
             union all
             \(TripStory.rows(of: children.map(\.id), from: day))
             order by day
