@@ -95,6 +95,8 @@ extension DepartmentPage {
     }
 
     private static func charts(_ days: [TownAttendance.TownDay], _ visit: Visit) -> [ChartDrawing] {
+        guard let first: Day = days.first?.day, let last: Day = days.last?.day else { return [] }
+        let span: String = first == last ? visit.format.date(last) : visit.format.days(first, last)
         func groups(_ share: (AttendanceSum) -> Int?) -> [ReportChart.Group] {
             days.map { ReportChart.Group(visit.format.date($0.day), values: [share($0.sum).map { $0 * 10 }]) }
         }
@@ -102,9 +104,9 @@ extension DepartmentPage {
         let highest: Int = days.compactMap(\.sum.illShare).max() ?? 0
         let charts: [ReportChart] = [
             ReportChart(
-                visit.tr("Illness in the last four weeks"), series: [visit.tr("Ill pupils")], groups: groups(\.illShare),
+                visit.tr("Illness, %@", span), series: [visit.tr("Ill pupils")], groups: groups(\.illShare),
                 top: min(10000, (highest / 100 + 1) * 1000)),
-            ReportChart(visit.tr("Attendance in the last four weeks"), series: [visit.tr("Have come")], groups: groups(\.presentShare)),
+            ReportChart(visit.tr("Attendance, %@", span), series: [visit.tr("Have come")], groups: groups(\.presentShare)),
         ]
         return charts.compactMap { ChartDrawing($0, visit) }
     }

@@ -82,7 +82,7 @@ struct TownAttendance: Sendable {
         let heading: String = "\(municipality.name), \(visit.format.date(visit.today))"
         let sheets: [Spreadsheet] = [
             Spreadsheet(name: title, heading: heading, table: first, factsBelow: gaps(visit).map { ($0, .empty) }),
-            Spreadsheet(name: visit.tr("The last four weeks"), heading: heading, table: second),
+            Spreadsheet(name: visit.tr("The last school days"), heading: heading, table: second),
         ]
         return .download(try Spreadsheet.xlsx(sheets), name: "\(title) \(visit.today).xlsx", type: Spreadsheet.type)
     }

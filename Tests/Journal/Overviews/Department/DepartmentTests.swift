@@ -83,6 +83,7 @@ struct DepartmentTests: ClassChangeSuite {
             for words in ["1 из 2, 50,0 %; нет данных по одной школе", "меньше 5 из 2", "не входят: Лицей.", "Заболеваемость"] {
                 expect(page.contains(words), "\(words)")
             }
+            expect(page.contains(try Regex(#"Посещаемость за (\d+–)?20\sноября"#)), "the title names the counted days")
             for words in ["Белова", "7 «Б»", "Дом творчества"] { expect(!page.contains(words), "\(words)") }
             try await expectEqual(officer.get(address + ".xlsx").status, .ok)
             try await expect(officer.get("/journal/classes/\(school.schoolClass.text)/today").status != .ok)
