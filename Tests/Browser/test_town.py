@@ -2,7 +2,7 @@
 
 from typing import Any
 
-import small_school
+import second_school
 from playwright.sync_api import expect
 from school import SCHOOL, Demo
 
@@ -11,7 +11,7 @@ def test_the_officer_has_charts_and_one_row_of_three_services_for_each_school(vi
     """CT-1, CT-2, CT-8."""
     page = visitor("educationOfficer").go("/")
     expect(page.locator(".town-charts svg[role=img]")).to_have_count(2)
-    for name in (SCHOOL, small_school.NAME):
+    for name in (SCHOOL, second_school.NAME):
         row = page.locator("[data-schools] tbody tr", has_text=name)
         for fragment in range(2):
             expect(row.locator(f"[data-from='{fragment}']").first).to_be_visible()
@@ -25,4 +25,4 @@ def test_the_caterer_has_todays_portions_by_dish_and_the_school_without_a_menu(v
     expect(page.locator("#by-school li")).to_have_count(2)
     one.go(f"/canteen/caterers/{demo.facts['caterer']}/portions?day={demo.today}")
     expect(page.locator("#by-dish tbody tr").first).to_be_visible()
-    expect(page.locator(".notice--waits")).to_contain_text(small_school.NAME)
+    expect(page.locator(".notice--waits")).to_contain_text(second_school.NAME)
