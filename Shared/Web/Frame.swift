@@ -66,6 +66,7 @@ struct Frame: Sendable {
     let sharesAssets: Bool
     /// Whether general wording may mention marks and homework.
     let mentionsMarks: Bool
+    let hasVideoLessons: Bool
 
     /// Released scripts store these sections for use offline, and find their files only under the service's own address.
     private static let selfContained: Set<String> = ["till", "roll-call"]
@@ -109,6 +110,7 @@ struct Frame: Sendable {
         form = UUID.v7(at: visit.now).text
         holdNotice = visit.holdNotice
         mentionsMarks = visit.mentionsMarks
+        hasVideoLessons = visit.hasVideoLessons
         sharesAssets = ProxyOffer.assets.isMade(in: visit.head) && !Self.selfContained.contains(section)
         let format = visit.format
         now = visit.tr("Data as of %@.", "\(format.date(visit.today)), \(format.time(visit.now))")

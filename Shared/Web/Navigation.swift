@@ -99,6 +99,11 @@ extension Visit {
     /// The sections of the reader's menu: what who he is, his grants and his schools' modules leave him.
     public var menuSections: Set<String> { Set(Navigation.entriesWithTabs(for: self).map(\.section)) }
 
+    /// Whether the help has a video lesson for the reader. The sections are those of Notifier's `help/videos` template.
+    public var hasVideoLessons: Bool {
+        !isSignedIn || !menuSections.isDisjoint(with: ["diary", "absence", "money", "contracts", "gradebook", "messages"])
+    }
+
     /// Returns the tabs of the menu's entry that a section belongs to; nil where the reader has only one of them.
     public func tabs(around section: String) -> LinkRow? {
         let all: [Menu.Entry] = Navigation.entriesWithTabs(for: self)

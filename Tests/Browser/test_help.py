@@ -38,6 +38,16 @@ def test_instructions_lead_to_pages_that_open_and_videos_play(visitor, who):
         assert video.evaluate("async video => { video.muted = true; await video.play(); video.pause(); return video.duration; }") > 10
 
 
+@pytest.mark.parametrize("who", ["educationOfficer", "catererManager", "catererAccountant"])
+def test_a_partner_has_an_instruction_and_is_offered_no_videos(visitor, who):
+    page = visitor(who, PHONE).go("/notifier/help")
+    expect(page.locator("a[href='/notifier/help/videos']")).to_have_count(0)
+    places = page.locator(".topic a").evaluate_all("links => links.map(link => link.href)")
+    assert places
+    for place in places:
+        assert page.request.get(place).status == 200, place
+
+
 @pytest.mark.parametrize(("who", "guides"), [
     ("guardian", []),
     ("guard", ["roll-call"]),

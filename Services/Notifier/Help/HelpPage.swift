@@ -16,6 +16,8 @@ struct HelpPage: Page {
             }
         }
 
+        func isOffered(for visit: Visit) -> Bool { self != .videos || visit.hasVideoLessons }
+
         func title(for visit: Visit) -> String {
             switch self {
             case .instructions: visit.tr("Instructions")
@@ -56,6 +58,9 @@ struct HelpPage: Page {
         let yearChange: Bool
         let archive: Bool
         let export: Bool
+        let department: Bool
+        let caterer: Bool
+        let catererStatements: Bool
 
         init(for visit: Visit) {
             let menu = visit.menuSections
@@ -87,6 +92,9 @@ struct HelpPage: Page {
             yearChange = menu.contains("year-change")
             archive = menu.contains("periods")
             export = menu.contains("export")
+            department = menu.contains("department")
+            caterer = menu.contains("caterer")
+            catererStatements = menu.contains("caterer-statements")
         }
     }
 
@@ -102,7 +110,8 @@ struct HelpPage: Page {
 
     init(_ part: Part, for visit: Visit) {
         title = part.title(for: visit)
-        parts = LinkRow(visit.tr("Help"), Part.allCases.map { LinkRow.Link($0.title(for: visit), $0.address, isCurrent: $0 == part) })
+        let offered: [Part] = Part.allCases.filter { $0.isOffered(for: visit) }
+        parts = LinkRow(visit.tr("Help"), offered.map { LinkRow.Link($0.title(for: visit), $0.address, isCurrent: $0 == part) })
         isInstructions = part == .instructions
         isVideos = part == .videos
         isQuestions = part == .questions

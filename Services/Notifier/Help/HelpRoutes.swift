@@ -8,7 +8,9 @@ enum HelpRoutes {
 
     static func add(to book: inout RouteBook) {
         for part in HelpPage.Part.allCases {
-            book.open(.get, part.address) { .page(HelpPage(part, for: $0)) }
+            book.open(.get, part.address) { visit in
+                part.isOffered(for: visit) ? .page(HelpPage(part, for: visit)) : .seeOther(HelpPage.Part.instructions.address)
+            }
         }
         for guide in Guide.allCases {
             book.open(.get, guide.address) { visit in

@@ -55,6 +55,23 @@ import Testing
         }
     }
 
+    @Test("SE-23: a partner has an instruction for his first page, and is offered no videos") func partners() async throws {
+        let school = TalkingSchool(seed: 28)
+        try await school.story { browsers in
+            try await TestDatabase.current.database.execute("update directory_school set is_municipality = true")
+            let videos: String = HelpPage.Part.videos.address
+            let topics: [String: String] = [
+                "department": "что сегодня в школах", "caterer": "сколько готовить", "caterer-statements": "зачислить платежи родителей",
+            ]
+            for (section, words) in topics {
+                let reader: Browser = try await browsers.of(school.person(.accountant), sections: [section])
+                let page: String = try await reader.get("/notifier/help").body
+                expect(page.contains(words) && !page.contains(videos), "\(section)")
+                try await expectEqual(reader.get(videos).status, .seeOther)
+            }
+        }
+    }
+
     @Test("BS-2: the help of a school without marks mentions neither marks nor homework") func withoutMarks() async throws {
         let school = TalkingSchool(seed: 27)
         try await school.story { browsers in
