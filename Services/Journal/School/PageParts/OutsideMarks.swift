@@ -45,7 +45,7 @@ package struct OutsideMarks: Error {
     /// Returns one of the schools at which the reader teaches, if they all keep their marks elsewhere.
     static func workplace(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord? {
         guard visit.schools.contains(where: { !$0.keepsMarks }) else { return nil }
-        let schools: [SchoolRecord] = try Directory.schools(of: visit.viewer, .enterLessons, in: tx)
+        let schools: [SchoolRecord] = try Directory.schools(Array(Directory.workplaces(of: visit.viewer, .enterLessons, in: tx)), in: tx)
         return schools.contains(where: \.keepsMarks) ? nil : schools.first
     }
 
