@@ -21,6 +21,7 @@ enum GraveAct {
         case ("card-payments", "reversal"): "Undo the chargeback"
         case ("leavers", "payouts"): "Pay out the leaver's balance"
         case ("leavers", "transfers"): "Move the leaver's balance"
+        case ("opening-balances", "opening-balances"): "Confirm the balances"
         case ("archive", "removal"): "Destroy the year's archive"
         case ("rules", "rules"): "Stop requiring the second step"
         default: nil
