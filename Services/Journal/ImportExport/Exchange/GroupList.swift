@@ -101,7 +101,7 @@ extension ListDoor {
         "/journal/schools/{school}/group-lists", .manageGroups, from: [Home("groups", "Groups", "/journal/groups")],
         Words(
             title: "Load groups and teachers", field: "A ZIP of OneRoster, or a list of groups",
-            hint: "OneRoster 1.2 or 1.1 without marks, or a table like the example. The curator loads the people first, from the same ZIP."),
+            hint: "Rosters in OneRoster 1.2 or 1.1, or a table like the example. The curator loads the people first, from the same ZIP."),
         kind: GroupList.kind, reading: .oneRoster { try GroupList.table(of: $0) },
         example: [
             ("Предмет", "Английский язык"), ("Группа", "1 группа"), ("Классы", "7Б"), ("Вид группы", "подгруппа"), ("Кто", "ученик"),
