@@ -21,7 +21,13 @@ import Testing
     private let database = TestDatabase.current.database
 
     /// Parts of the addresses of files that list no people. Ledger knows no names (D-05).
-    private static let nameless = ["/ledger/", "-example", "/plan.xlsx", "/gift", "/kitchen/day.pdf", "/till/goods."]
+    private static let nameless: [String] = [
+        "/ledger/", "-example", "/plan.xlsx", "/gift", "/kitchen/day.pdf", "/till/goods.",
+        // These hold counts by school or by grade.
+        "/municipalities/{municipality}/today.xlsx", "/municipalities/{municipality}/coverage.", "/schools/{school}/coverage.",
+        // These hold a department's rates and dates, and the schools that follow them.
+        "/municipalities/{municipality}/categories.xlsx", "/municipalities/{municipality}/terms.xlsx",
+    ]
     /// Fields whose files are stored unread.
     private static let attachments: Set = ["files", "pictures"]
 

@@ -58,6 +58,8 @@ struct EdgeSchool: Sendable {
                 person: world.mother, session: .v7(), rights: 1, name: "Анна", kids: [.init(id: world.child, name: "Маша", accent: "sea")],
                 now: later),
             "official": SessionToken(person: world.authorisedBody, session: .v7(), rights: 1, name: "Нина", now: later),
+            "caterer's manager": SessionToken(person: world.catererManager, session: .v7(), rights: 1, name: "Вера", now: later),
+            "caterer's accountant": SessionToken(person: world.catererAccountant, session: .v7(), rights: 1, name: "Вера", now: later),
             "pupil": SessionToken(person: world.child, session: .v7(), rights: 0, name: "Маша", isPupil: true, now: later),
         ]
         let kiosk = try await keys.sign(KioskToken(pupil: world.child, session: .v7(), code: "I00000000", now: later), kid: key)
@@ -144,6 +146,12 @@ struct EdgeSchool: Sendable {
                 from generate_series(2, 7) as weekday
                 """)
         }
+    }
+
+    /// Lets somebody of the caterer's office send a form, which no page of the school offers.
+    mutating func offer(_ route: String, toCaterers role: String, fields: [EdgeRequest.Value] = []) {
+        let values: [EdgeRequest.Value] = [EdgeRequest.Value(.path, "caterer", world.caterer.text)] + fields
+        special.append(EdgeRequest(method: .post, route: route, reader: "caterer's \(role)", values: values))
     }
 
     /// A partner who takes payments.

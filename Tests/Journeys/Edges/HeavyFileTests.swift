@@ -51,8 +51,13 @@ import Testing
         try await walk(LedgerService.self, files) { school, database in
             school.things = try await World.OfLedger.settle(school.world, in: database)
             try await school.admitPartner(in: database)
+            school.offer("/ledger/caterers/{caterer}/statement-lists", toCaterers: "accountant")
         }
-        try await walk(CanteenService.self, files) { $0.things = try await World.OfCanteen.settle($0.world, in: $1) }
+        try await walk(CanteenService.self, files) { school, database in
+            school.things = try await World.OfCanteen.settle(school.world, in: database)
+            school.offer("/canteen/caterers/{caterer}/price-lists", toCaterers: "manager")
+            school.offer("/canteen/caterers/{caterer}/cycle-lists", toCaterers: "manager", fields: [.init(.field, "ration", "все")])
+        }
         try await walk(AccessService.self, files) { $0.things = try await World.OfAccess.settle($0.world, in: $1) }
         try await walk(JournalService.self, files) { school, database in
             school.things = try await World.OfJournal.settle(school.world, in: database)

@@ -25,6 +25,8 @@ import Testing
         "journal.transfers identity.transfer.changed.v1": "answers each message",
         "ledger.transfers identity.transfer.changed.v1": "answers each message",
         "identity.categories canteen.meal-entitlement.changed.v1": "logs each edit once",
+        "identity.opening-balances ledger.opening-review.changed.v1": "logs the sending and each decision once",
+        "ledger.opening-balances canteen.opening-list.sent.v1": "keeps each list once, and a sent list never changes",
         "journal.pupils identity.pupil.changed.v1": "only releases lines that wait for the pupil",
         "ledger.programmes journal.enrolment.changed.v1": "notes the first choice, which nothing takes back",
         "ledger.certificate-claims journal.certificate.typed.v1": "keeps every number, and orders requests by their moments",
@@ -119,6 +121,7 @@ import Testing
                                     \(note.personID), \(note.at))
                                 """)
                         }
+                        if hearing.queue == "canteen.opening-balances" { try Self.loadList(of: OpeningReviewChanged.example, in: tx) }
                         if hearing.queue == "journal.funding" { try Self.makeContract(of: FundingChanged.example, in: tx) }
                         if ["ledger.charges", "ledger.cash-sales"].contains(hearing.queue) { try Self.openAccount(parts, in: tx) }
                         var snapshots = [try Snapshot(without: ["outbox"], in: tx)]
@@ -152,6 +155,15 @@ import Testing
                 try subscription.deliver(body, in: tx, parts.outbox)
             }
         }
+    }
+
+    /// Canteen keeps Ledger's reviews only of lists that it has.
+    private static func loadList(of review: OpeningReviewChanged, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into opening_list (id, school_id, loaded_by, loaded_at)
+            values (\(review.listID), \(review.schoolID), \(review.sentBy), \(review.sentAt))
+            """)
     }
 
     /// Journal keeps Ledger's answers only about contracts that it has.

@@ -85,12 +85,16 @@ import Testing
         }
     }
 
-    /// Decides all rows of the list's first group, and lets Ledger publish the month.
-    private static func decide(_ choice: String, _ school: School, _ accountant: Browser) async throws {
+    /// Decides all rows of the list's first group, agrees to what families are charged, and lets Ledger publish the month.
+    private static func decide(_ choice: MealChoice, _ school: School, _ accountant: Browser) async throws {
         let listed: Listed = try await accountant.monthPage(school.ledger("recount?month=2026-10"), as: Listed.self)
         let group: Listed.Group = try #require(listed.groups.first)
+        let agreement: String = MealDecisionForm.agreement(to: choice, rows: Set(group.rows.map(\.id)))
         let fields: [(String, String)] =
-            [("once", UUID.v7().text), ("group", group.id), ("choice", choice), ("reason", "По приказу")]
+            [
+                ("once", UUID.v7().text), ("group", group.id), ("choice", choice.rawValue), ("reason", "По приказу"),
+                ("agreement", agreement),
+            ]
             + group.rows.map { ("row", $0.id) }
         try await expectEqual(accountant.post(listed.decisions, fields: fields).status, .seeOther)
         try await school.sumUp()
@@ -113,7 +117,7 @@ import Testing
             try await school.move(.disabled, from: school.senior, to: nil, on: School.october(2))
             try await school.sumUp()
             try await expectEqual(Self.findings(school, readers.director), ["overclaimed Орлова Анна: 5, 6 октября"])
-            try await Self.decide("budget", school, readers.accountant)
+            try await Self.decide(.budget, school, readers.accountant)
             try await expectEqual(Self.findings(school, readers.director), [])
             try await expectEqual(school.sumUp(), 0)
             try await school.save(.disabled, rates: [(1, 16_804), (6, 10_000)])
@@ -132,7 +136,7 @@ import Testing
                 id: .v7(), kind: .suspended, first: day, last: day, classIDs: [school.senior], changedAt: school.site.now)
             let terms: [TermDays] = [TermDays(first: day - 30, last: day + 18)]
             try await school.site.hear(SchoolDaysChanged(schoolID: school.id, version: 2, terms: terms, homePeriods: [period]))
-            try await Self.decide("family", school, readers.accountant)
+            try await Self.decide(.family, school, readers.accountant)
             try await expectEqual(Self.findings(school, readers.director), [])
             try await school.publishCalendar(daysOff: [], version: 3)
             try await school.sumUp()

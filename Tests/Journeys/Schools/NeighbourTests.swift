@@ -82,6 +82,8 @@ import Testing
     private static let open: [String: Set<String>] = [
         // A family asks to move to another school.
         "/identity/children/{child}/transfer": ["school", "class"],
+        // A director may admit any caterer, also one that serves another school.
+        "/identity/schools/{school}/admissions": ["caterer"],
         // A sale is kept under the identifier that its till has made.
         "/canteen/till/sales": ["sale"], "/canteen/till/scans": ["sale"], "/canteen/till/cash-sales": ["sale"],
         // What is published for everybody.
