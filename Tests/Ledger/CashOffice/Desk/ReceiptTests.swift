@@ -66,7 +66,7 @@ import Testing
             let accountant = try await cabinet.accountant()
             let path = try await take(at: school.now - 86_400)
             try await school.decide([school.charge(school.masha, 80)])
-            try await expect(accountant.get(path).body.contains("На счёте будет долг 80\u{a0}₽."))
+            try await expect(accountant.get(path).body.contains("Деньги уже потрачены: на счёте будет долг 80\u{a0}₽."))
             try await expectEqual(accountant.post("\(path)/reversal", [:]).location, path)
             try await expectEqual(school.account(school.masha)?.balance, .roubles(-80))
             try await expect(school.firstDifference() == nil)

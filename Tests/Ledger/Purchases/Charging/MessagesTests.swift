@@ -107,7 +107,7 @@ import Testing
         try await expectEqual(school.said().suffix(2), ["ledger.bank-details.changed.v1", "ledger.bank-details.changed.v1"])
         let told = try await Republication.run(
             LedgerService.republications, to: "canteen.ledger", outbox: school.outbox, database: school.database)
-        #expect(told.map(\.count) == [3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0])
+        #expect(told.map(\.count) == [3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0])
     }
 
     @Test("Every queue of Ledger is its own, and commands compete")
@@ -119,7 +119,7 @@ import Testing
                 "ledger.compensation",
                 "ledger.certificate-claims", "ledger.certificate-commands", "ledger.erasures", "ledger.years",
                 "ledger.debit-warnings",
-                "ledger.staff", "ledger.cash-sales", "ledger.trips",
+                "ledger.staff", "ledger.cash-sales", "ledger.trips", "ledger.opening-balances",
             ])
         #expect(LedgerHearings.charges.bindings == [Charge.name, WithdrawCharge.name])
         #expect(!LedgerHearings.directory.bindings.contains(PersonChanged.name))
