@@ -46,6 +46,11 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     private var ofClass: String { "/journal/classes/\(school.schoolClass.text)" }
 
     private func story(hasTimetable: Bool = false, _ tell: @escaping @Sendable (Browser) async throws -> Void) async throws {
+        try await open(hasTimetable: hasTimetable)
+        try await school.serve { [school] client in try await tell(school.reader(school.director, client)) }
+    }
+
+    private func open(hasTimetable: Bool = false) async throws {
         try await school.open()
         try await school.database.transaction { [school] tx in
             let changed: SchoolChanged = SchoolChanged(
@@ -54,7 +59,6 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             try Directory.apply([Told(changed)], in: tx)
             if !hasTimetable { try tx.execute("delete from timetable_line") }
         }
-        try await school.serve { [school] client in try await tell(school.reader(school.director, client)) }
     }
 
     private func fields(_ weekday: Int, start: String = "", from: String = "2026-11-09") -> [String: String] {
@@ -118,7 +122,10 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     }
 
     @Test("BS-3: a pupil is missing only after an entered start, and counts as ill by a note") func attendance() async throws {
-        try await story { [self] head in
+        try await open()
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            let classTeacher: Browser = try await school.reader(school.classTeacher, client)
             let entered: Date = School.noon - 4 * 3600
             let passage: PassageRecorded = PassageRecorded(
                 passageID: .v7(), personID: school.egor, schoolID: school.school, deviceID: .v7(), place: "Вход", direction: .entered,
@@ -134,7 +141,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             }
             for (from, until) in [("2026-11-20", "2026-11-20"), ("2026-11-12", "2026-11-14")] {
                 let reason: [String: String] = ["pupil": school.masha.text, "reason": "illness", "from": from, "until": until]
-                try await expectEqual(head.post(ofClass + "/reasons", reason).location, ofClass + "/today?done=recorded")
+                try await expectEqual(classTeacher.post(ofClass + "/reasons", reason).location, ofClass + "/today?done=recorded")
             }
             let counted: ClassPresence = try await presence()
             expectEqual([counted.here, counted.excused.count, counted.ill, counted.missing.count], [1, 1, 1, 0])
@@ -174,15 +181,18 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     @Test("BS-2, BS-3: the staff's pages speak neither of marks nor of a day without lessons", arguments: [false, true])
     func pages(hasTimetable: Bool) async throws {
         try await story(hasTimetable: hasTimetable) { [self] head in
+            let biologist: String = root + "/teachers/\(school.biologist.text)"
             let paths: [String] = [
-                root + "/today", root + "/absent", root + "/needs", root + "/teachers/\(school.biologist.text)", ofClass + "/today",
+                root + "/today", root + "/absent", root + "/needs", biologist, ofClass + "/today",
                 "/journal/timetable?of=" + TimetableChoice.schoolClass(school.schoolClass).text,
             ]
             for path in paths {
                 let page: Browser.Seen = try await head.get(path)
                 expectEqual(page.status, .ok)
                 let main: String = page.body.components(separatedBy: "<main").last ?? ""
-                for word in ["уроков нет", "оценк", "Журналы", "журналы", "[["] { #expect(!main.contains(word), "\(path): \(word)") }
+                // A timetable leaves the biologist free on Monday, Tuesday and Thursday.
+                expectEqual(main.components(separatedBy: "уроков нет").count - 1, hasTimetable && path == biologist ? 3 : 0, "\(path)")
+                for word in ["оценк", "Журналы", "журналы", "[["] { #expect(!main.contains(word), "\(path): \(word)") }
             }
             try await expectEqual(head.get(root + "/needs").body.contains(form), !hasTimetable)
             let teacher: String = try await head.get(root + "/teachers/\(school.classTeacher.text)").body

@@ -68,13 +68,15 @@ import Web
     @Test("classes that return one by one in a catch-up withdraw no period") func refilledClasses() async throws {
         try await school.story { [self] client in
             let other: UUID = UUID()
+            let older: UUID = UUID()
             try await addClass(other, grade: 7, "В")
+            try await addClass(older, grade: 8, "Я")
             let deputy: Browser = try await school.reader(school.director, client)
             try await save(deputy, fields(.suspended, "2026-11-24", "2026-11-30", ["grade": "7"]))
             let before: SchoolDaysChanged = try await published()
             try #require(before.homePeriods?.first?.classIDs.contains(other) == true)
-            try await school.database.execute("delete from directory_class where id = \(other)")
-            try await addClass(UUID(), grade: 8, "Я")
+            try await school.database.execute("delete from directory_class where id = any(\([other, older]))")
+            try await addClass(older, grade: 8, "Я")
             try await expectEqual(published(), before)
             try await addClass(other, grade: 7, "В")
             try await expectEqual(published(), before)

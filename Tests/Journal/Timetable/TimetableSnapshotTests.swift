@@ -16,9 +16,12 @@ import Testing
         let whole: SchoolTimetable
         let ofClass: SchoolTimetable
         let clubs: ClubTimetable
+        /// The timetable shows an entered routine only on the days without a line.
+        let routines: [EnteredRoutine]
 
         init(_ snapshot: TimetableSnapshot, _ school: School) {
             (whole, ofClass, clubs) = (snapshot.timetable(), snapshot.timetable(only: school.schoolClass), snapshot.clubs)
+            routines = snapshot.days.enteredRoutines
         }
     }
 

@@ -11,12 +11,12 @@ import Testing
 @testable import Postgres
 
 /// The schema in which no money moved for a contract. It has plans (450), changes of year (510, 981), handovers (1010),
-/// periods at home (1020), shifts (1030), and what the timetable reads of groups, subjects, curricula and substitutions
-/// (515, 990, 1090 to 1170, 1332), for today's program opens its school.
+/// periods at home (1020), shifts (1030), and what the timetable reads of groups, subjects, curricula, substitutions and routines
+/// (515, 990, 1090 to 1170, 1332, 1997), for today's program opens its school.
 private let before = JournalService.migrations.map { series in
     guard series.name == "journal" else { return series }
     let files = series.files.filter {
-        $0.number < 380 || [450, 510, 515, 981, 990, 1010, 1020, 1030, 1090, 1100, 1110, 1170, 1332].contains($0.number)
+        $0.number < 380 || [450, 510, 515, 981, 990, 1010, 1020, 1030, 1090, 1100, 1110, 1170, 1332, 1997].contains($0.number)
     }
     return Migrations(series.name, files: files.map { ($0.name, $0.text) })
 }
