@@ -70,6 +70,10 @@ public struct ListOutcome: Sendable, Codable, Equatable {
     public var heading: Sentence?
     /// What the result offers as its main button, for a list whose loading leaves work to do.
     public var nextStep: Step?
+    /// Remarks that are shown only until the list is loaded.
+    public var previewRemarks: [Sentence]?
+    /// How many rows the file has for its reader, where the table also has auxiliary ones.
+    public var rowCount: Int?
     /// The guesses, and the places of unused parts, that the reading of the file has reported and the importer has settled.
     public var withdrawn: [Sentence]?
 

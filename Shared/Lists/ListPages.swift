@@ -183,7 +183,7 @@ public struct ImportedListPage: Page {
         if loading != nil { (title, mayTake) = (visit.tr("The list is being loaded"), false) }
         if let steps = door.words.steps { title = visit.tr(loading != nil ? steps.loading : isDone ? steps.loaded : steps.preview) }
         self.loading = loading
-        rows = visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows")
+        rows = visit.trn(outcome.rowCount ?? table.rows.count + table.damage.count, "%d row", "%d rows")
         (refused, columns) = (action + "/refused", action + "/columns")
     }
 
@@ -197,7 +197,8 @@ public struct ImportedListPage: Page {
         title = isDone ? done : visit.tr("What the list would do")
         (section, back, backAddress, another, action) = (links.section, links.back.title, links.back.address, links.another, links.action)
         (fileName, self.about, self.alarm, liveAddress) = (list.fileName, about, alarm, links.action + "/loading")
-        remarks = (outcome.remarks ?? []).map { visit.tr($0) }
+        let passing: [Sentence] = isDone ? [] : outcome.previewRemarks ?? []
+        remarks = ((outcome.remarks ?? []) + passing).map { visit.tr($0) }
         var whole = list.account ?? table?.account ?? CellAccount()
         if let own = outcome.account { whole.add(list.account == nil ? own : own.withoutExcerpts) }
         whole.withdraw(outcome.withdrawn ?? [])

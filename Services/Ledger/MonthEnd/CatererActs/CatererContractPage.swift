@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -26,13 +27,19 @@ struct CatererContractPage: Page {
     /// The acts, newest first, like `payments`.
     let acts: [SupplierPage.Row]
     let payments: [Payment]
+    /// What he is owed or owes as a holder of the parents' money. It is no part of `debt`.
+    let balances: [Payment]
+    let isHolder: Bool
     let nothing: StateBlock
 
     init(for visit: Visit, _ database: Database) async throws {
         let caterer: UUID = try visit.uuid("caterer")
-        let (id, all): (UUID, SupplierAccounts) = try await database.read { tx in
+        let (id, all, owed): (UUID, SupplierAccounts, [HolderDebt]) = try await database.read { tx in
             let linked: LinkedContract = try LinkedContract(for: visit, in: tx)
-            return (linked.id, try SupplierAccounts(of: linked.school, in: tx))
+            let all: SupplierAccounts = try SupplierAccounts(of: linked.school, in: tx)
+            guard all.terms.hasSupplierAsHolder else { return (linked.id, all, []) }
+            let today: Day = try Directory.zone(of: linked.school, in: tx).day(of: visit.now)
+            return (linked.id, all, try HolderDebt.all(under: all.terms, on: today, in: tx))
         }
         guard let contract = try all.terms.contract(id) else { throw Problem.notFound }
         let account: SupplierAccount = all.account(of: id)
@@ -40,11 +47,11 @@ struct CatererContractPage: Page {
         back = Routes.address("/ledger/caterers/{caterer}/acts", caterer)
         term = Self.term(of: contract, visit)
         debt = account.debt()
-        debtTitle = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
+        debtTitle = debt < .zero ? visit.tr("Advance received") : visit.tr("Owed to you")
         debtText = visit.money(debt.absolute)
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
-        acts = SupplierPage.acts(of: account, visit) {
+        acts = SupplierPage.acts(of: account, namingRemainder: true, visit) {
             Routes.address("/ledger/caterers/{caterer}/act", caterer, query: ["month": $0.iso, "contract-id": id])
         }
         payments = account.payments.reversed().map { payment in
@@ -53,6 +60,16 @@ struct CatererContractPage: Page {
                 title: visit.title(of: payment),
                 words: account.reversal(of: payment.id) == nil ? object : "\(object) · \(visit.tr("reversed by a later entry"))",
                 amount: payment.amount, amountText: visit.money(payment.amount))
+        }
+        isHolder = all.terms.hasSupplierAsHolder
+        let inn: String? = contract.supplier?.details.inn
+        balances = owed.filter { $0.unpaid > .zero }.compactMap { debt -> Payment? in
+            let isCreditor: Bool = debt.creditor.organisation == inn
+            guard isCreditor || debt.debtor.organisation == inn else { return nil }
+            return Payment(
+                title: visit.name(of: isCreditor ? debt.debtor : debt.creditor),
+                words: isCreditor ? visit.tr("Owed to you") : visit.tr("Owed by you"), amount: isCreditor ? debt.unpaid : -debt.unpaid,
+                amountText: visit.money(debt.unpaid))
         }
         nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
     }

@@ -23,6 +23,8 @@ struct CatererDebtsPage: Page {
         /// What was paid beyond closed acts, or for open months.
         let ahead: Money
         let aheadText: String
+        /// Whether the contract's page may have debts of the parents' money, which take statements for each school.
+        let mayOweBalances: Bool
     }
 
     static let section: String = "caterer-acts"
@@ -94,5 +96,6 @@ extension CatererDebtsPage.Row {
         debtText = known.map { visit.money($0) } ?? visit.tr("no closed act")
         ahead = (known ?? .zero) - whole.debt()
         aheadText = visit.money(ahead)
+        mayOweBalances = all.terms.hasSupplierAsHolder
     }
 }

@@ -150,13 +150,15 @@ extension SupplierPage {
         nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
     }
 
-    static func acts(of account: SupplierAccount, _ visit: Visit, address: (Month) -> String) -> [Row] {
+    static func acts(of account: SupplierAccount, namingRemainder: Bool = false, _ visit: Visit, address: (Month) -> String) -> [Row] {
         let dues: [SupplierAccount.Due] = account.dues.open
         return account.unpaid.reversed().map { act, left in
             let parts: [String] = dues.reversed().filter { $0.month == act.month }.map {
                 "\(visit.words($0.fund).lowercased()) \(visit.money($0.left))"
             }
-            let owed: String = visit.tr("left to pay: %@", parts.joined(separator: "; "))
+            let byFund: String = parts.joined(separator: "; ")
+            let remainder: String = visit.money(left) + (parts.isEmpty ? "" : " (\(byFund))")
+            let owed: String = visit.tr("left to pay: %@", namingRemainder || parts.isEmpty ? remainder : byFund)
             var paid: String = left == .zero ? visit.tr("nothing left to pay") : owed
             for words in setOffs(in: act.shares, visit) { paid += " · " + words }
             return Row(

@@ -15,7 +15,8 @@ struct CatererBankRoutes {
         let forms = CatererPaymentForms(database: database, outbox: outbox)
         let partner: Input<String> = PaymentForms.partner
         ListDoor.catererStatements.add(to: &book, database, outbox, pages)
-        book.page("/ledger/caterer/statements", .keepCatererBank, about: .anySchool, inputs: PaymentForms.credited.and(LatestRows.page)) {
+        let query: any Inputs = PaymentForms.credited.and(LatestRows.page).and(CatererStatementsPage.number)
+        book.page("/ledger/caterer/statements", .keepCatererBank, about: .anySchool, inputs: query) {
             try await CatererStatementsPage(for: $0, database)
         }
         book.post("/ledger/caterers/{caterer}/statement-credits", .keepCatererBank, about: caterer) { try await forms.creditAll($0) }

@@ -24,7 +24,7 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
         amountText = visit.money(payment.amount)
         payer = payment.words.payer
         purpose = payment.words.purpose
-        state = doubt.map { Self.text(of: $0, payment, visit) } ?? Self.state(of: payment, schools, visit)
+        state = doubt.map { Self.text(of: $0, payment, schools, visit) } ?? Self.state(of: payment, schools, visit)
         address = Self.address(payment.number, of: payment.partnerName, caterer: schools.caterer)
     }
 
@@ -35,16 +35,29 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
     private static func state(of payment: ListedPayment, _ schools: HeldSchools, _ visit: Visit) -> String {
         let school: String = schools.name(of: payment.school) ?? visit.tr("another school")
         // Where the school has moved the money since is not the caterer's to read.
+        if let account = payment.paidAccount, schools.holds(payment.school, on: payment.day) {
+            return visit.tr("credited to the account %@ (%@); only the school can correct it", account.spacedNumber, school)
+        }
         if payment.paidAccount != nil { return visit.tr("credited (%@)", school) }
         if payment.school != schools.caterer, payment.waits { return visit.tr("waits at the school (%@)", school) }
         if payment.school != schools.caterer, payment.isDisowned { return visit.tr("the school has not taken it (%@)", school) }
         return PaymentRow(payment, visit).state
     }
 
-    private static func text(of doubt: CatererQueue.Doubt, _ payment: ListedPayment, _ visit: Visit) -> String {
+    /// The answer depends only on the day, so it does not tell whether the account exists.
+    private static func whyNotHeld(_ payment: ListedPayment, _ schools: HeldSchools, _ visit: Visit) -> String {
+        if schools.holdsNone(on: payment.day) { return visit.tr("on %@ you held no school's money", visit.date(payment.day)) }
+        let unknown: String = visit.tr("no school whose money you hold on that day has the account %@", payment.account.spacedNumber)
+        let others: [String] = schools.terms.filter { !schools.holds($0.school, on: payment.day) }.map(\.schoolName)
+        guard !others.isEmpty else { return unknown }
+        let names: String = others.prefix(3).joined(separator: ", ") + (others.count > 3 ? "…" : "")
+        return unknown + "; " + visit.tr("on %@ you did not hold the money of: %@", visit.date(payment.day), names)
+    }
+
+    private static func text(of doubt: CatererQueue.Doubt, _ payment: ListedPayment, _ schools: HeldSchools, _ visit: Visit) -> String {
         switch doubt {
         case .noAccount: PaymentRow(payment, doubt: .noAccount, visit).state
-        case .notHeld: visit.tr("no school whose money you hold on that day has the account %@", payment.account.spacedNumber)
+        case .notHeld: whyNotHeld(payment, schools, visit)
         case .closedAccount: visit.tr("the account is closed; hand the payment to its school")
         case .maybeCredited: PaymentRow(payment, doubt: .maybeCredited, visit).state
         case .sharedFormerNumber: PaymentRow(payment, doubt: .sharedFormerNumber, visit).state

@@ -74,6 +74,19 @@ extension ListedPayment {
         try all(ofCaterer: caterer, "partner.name = \(partner) and l.number = \(number)", in: tx).first
     }
 
+    /// Returns a caterer's payments that were credited last, since a moment.
+    static func credited(ofCaterer caterer: UUID, since: Date, limit: Int, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        try all(ofCaterer: caterer, "p.received_at >= \(since) order by p.received_at desc, p.own_number desc limit \(limit)", in: tx)
+    }
+
+    /// Returns a caterer's latest payments with a document's number, of which banks keep the last six digits.
+    static func numbered(_ typed: String, ofCaterer caterer: UUID, limit: Int, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        let digits: String = typed.filter { $0.isASCII && $0.isNumber }
+        guard !digits.isEmpty else { return [] }
+        let document: String = String(("000000" + digits).suffix(6))
+        return try all(ofCaterer: caterer, "s.document = \(document) order by l.day desc, l.number limit \(limit)", in: tx)
+    }
+
     /// Returns a caterer's uncredited payments that wait at a school, that a school has disowned, or that were set aside since a moment.
     static func passedOn(byCaterer caterer: UUID, since: Date, in tx: borrowing Transaction) throws -> [ListedPayment] {
         let condition: SQL = """

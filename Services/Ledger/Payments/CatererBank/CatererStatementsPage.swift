@@ -18,6 +18,9 @@ struct CatererStatementsPage: Page {
 
     static let template = "caterer-bank/statements"
     static let menuSection: String = "caterer-statements"
+    static let number: Input<String?> = Input.line("q", .tr("Number of the payment order"), maximumLength: 40).optional
+    private static let shownCredited: Int = 20
+    private static let shownFound: Int = 100
     let title: String
     let section: String = Self.menuSection
     /// The schools whose money he holds today.
@@ -33,15 +36,35 @@ struct CatererStatementsPage: Page {
     let pages: Pager?
     let atSchools: [CatererPaymentRow]
     let setAside: [CatererPaymentRow]
+    /// The payments that were credited last.
+    let credited: [CatererPaymentRow]
+    let search: Field
+    let isSearched: Bool
+    /// The payments with the number that she has typed.
+    let found: [CatererPaymentRow]
 }
 
 extension CatererStatementsPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (held, queue, passed): (HeldSchools, CatererQueue, [ListedPayment]) = try await database.read { tx in
+        let typed: String? = visit.query(Self.number) ?? nil
+        let (held, queue, passed, listed): (HeldSchools, CatererQueue, [ListedPayment], [ListedPayment]) = try await database.read { tx in
             let held: HeldSchools = try HeldSchools(of: visit.school(.keepCatererBank, in: tx).id, in: tx)
             let since: Date = visit.now - PayerWords.lifeAfterDecision
-            return try (held, CatererQueue(held, in: tx), ListedPayment.passedOn(byCaterer: held.caterer, since: since, in: tx))
+            let listed: [ListedPayment] =
+                if let typed {
+                    try ListedPayment.numbered(typed, ofCaterer: held.caterer, limit: Self.shownFound, in: tx)
+                } else {
+                    try ListedPayment.credited(ofCaterer: held.caterer, since: since, limit: Self.shownCredited, in: tx)
+                }
+            return try (held, CatererQueue(held, in: tx), ListedPayment.passedOn(byCaterer: held.caterer, since: since, in: tx), listed)
         }
+        let listedRows: [CatererPaymentRow] = listed.map { payment in
+            CatererPaymentRow(payment, doubt: queue.unclear.first { $0.payment.statementKey == payment.statementKey }?.doubt, held, visit)
+        }
+        credited = typed == nil ? listedRows : []
+        found = typed == nil ? [] : listedRows
+        isSearched = typed != nil
+        search = try await FormRenderer(for: visit, errors: nil).field(Self.number, typed)
         title = visit.tr("Statements")
         schools = held.terms.filter { held.holds($0.school, on: visit.today) }.map(\.schoolName)
         loadPath = held.terms.isEmpty ? nil : ListDoor.catererStatements.address(of: held.caterer)

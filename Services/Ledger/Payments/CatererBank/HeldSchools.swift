@@ -27,6 +27,8 @@ struct HeldSchools: Sendable {
 
     func holds(_ school: UUID, on day: Day) -> Bool { terms(of: school)?.holdingCaterer(on: day) == caterer }
 
+    func holdsNone(on day: Day) -> Bool { !terms.contains { $0.holdingCaterer(on: day) == caterer } }
+
     /// Returns the accounts of these schools by their numbers. The caller checks the payment's day with `holds`.
     func destinations(of numbers: [String], in tx: borrowing Transaction) throws -> [String: Destination] {
         let found: [(String, UUID, Bool)] = try tx.rows(

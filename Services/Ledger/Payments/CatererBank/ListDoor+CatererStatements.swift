@@ -43,7 +43,7 @@ extension ListDoor {
         let waiting: [ListedPayment] = try ListedPayment.waiting(at: context.school, in: tx).filter { keys.contains($0.statementKey) }
         let queue: CatererQueue = try CatererQueue(of: waiting, schools, in: tx)
         for (payment, doubt) in queue.unclear {
-            if let note = note(on: payment, doubt) { account.guess(note) }
+            if let note = note(on: payment, doubt, schools) { account.guess(note) }
         }
         let found: RecognisedLines = try RecognisedLines(of: statement, keys: loaded.keys, at: context.school, in: tx)
         for doubt in found.doubts { account.guess(doubt) }
@@ -52,9 +52,9 @@ extension ListDoor {
         ]
         if loaded.creditedBefore > 0 { counts.append(.init("credited before", loaded.creditedBefore)) }
         if loaded.elsewhere > 0 { counts.append(.init("wait at schools", loaded.elsewhere)) }
-        var remarks: [Sentence] = found.remarks
-        if !queue.ready.isEmpty { remarks.append(Sentence("Loading credits nothing. After it, press «Credit all».")) }
-        var outcome = ListOutcome(counts, isNews: loaded.gained > 0, bad: [], remarks: remarks, account: account, stored: stored)
+        var outcome = ListOutcome(counts, isNews: loaded.gained > 0, bad: [], remarks: found.remarks, account: account, stored: stored)
+        if !queue.ready.isEmpty { outcome.previewRemarks = [Sentence("Loading credits nothing. After it, press «Credit all».")] }
+        outcome.rowCount = statement.lines.count
         outcome.withdrawn =
             found.withdrawn
             + zip(statement.lines, loaded.keys).filter { $0.0.account.isEmpty && queue.byFormerNumber[$0.1] != nil }
@@ -73,10 +73,12 @@ extension ListDoor {
     }
 
     /// The reading of the file has named the payments without an account already.
-    private static func note(on payment: ListedPayment, _ doubt: CatererQueue.Doubt) -> Sentence? {
+    private static func note(on payment: ListedPayment, _ doubt: CatererQueue.Doubt, _ schools: HeldSchools) -> Sentence? {
         let number: String = payment.shownNumber
         return switch doubt {
         case .noAccount: nil
+        case .notHeld where schools.holdsNone(on: payment.day):
+            Sentence("Payment %@ waits: on its day you held no school's money.", number)
         case .notHeld: Sentence("Payment %@ waits: no school whose money you hold on its day has the account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: its account is closed.", number)
         case .sharedFormerNumber: Sentence("Payment %@ waits: its former account number fits several accounts.", number)

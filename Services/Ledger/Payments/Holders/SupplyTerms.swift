@@ -88,6 +88,8 @@ struct SupplyTerms: Sendable {
     /// Whether anybody but the school has ever held the money.
     var hasOutsideHolder: Bool { holders.contains { $0.kind != .school } }
 
+    var hasSupplierAsHolder: Bool { holders.contains { $0.kind == .supplier } }
+
     /// The entries as acts need them. An agent who is entered as the school's payer pays all of an act, so he gets no part of his own.
     var separateHolders: [HolderSetting] {
         holders.map { setting in

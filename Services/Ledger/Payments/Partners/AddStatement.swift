@@ -85,6 +85,7 @@ struct AddStatement {
     }
 
     /// A line stays with the school that has it, unless that school has disowned it or the account is the bringer's.
+    /// What a caterer's accountant has decided stays with her.
     private func list(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws {
         // What another partner has paid in is none of this one's, and must not open a day of the other's to compare.
         let listed: SQL = "select * from (\(brought)) b where b.partner_id = \(partner.id) or b.paid_id is null"
@@ -97,16 +98,22 @@ struct AddStatement {
             """)
         try tx.execute(
             """
-            with b as (\(listed)), disowned as (
+            with b as (\(listed)), of_caterer as (
+                select partner_id, number from b
+                join register_decision d using (partner_id, number) join statement_payment s using (partner_id, number)
+                where d.school_id = s.caterer_id
+            ), disowned as (
                 delete from register_decision d using b
                 where d.partner_id = b.partner_id and d.number = b.number and d.outcome = 'notOurs'
                     and d.school_id <> b.school_id and not d.is_of_acquirer and d.order_id is null and d.deposit_id is null
+                    and (d.partner_id, d.number) not in (select * from of_caterer)
                 returning d.partner_id, d.number
             )
             insert into register_line (partner_id, day, number, account_number, amount, school_id)
             select b.partner_id, coalesce(l.day, b.day), b.number,
                 coalesce(nullif(b.account, ''), b.paid_account, l.account_number, ''), b.amount,
-                case when b.is_of_account or (b.partner_id, b.number) in (select * from disowned) then b.school_id
+                case when (b.partner_id, b.number) in (select * from of_caterer) then coalesce(l.school_id, b.school_id)
+                    when b.is_of_account or (b.partner_id, b.number) in (select * from disowned) then b.school_id
                     else coalesce(l.school_id, b.school_id) end
             from b left join register_line l on l.partner_id = b.partner_id and l.number = b.number
             on conflict (partner_id, number) do update

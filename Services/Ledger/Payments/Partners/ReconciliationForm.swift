@@ -75,6 +75,9 @@ struct ReconciliationForm: Sendable {
             let schools = try tx.deskSchools(of: visit.viewer.at(nil))
             let all = Array(Set(register.lines.map(\.day) + days))
             if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return nil }
+            if let refusal = try register.refusalAsCaterers(at: schools, in: tx) {
+                throw FieldErrors([place: refusal.filled(visit.tr(refusal.text))])
+            }
             if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
             let bringer = RegisterBringer(school: school, desks: schools, person: visit.viewer.personID)
             try register.bring(of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)

@@ -49,6 +49,9 @@ extension ListDoor {
         let bringer = RegisterBringer(school: context.school, desks: schools, person: context.viewer.personID)
         let register = PartnerRegister(table)
         defer { context.done.add(table.rows.count) }
+        if let refusal = try register.refusalAsCaterers(at: schools, in: tx) {
+            return ListOutcome([], isNews: false, bad: [], remarks: [refusal], stored: [])
+        }
         let days = Set(register.lines.map(\.day))
         var own = register.account
         let known: [String: UUID] = try bringer.owners(of: register.lines.map(\.account), in: tx)
@@ -99,9 +102,10 @@ extension ListDoor {
             ]
             if found.matchedDebits > 0 { counts.append(.init("outgoing payments matched to orders", found.matchedDebits)) }
             if marked > 0 { counts.append(.init("orders marked as paid", marked)) }
-            var remarks: [Sentence] = try review.remarks(paying: found.orders, in: tx) + found.remarks
-            if left.ready > 0 { remarks.append(Sentence("Loading credits nothing. After it, press «Credit all».")) }
+            let remarks: [Sentence] = try review.remarks(paying: found.orders, in: tx) + found.remarks
             var outcome: ListOutcome = try answer(counts, isNews: isNews || marked > 0 || review.hasAddedFacts(in: tx), remarks)
+            if left.ready > 0 { outcome.previewRemarks = [Sentence("Loading credits nothing. After it, press «Credit all».")] }
+            outcome.rowCount = register.lines.count + register.debits.count
             outcome.withdrawn =
                 found.withdrawn
                 + zip(register.lines, statement.lineKeys).filter { $0.0.account.isEmpty && left.byFormerNumber.contains($0.1) }

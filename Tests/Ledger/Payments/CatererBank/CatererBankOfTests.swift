@@ -16,6 +16,7 @@ struct CatererBankOfTests: Sendable {
         let roubles: Int64
         var payer: String = "Агеева Мария"
         let purpose: String
+        var payeeINN: String = ""
     }
 
     static let accounts: [String] = ["0270000001", "0270000004", "0270000005"]
@@ -36,6 +37,7 @@ struct CatererBankOfTests: Sendable {
             Дата=\($0.day).11.2026
             Сумма=\($0.roubles).00
             Плательщик=\($0.payer)
+            ПолучательИНН=\($0.payeeINN)
             НазначениеПлатежа=\($0.purpose)
             КонецДокумента
 

@@ -1,0 +1,35 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Tables
+
+extension PartnerRegister {
+    /// Returns why these schools may not load it: it is the statement of their caterer, whose own accountant reads its payers (CT-6).
+    func refusalAsCaterers(at schools: [UUID], in tx: borrowing Transaction) throws -> Sentence? {
+        guard isStatement else { return nil }
+        let payees: Set<StatementPayee> = Set(lines.map(\.payee))
+        let caterers: [UUID] = try tx.rows(
+            """
+            select distinct caterer_id from supply_contract
+            where school_id = any(\(schools)) and caterer_id is not null and not is_cancelled
+            """, as: UUID.self)
+        for caterer in caterers {
+            // His accountant can settle nothing at a school whose money he never holds.
+            let held: [SupplyTerms] = try HeldSchools(of: caterer, in: tx).terms.filter { schools.contains($0.school) }
+            let own: [BankParty] = held.flatMap(\.contracts).filter { $0.caterer == caterer }.compactMap { $0.supplier?.details }
+            guard let party = own.first(where: { party in payees.contains { $0.names(party) } }),
+                try !Directory.staff(ofSchool: caterer, roles: [.catererAccountant], in: tx).isEmpty
+            else { continue }
+            return Sentence("This is the statement of the caterer %@. His accountant loads it for all his schools.", party.name)
+        }
+        return nil
+    }
+}
+
+extension StatementPayee {
+    /// The INN decides where both have one, because organisations share an account at the Treasury.
+    fileprivate func names(_ party: BankParty) -> Bool {
+        inn.isEmpty || party.inn.isEmpty ? !account.isEmpty && account == party.account : inn == party.inn
+    }
+}
