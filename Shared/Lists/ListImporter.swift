@@ -94,6 +94,7 @@ struct ListImporter: TableImporter {
                         result.heading = outcome.heading
                         result.nextStep = outcome.nextStep
                         result.withdrawn = outcome.withdrawn
+                        result.rowCount = outcome.rowCount
                         return result
                     }
                 }
