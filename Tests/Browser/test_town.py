@@ -16,6 +16,11 @@ def test_the_officer_has_charts_and_one_row_of_three_services_for_each_school(vi
         for fragment in range(2):
             expect(row.locator(f"[data-from='{fragment}']").first).to_be_visible()
     expect(page.locator("[data-schools] tbody tr", has_text=SCHOOL)).not_to_contain_text("нет данных")
+    expect(page.locator("[data-files] a.btn")).to_have_count(3)
+    counted = page.locator("[data-counted-at]").inner_text().split()[-1].lstrip("0")
+    expect(page.locator("footer [data-as-of]").first).to_contain_text(counted)
+    page.set_viewport_size({"width": 390, "height": 800})
+    assert page.locator(".town-schools").evaluate("box => box.scrollWidth <= box.clientWidth")
 
 
 def test_the_caterer_has_todays_portions_by_dish_and_the_school_without_a_menu(visitor: Any, demo: Demo) -> None:

@@ -116,7 +116,9 @@ function moment(time) {
 // When each part that follows the server was last heard of. One with an open stream is current, unless the device has slept.
 const heard = new Map(), loadedAt = Date.now();
 const currentAt = ({ at, isOpen }) => (isOpen && Date.now() - at < 6 * 60 * 1000 ? Date.now() : at);
-const asOf = () => copied || new Date(heard.size ? Math.min(...[...heard.values()].map(currentAt)) : loadedAt);
+// A page that shows stored figures names their time in `data-counted-at`.
+const countedAt = Number(document.querySelector("[data-counted-at]")?.getAttribute("data-counted-at"));
+const asOf = () => countedAt ? new Date(countedAt) : copied || new Date(heard.size ? Math.min(...[...heard.values()].map(currentAt)) : loadedAt);
 function hear(what, isOpen, at = Date.now()) {
   heard.set(what, { at, isOpen });
   const time = asOf(), written = (parts) => time.toLocaleString(document.documentElement.lang, { ...parts, timeZone: document.body.dataset.zone || undefined });

@@ -101,9 +101,9 @@ def check_last_weeks() -> None:
     shown = {}
     for day, *cells in sheet.iter_rows(values_only=True):
         if isinstance(day, datetime):
-            expected, recorded, present, share, ill, at_home = cells[:6]
-            figures = [expected, recorded, present, f"{share:.1f}".replace(".", ","), ill, at_home]
-            shown[day.date().isoformat()] = [text(one) for one in figures] + named(cells[6])
+            expected, recorded, present, share, ill, ill_among, at_home = cells[:7]
+            figures = [expected, recorded, present, f"{share:.1f}".replace(".", ","), ill, ill_among, at_home]
+            shown[day.date().isoformat()] = [text(one) for one in figures] + named(cells[7])
     recounted = {}
     for day in filter(is_weekday, DAYS):
         # The job runs only on the mornings, and each run counts the last two weeks.
@@ -111,8 +111,9 @@ def check_last_weeks() -> None:
             counts = {school.name: school.attendance(day) for school in SCHOOLS}
             own = added_up(list(counts.values()))
             figures = [own["expected"], own["recorded"], own["present"], percent(own["present"], own["recorded"]), own["ill"]]
+            figures.append(own["ill among"])
             recounted[day] = [text(one) for one in [*figures, own["at home"]]] + [one for one in counts if not has_attendance(counts[one])]
-    compare("last weeks (expected, recorded, present, share, ill, classes at home, lacking)", shown, recounted)
+    compare("last weeks (expected, recorded, present, share, ill, their base, classes at home, lacking)", shown, recounted)
 
 
 def count_portions(schools: list[School], day: str, today: str) -> dict[str, int | None]:

@@ -62,7 +62,8 @@ struct DepartmentPortions: Encodable, Sendable, Equatable {
         for case let note? in [lacking, counted] { lines.append([.text(note)]) }
         let titles: [String] = [visit.tr("School"), visit.tr("Day"), visit.tr("Portions"), visit.tr("Menu")]
         let sheet: Spreadsheet = Spreadsheet(name: visit.tr("Portions"), titles: titles, rows: lines)
-        return .download(try sheet.xlsx(), name: "portions-\(visit.today.iso).xlsx", type: Spreadsheet.type)
+        let title: String = visit.tr("Portions")
+        return .download(try sheet.xlsx(), name: "\(title) \(visit.today.iso).xlsx", type: Spreadsheet.type)
     }
 }
 

@@ -18,6 +18,8 @@ struct AttendanceCount: Sendable, Equatable {
     /// Whether nobody has a school day.
     var isFree: Bool { pupils == 0 }
     var isAttendanceKnown: Bool { pupils != nil && (recorded > 0 || expected == 0) }
+    /// Whether the attendance is known, but of less than 90 % of the expected pupils.
+    var isPartial: Bool { isAttendanceKnown && recorded * 10 < expected * 9 }
     /// Having no ill pupil means something only in a school that has recorded the day.
     var isIllnessKnown: Bool { isAttendanceKnown || ill > 0 }
 }
@@ -51,7 +53,8 @@ extension AttendanceCount {
         let due: [PupilDay] = learning.filter { $0.isTaught && $0.isExpected }
         pupils = (pupils ?? 0) + learning.count
         expected += due.count
-        ill += learning.count { $0.isReportedIll && !$0.hasAttended(by: time) }
+        // As on the head's page, a pupil who has come and is excused as ill since counts as ill.
+        ill += learning.count { $0.isReportedIll && ($0.place(at: time) == .excused || !$0.hasAttended(by: time)) }
         if isSentHome, !learning.isEmpty { classesAtHome += 1 }
         // Notes and early arrivals are known long before the rest of a class, and would distort the share if they counted alone.
         let starts: TimeOfDay? = due.compactMap { $0.lessons.first?.starts ?? $0.usualStart }.min()

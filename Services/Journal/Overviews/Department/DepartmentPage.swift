@@ -23,11 +23,19 @@ struct DepartmentPage: Page {
         let figures: Figures
     }
 
+    /// The time of the oldest of today's counts.
+    struct Counted: Encodable, Sendable {
+        let words: String
+        /// Milliseconds since 1970, from which the footer takes its time.
+        let moment: Int
+    }
+
     static let template: String = "department/today"
     let title: String
     let section: String = "department"
     let municipality: String
     let day: String
+    let counted: Counted?
     /// The town's attendance in a sentence; nil without schools.
     let summary: String?
     let rows: [Row]
@@ -37,6 +45,8 @@ struct DepartmentPage: Page {
     let charts: [ChartDrawing]
     /// Names the schools that some day of the charts lacks.
     let chartGaps: String?
+    /// Explains the starred days of the charts.
+    let partialDays: String?
     let sheet: String
     let empty: StateBlock?
 }
@@ -53,6 +63,9 @@ extension DepartmentPage {
         title = visit.tr("Schools today")
         municipality = town.municipality.name
         day = visit.format.longDate(visit.today)
+        counted = town.schools.compactMap { town.today(at: $0)?.countedAt }.min().map {
+            Counted(words: visit.tr("counted at %@", visit.zone.timeOfDay(of: $0).text), moment: Int($0.timeIntervalSince1970) * 1000)
+        }
         summary = town.schools.isEmpty ? nil : Self.summary(town.total, visit)
         rows = town.schools.map { school in
             let stored: StoredAttendance? = town.today(at: school)
@@ -75,6 +88,7 @@ extension DepartmentPage {
         let days: [TownAttendance.TownDay] = town.days
         charts = Self.charts(days, visit)
         chartGaps = charts.isEmpty ? nil : Self.gaps(days, visit)
+        partialDays = charts.isEmpty ? nil : Self.partialDays(days, visit)
         sheet = Routes.address("/journal/municipalities/{municipality}/today.xlsx", id)
         empty =
             town.schools.isEmpty
@@ -97,8 +111,9 @@ extension DepartmentPage {
     private static func charts(_ days: [TownAttendance.TownDay], _ visit: Visit) -> [ChartDrawing] {
         guard let first: Day = days.first?.day, let last: Day = days.last?.day else { return [] }
         let span: String = first == last ? visit.format.date(last) : visit.format.days(first, last)
+        func label(_ day: TownAttendance.TownDay) -> String { visit.format.date(day.day) + (day.partial.isEmpty ? "" : "*") }
         func groups(_ share: (AttendanceSum) -> Int?) -> [ReportChart.Group] {
-            days.map { ReportChart.Group(visit.format.date($0.day), values: [share($0.sum).map { $0 * 10 }]) }
+            days.map { ReportChart.Group(label($0), values: [share($0.sum).map { $0 * 10 }]) }
         }
         // The scale of illness ends at a multiple of 10 %, so that a rise shows.
         let highest: Int = days.compactMap(\.sum.illShare).max() ?? 0
@@ -109,6 +124,14 @@ extension DepartmentPage {
             ReportChart(visit.tr("Attendance, %@", span), series: [visit.tr("Have come")], groups: groups(\.presentShare)),
         ]
         return charts.compactMap { ChartDrawing($0, visit) }
+    }
+
+    private static func partialDays(_ days: [TownAttendance.TownDay], _ visit: Visit) -> String? {
+        let names: [String] = Set(days.flatMap(\.partial)).sorted()
+        guard !names.isEmpty else { return nil }
+        let dates: String = days.filter { !$0.partial.isEmpty }.map { visit.format.date($0.day) }.joined(separator: ", ")
+        return visit.tr(
+            "* On %@ some schools have data for fewer than nine in ten expected pupils: %@.", dates, names.joined(separator: "; "))
     }
 
     private static func gaps(_ days: [TownAttendance.TownDay], _ visit: Visit) -> String? {

@@ -13,6 +13,8 @@ struct TownAttendance: Sendable {
         let sum: AttendanceSum
         /// The names of the schools whose attendance or illness is unknown.
         let lacking: [String]
+        /// The names of the schools that have recorded only a part of their pupils.
+        let partial: [String]
     }
 
     private static let shownDays: Int = 28
@@ -44,7 +46,8 @@ struct TownAttendance: Sendable {
             let counts: [AttendanceCount?] = schools.map { rows[$0.id]?[last - back]?.count }
             guard counts.contains(where: { ($0?.pupils ?? 0) > 0 }) else { return nil }
             let lacking: [String] = zip(schools, counts).filter { $1?.isAttendanceKnown != true }.map(\.0.name)
-            return TownDay(day: last - back, sum: AttendanceSum(counts), lacking: lacking)
+            let partial: [String] = zip(schools, counts).filter { $1?.isPartial == true }.map(\.0.name)
+            return TownDay(day: last - back, sum: AttendanceSum(counts), lacking: lacking, partial: partial)
         }
     }
 
@@ -66,7 +69,7 @@ struct TownAttendance: Sendable {
         let title: String = visit.tr("Schools today")
         let figures: [TableColumn] = [
             visit.tr("Expected at school"), visit.tr("Pupils recorded"), visit.tr("Have come"), visit.tr("Attendance, %"),
-            visit.tr("Ill pupils"), visit.tr("Classes at home"),
+            visit.tr("Ill pupils"), visit.tr("Pupils among whom the ill are counted"), visit.tr("Classes at home"),
         ].map { TableColumn($0, .figure) }
         let bySchool: [TableRow] = schools.map { school in
             let row: StoredAttendance? = today(at: school)
@@ -76,9 +79,13 @@ struct TownAttendance: Sendable {
         let first: DataTable = DataTable(
             columns: [TableColumn(visit.tr("School"))] + figures + [TableColumn(visit.tr("Counted at"), .mark)],
             rows: bySchool + [TableRow([.text(visit.tr("In all"))] + Self.cells(total, visit), .total)])
+        let gapColumns: [TableColumn] = [visit.tr("Schools without data"), visit.tr("Schools with partial data")].map { TableColumn($0) }
         let second: DataTable = DataTable(
-            columns: [TableColumn(visit.tr("Day"))] + figures + [TableColumn(visit.tr("Schools without data"))],
-            rows: days.map { TableRow([.day($0.day)] + Self.cells($0.sum, visit) + [.text($0.lacking.joined(separator: "; "))]) })
+            columns: [TableColumn(visit.tr("Day"))] + figures + gapColumns,
+            rows: days.map { day in
+                let names: [TableCell] = [day.lacking, day.partial].map { .text($0.joined(separator: "; ")) }
+                return TableRow([.day(day.day)] + Self.cells(day.sum, visit) + names)
+            })
         let heading: String = "\(municipality.name), \(visit.format.date(visit.today))"
         let sheets: [Spreadsheet] = [
             Spreadsheet(name: title, heading: heading, table: first, factsBelow: gaps(visit).map { ($0, .empty) }),
@@ -89,13 +96,14 @@ struct TownAttendance: Sendable {
 
     private static func cells(_ sum: AttendanceSum, _ visit: Visit) -> [TableCell] {
         let unknown: TableCell = .text(visit.tr("no data"))
-        guard !sum.isFree else { return [.text(visit.tr("no lessons"))] + Array(repeating: .empty, count: 5) }
+        guard !sum.isFree else { return [.text(visit.tr("no lessons"))] + Array(repeating: .empty, count: 6) }
         let hasCalendar: Bool = sum.withCalendar > sum.free
         let share: TableCell = sum.presentShare.map { .hundredths($0 * 10) } ?? .empty
         let ill: TableCell = sum.leastIll == sum.mostIll ? .number(sum.leastIll) : .text(sum.illWords(visit))
         let attendance: [TableCell] =
             sum.hasAttendance ? [.number(sum.recorded), .number(sum.present), share] : [unknown, unknown, unknown]
-        let rest: [TableCell] = [sum.hasIllness ? ill : unknown, hasCalendar ? .number(sum.classesAtHome) : unknown]
+        let illness: [TableCell] = sum.hasIllness ? [ill, .number(sum.illAmong)] : [unknown, unknown]
+        let rest: [TableCell] = illness + [hasCalendar ? .number(sum.classesAtHome) : unknown]
         return [hasCalendar ? .number(sum.expected) : unknown] + attendance + rest
     }
 }

@@ -16,10 +16,16 @@ struct TownYear: Sendable, Equatable {
     static func openYears(on day: Day) -> ClosedRange<Int> { YearDates.year(of: day)...(YearDates.year(of: day) + 1) }
 
     /// Whether a school has exactly these terms, all these holidays and days, and nothing that was withdrawn. It may have more holidays.
-    func isFollowed(by own: YearDates) -> Bool {
+    func isFollowed(by own: YearDates) -> Bool { Set(own.terms) == Set(dates.terms) && areHolidaysFollowed(by: own) }
+
+    /// Whether the year says anything besides its terms.
+    var hasHolidays: Bool { [dates, withdrawn].contains { !$0.breaks.isEmpty || !$0.days.isEmpty } }
+
+    /// Whether a school has all these holidays and days, and nothing that was withdrawn, whatever its terms are.
+    func areHolidaysFollowed(by own: YearDates) -> Bool {
         let hasAll: Bool = dates.breaks.allSatisfy { own.has($0) } && dates.days.allSatisfy { own.has($0) }
         let hasWithdrawn: Bool = withdrawn.breaks.contains { own.has($0) } || withdrawn.days.contains { own.has($0) }
-        return Set(own.terms) == Set(dates.terms) && hasAll && !hasWithdrawn
+        return hasAll && !hasWithdrawn
     }
 
     /// Returns the next version, with other dates.

@@ -11,6 +11,8 @@ struct TownYearStanding: Sendable {
         case waiting
         /// The school has decided about the present version, and its calendar differs.
         case own
+        /// The school has decided about the present version, and has its holidays and special days but other terms.
+        case holidaysOnly
         case taken
     }
 
@@ -67,8 +69,9 @@ extension TownYearStanding: Record {
     init(row: DatabaseRow) throws {
         let offer: TownYear = try TownYear(row: row)
         let answered: Day? = try row["answered_on"]
-        let isFollowed: Bool = offer.isFollowed(by: try YearDates(json: row["own"]))
-        try self.init(
-            school: row["school_id"], offer: offer, state: isFollowed ? .taken : answered == nil ? .waiting : .own, answeredOn: answered)
+        let own: YearDates = try YearDates(json: row["own"])
+        let decided: State = offer.hasHolidays && offer.areHolidaysFollowed(by: own) ? .holidaysOnly : .own
+        let state: State = offer.isFollowed(by: own) ? .taken : answered == nil ? .waiting : decided
+        try self.init(school: row["school_id"], offer: offer, state: state, answeredOn: answered)
     }
 }

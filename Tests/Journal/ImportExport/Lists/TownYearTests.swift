@@ -69,7 +69,7 @@ import Testing
         try await school.story { client in
             let (officer, head) = try await openTown { try await school.reader($0, client) }
             try await expectEqual(officer.get("/journal/department/terms").location, department)
-            try await expect(School.opened(department, by: officer).contains("День защитника Отечества"))
+            try await expect(School.opened(department + "?year=2027", by: officer).contains("День защитника Отечества"))
             try await expect(!School.opened(firstPage, by: head).contains(offered))
             try await expectEqual(head.post(offered, ["year": "2026"]).status, .notFound)
             try await school.database.transaction { tx in
@@ -114,9 +114,26 @@ import Testing
             try await expectEqual(state(), .waiting)
             try await expectEqual(head.post(offered, preview(by: head, ["terms": "skip"])).status, .seeOther)
             try await expectEqual(holidays(), ["2027-02-15", "2027-03-08"])
-            try await expectEqual(state(), .own)
+            try await expectEqual(state(), .holidaysOnly)
+            try await expect(School.opened(department, by: officer).contains("Только каникулы: 1. Свой календарь: 0."))
             try await expect(head.post(department, quarters).status != .seeOther)
             try await expect(officer.get(offered).status != .ok)
+        }
+    }
+
+    @Test("CT-9: the form proposes the schools' own terms, and a refused holiday is named") func proposal() async throws {
+        try await school.story { client in
+            let (officer, head) = try await openTown { try await school.reader($0, client) }
+            try await school.database.transaction { tx in
+                _ = try tx.execute("update term set name = name || ' школы' where school_id = \(school.school)")
+            }
+            try await expect(School.opened(department, by: officer).contains(" школы\""))
+            try await expectEqual(officer.post(department, year(february)).status, .seeOther)
+            let changed: [String: String] = try await preview(by: head).merging(["terms": "skip"]) { $1 }
+            let again: String = try await head.post(offered, changed).body
+            expect(again.contains("ваш выбор или даты") && again.contains("Принять даты"))
+            try await expectEqual(head.post(offered + "/keep", ["year": "2026", "version": "1"]).status, .seeOther)
+            try await expect(School.opened(department, by: officer).contains("каникулы и переносы не приняты"))
         }
     }
 

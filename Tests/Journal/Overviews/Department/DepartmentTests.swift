@@ -21,6 +21,11 @@ import Testing
         expect(!withFreeSchool.hasAttendance && !withFreeSchool.hasIllness && !withFreeSchool.isFree)
     }
 
+    @Test("CT-2: a day is partial if some, but less than 90 %, of the expected pupils are recorded") func partial() {
+        expectEqual(
+            [0, 200, 719, 720].map { AttendanceCount(pupils: 800, expected: 800, recorded: $0).isPartial }, [false, true, true, false])
+    }
+
     @Test("CT-1: a sum is the same whichever hidden number a school has") func hidden() {
         func sum(_ ill: Int) -> AttendanceSum {
             AttendanceSum([46, ill].map { AttendanceCount(pupils: 400, expected: 400, recorded: 400, present: 350, ill: $0) })
@@ -84,6 +89,7 @@ struct DepartmentTests: ClassChangeSuite {
                 expect(page.contains(words), "\(words)")
             }
             expect(page.contains(try Regex(#"Посещаемость за (\d+–)?20\sноября"#)), "the title names the counted days")
+            expect(page.contains("data-counted-at") && page.contains("данные на 12:47"), "the page names the count's time")
             for words in ["Белова", "7 «Б»", "Дом творчества"] { expect(!page.contains(words), "\(words)") }
             try await expectEqual(officer.get(address + ".xlsx").status, .ok)
             try await expect(officer.get("/journal/classes/\(school.schoolClass.text)/today").status != .ok)

@@ -46,7 +46,11 @@ extension OfferedYearPage {
         }
         years = links.count < 2 ? nil : LinkRow(visit.tr("School year"), links)
         let saved: String? = form.reader == nil && visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        notice = isOutdated ? visit.tr("Nothing was saved, because the dates have changed meanwhile. Check them again.") : saved
+        let refusal: String =
+            preview == nil
+            ? visit.tr("Nothing was saved, because the dates have changed meanwhile. Check them again.")
+            : visit.tr("Nothing was saved: your choice or the dates differ from the preview. Check the new one below.")
+        notice = isOutdated ? refusal : saved
         offer = shown.map { Offer($0, form) }
         self.preview = preview
         empty =
@@ -67,6 +71,7 @@ extension OfferedYearPage.Offer {
             switch standing.state {
             case .waiting: visit.tr("The school's calendar of %@ differs from the department's. Take it over, or keep your own.", named)
             case .own: visit.tr("In %@ the school keeps its own calendar. It can still take the department's over.", named)
+            case .holidaysOnly: visit.tr("In %@ the school has the department's holidays, and keeps its own terms.", named)
             case .taken: visit.tr("The school has the department's terms and holidays of %@.", named)
             }
         entries = standing.offer.dates.entries(visit)

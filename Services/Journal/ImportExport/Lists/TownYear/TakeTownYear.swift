@@ -51,7 +51,8 @@ struct TakeTownYear: Sendable {
                     school, modes: modes, by: visit.viewer.personID, at: visit.now, isPreview: seen == nil, outbox: outbox)
                 let outcomes: [TemplateOutcome] = try YearTemplate(offer, withTerms: terms != .skip).apply(to: target, in: tx)
                 let preview: CopyPreview = CopyPreview(
-                    outcomes, from: .derived(from: offer.municipality, "\(year) \(offer.version)"), visit)
+                    outcomes, from: .derived(from: offer.municipality, "\(year) \(offer.version)"), button: visit.tr("Take the dates over"),
+                    visit)
                 guard let seen, seen.text == preview.seen else { throw Unseen(preview: preview) }
                 try offer.noteAnswer(of: school.id, on: visit.today, in: tx)
             }

@@ -64,15 +64,16 @@ extension TownYearPage {
         entries = offer.dates.entries(visit)
         isRefused = errors != nil
         isOpen = !isEntered || isRefused
-        let dates: YearDates = isEntered ? offer.dates : Self.proposal(for: offer.year, today: visit.today)
+        let dates: YearDates = isEntered ? offer.dates : Self.proposal(for: offer.year, common: report.commonTerms, today: visit.today)
         terms = Self.lines(dates.terms) { SchoolYearPage.line($0, $1?.stored, form) }
         breaks = Self.lines(dates.breaks) { Self.line($0, holidays: $1, form) }
         specialDays = Self.lines(dates.days) { Self.line($0, day: $1, form) }
     }
 
-    /// Returns the usual quarters, with the public holidays that lie in them.
-    private static func proposal(for year: Int, today: Day) -> YearDates {
-        let terms: [SchoolCalendar.Term] = UsualYear.terms(from: Day(year: year, month: 9, day: 1) ?? today)
+    /// Returns the schools' commonest terms, or else the usual quarters, with the public holidays that lie in them.
+    private static func proposal(for year: Int, common: [YearDates.Term], today: Day) -> YearDates {
+        let terms: [SchoolCalendar.Term] =
+            common.isEmpty ? UsualYear.terms(from: Day(year: year, month: 9, day: 1) ?? today) : common.map(\.stored)
         let holidays: PublicHolidays = PublicHolidays(within: terms, SchoolCalendar(terms: [], unusual: [:]), today: today)
         return YearDates(
             terms: terms.map { YearDates.Term($0) },

@@ -20,6 +20,8 @@ struct TownYearReport: Sendable {
     let offer: TownYear
     /// The schools that have not decided come first. Empty until the year is entered.
     let rows: [Row]
+    /// The terms that the most schools have in this year. Empty once the year is entered, or if no school has any.
+    let commonTerms: [YearDates.Term]
 
     /// - Parameter year: nil, or a year that is not open, means the present one.
     init(for visit: Visit, year: Int?, in tx: borrowing Transaction) throws {
@@ -33,18 +35,41 @@ struct TownYearReport: Sendable {
         let all: [Row] = schools.compactMap { school in
             bySchool[school.id].map {
                 Row(
-                    id: school.id, name: school.name, state: $0.state, words: Self.words($0.state, visit), answeredOn: $0.answeredOn,
+                    id: school.id, name: school.name, state: $0.state, words: Self.words($0, visit), answeredOn: $0.answeredOn,
                     answered: $0.answeredOn?.withYear)
             }
         }
         municipality = record
-        offer = try TownYear.of(id, year: shown, in: tx)
-        rows = [TownYearStanding.State.waiting, .own, .taken].flatMap { state in all.filter { $0.state == state } }
+        let stored: TownYear = try TownYear.of(id, year: shown, in: tx)
+        offer = stored
+        commonTerms = stored.version > 0 ? [] : try Self.commonTerms(of: schools.map(\.id), year: shown, in: tx)
+        rows = [TownYearStanding.State.waiting, .own, .holidaysOnly, .taken].flatMap { state in all.filter { $0.state == state } }
+    }
+
+    private static func commonTerms(of schools: [UUID], year: Int, in tx: borrowing Transaction) throws -> [YearDates.Term] {
+        let found: [YearDates] = try tx.records(
+            """
+            select jsonb_build_object('terms', terms, 'breaks', '[]'::jsonb, 'days', '[]'::jsonb)::text as dates
+            from (
+                select jsonb_agg(
+                    jsonb_build_object('name', name, 'first', starts_on, 'last', ends_on, 'grades', grades)
+                    order by starts_on, grades) as terms
+                from term
+                where school_id = any(\(schools)::uuid[])
+                    and starts_on between make_date(\(year)::integer, 7, 1) and make_date(\(year + 1)::integer, 6, 30)
+                group by school_id
+            ) as own
+            group by terms order by count(*) desc, terms desc limit 1
+            """
+        ) { row in try YearDates(json: row["dates"]) }
+        return found.first?.terms ?? []
     }
 
     func summary(_ visit: Visit) -> String {
         func count(_ state: TownYearStanding.State) -> Int { rows.count { $0.state == state } }
-        return visit.tr("Taken over: %@. Own calendar: %@. Not decided: %@.", count(.taken), count(.own), count(.waiting))
+        return visit.tr(
+            "Taken over: %@. Holidays only: %@. Own calendar: %@. Not decided: %@.", count(.taken), count(.holidaysOnly), count(.own),
+            count(.waiting))
     }
 
     func file(_ visit: Visit) throws -> Answer {
@@ -63,9 +88,11 @@ struct TownYearReport: Sendable {
         return .download(try Spreadsheet.xlsx(sheets), name: "\(title) \(offer.year).xlsx", type: Spreadsheet.type)
     }
 
-    private static func words(_ state: TownYearStanding.State, _ visit: Visit) -> String {
-        switch state {
+    private static func words(_ standing: TownYearStanding, _ visit: Visit) -> String {
+        switch standing.state {
         case .waiting: visit.tr("not decided yet")
+        case .holidaysOnly: visit.tr("has taken the holidays, and keeps its own terms")
+        case .own where standing.offer.hasHolidays: visit.tr("keeps its own calendar, and has not taken all the holidays")
         case .own: visit.tr("keeps its own calendar")
         case .taken: visit.tr("has these dates")
         }
