@@ -54,7 +54,7 @@ struct Frame: Sendable {
     let closings: [Closing]
     let schools: [School]
     let hasSchools: Bool
-    let now: String
+    var now: String
     let kiosk: Kiosk?
     /// The pages that a family may keep on its telephone, with spaces between them; nil for everybody else.
     let pocket: String?

@@ -17,11 +17,14 @@ public protocol Page: Encodable, Sendable {
     var shownChild: UUID? { get }
     /// The counters of the menu, if the page knows them. Otherwise the browser asks Notifier.
     var unreadCounts: [UnreadCount] { get }
+    /// The footer's sentence on a page of stored figures, which names their time. Such a page has an element with `data-counted-at`.
+    var dataTime: String? { get }
 }
 
 extension Page {
     public var shownChild: UUID? { nil }
     public var unreadCounts: [UnreadCount] { [] }
+    public var dataTime: String? { nil }
 }
 
 /// Something is wrong with a request, in words for a person; `problem+json` for a program (RFC 9457).

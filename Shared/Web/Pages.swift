@@ -93,7 +93,9 @@ public struct Pages: Sendable {
 
     /// A page with its frame.
     func render(_ page: some Page, frame: Frame) -> String {
-        render(Whole(frame: frame.showing(page.unreadCounts), page: page), template: type(of: page).template, language: frame.texts)
+        var frame: Frame = frame.showing(page.unreadCounts)
+        frame.now = page.dataTime ?? frame.now
+        return render(Whole(frame: frame, page: page), template: type(of: page).template, language: frame.texts)
             ?? "template \(type(of: page).template) is missing"
     }
 

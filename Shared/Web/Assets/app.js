@@ -116,13 +116,11 @@ function moment(time) {
 // When each part that follows the server was last heard of. One with an open stream is current, unless the device has slept.
 const heard = new Map(), loadedAt = Date.now();
 const currentAt = ({ at, isOpen }) => (isOpen && Date.now() - at < 6 * 60 * 1000 ? Date.now() : at);
-// A page that shows stored figures names their time in `data-counted-at`.
-const countedAt = Number(document.querySelector("[data-counted-at]")?.getAttribute("data-counted-at"));
-const asOf = () => countedAt ? new Date(countedAt) : copied || new Date(heard.size ? Math.min(...[...heard.values()].map(currentAt)) : loadedAt);
+const asOf = () => copied || new Date(heard.size ? Math.min(...[...heard.values()].map(currentAt)) : loadedAt);
 function hear(what, isOpen, at = Date.now()) {
   heard.set(what, { at, isOpen });
   const time = asOf(), written = (parts) => time.toLocaleString(document.documentElement.lang, { ...parts, timeZone: document.body.dataset.zone || undefined });
-  if (copied || time <= loadedAt) return;
+  if (copied || time <= loadedAt || document.querySelector("[data-counted-at]")) return;
   const clock = written({ hour: "numeric", minute: "2-digit", hourCycle: "h23" }).replace(/^0(?=\d)/, "");
   for (const line of document.querySelectorAll("[data-as-of]")) line.textContent = `${line.dataset.asOf} ${written({ day: "numeric", month: "long" })}, ${clock}.`;
 }

@@ -23,19 +23,14 @@ struct DepartmentPage: Page {
         let figures: Figures
     }
 
-    /// The time of the oldest of today's counts.
-    struct Counted: Encodable, Sendable {
-        let words: String
-        /// Milliseconds since 1970, from which the footer takes its time.
-        let moment: Int
-    }
-
     static let template: String = "department/today"
     let title: String
     let section: String = "department"
     let municipality: String
     let day: String
-    let counted: Counted?
+    /// The time of the oldest of today's counts, for the heading and for the footer.
+    let counted: String?
+    let dataTime: String?
     /// The town's attendance in a sentence; nil without schools.
     let summary: String?
     let rows: [Row]
@@ -63,9 +58,9 @@ extension DepartmentPage {
         title = visit.tr("Schools today")
         municipality = town.municipality.name
         day = visit.format.longDate(visit.today)
-        counted = town.schools.compactMap { town.today(at: $0)?.countedAt }.min().map {
-            Counted(words: visit.tr("counted at %@", visit.zone.timeOfDay(of: $0).text), moment: Int($0.timeIntervalSince1970) * 1000)
-        }
+        let oldest: Date? = town.schools.compactMap { town.today(at: $0)?.countedAt }.min()
+        counted = oldest.map { visit.tr("counted at %@", visit.zone.timeOfDay(of: $0).text) }
+        dataTime = oldest.map { visit.tr("Data as of %@.", "\(visit.format.date(visit.zone.day(of: $0))), \(visit.format.time($0))") }
         summary = town.schools.isEmpty ? nil : Self.summary(town.total, visit)
         rows = town.schools.map { school in
             let stored: StoredAttendance? = town.today(at: school)
