@@ -120,7 +120,7 @@ const asOf = () => copied || new Date(heard.size ? Math.min(...[...heard.values(
 function hear(what, isOpen, at = Date.now()) {
   heard.set(what, { at, isOpen });
   const time = asOf(), written = (parts) => time.toLocaleString(document.documentElement.lang, { ...parts, timeZone: document.body.dataset.zone || undefined });
-  if (copied || time <= loadedAt) return;
+  if (copied || time <= loadedAt || document.querySelector("[data-counted-at]")) return;
   const clock = written({ hour: "numeric", minute: "2-digit", hourCycle: "h23" }).replace(/^0(?=\d)/, "");
   for (const line of document.querySelectorAll("[data-as-of]")) line.textContent = `${line.dataset.asOf} ${written({ day: "numeric", month: "long" })}, ${clock}.`;
 }
