@@ -95,7 +95,7 @@ struct RegistrationPage: Page {
         contact = invitation.kind == .family ? field("contact", typed?.contact) : nil
         contactAttribute = invitation.kind == .guardian ? "required" : ""
         emailAttribute = invitation.kind == .guardian || isAlone ? "required" : ""
-        emailHint = isAlone ? visit.tr("Nobody at the school can reset your password, so you need an e-mail.") : nil
+        emailHint = isAlone ? visit.tr("Nobody can reset your password for you, so you need an e-mail.") : nil
         forbidsSigns = !invitation.allowsPasswordSigns
         isRefused = typed != nil
         let child = invitation.childName?.listed ?? ""

@@ -67,7 +67,9 @@ struct AdmissionsPage: Page {
         contracts = all.isEmpty || !record.has(module: "canteen") ? nil : Routes.address("/ledger/schools/{school}/supplier/caterers", id)
         question = open.admissions.first.map { ended in
             Question(
-                heading: visit.tr("The admission of «%@» ends. Which roles end with it?", ended.catererName),
+                heading: visit.tr(
+                    "%@: the admission's last day is %@. Which roles end with it?", ended.catererName,
+                    visit.format.date(ended.days.last ?? visit.today)),
                 action: Routes.address("/identity/schools/{school}/admissions/{admission}/roles", id, ended.id),
                 picks: open.roles.map { Pick(id: $0.held.id, holder: $0.holder.full, role: visit.role($0.held)) })
         }

@@ -46,7 +46,9 @@ struct PeopleNeeds: Sendable {
         let question: RolesQuestion = try RolesQuestion(among: all, at: school, director: visit.viewer.personID, today: visit.today, in: tx)
         guard let ended: Admission = question.admissions.first else { return [] }
         let gap: SchoolNeeds.Gap = .init(
-            visit.tr("The admission of «%@» ends. Which roles end with it?", ended.catererName),
+            visit.tr(
+                "%@: the admission's last day is %@. Which roles end with it?", ended.catererName,
+                visit.format.date(ended.days.last ?? visit.today)),
             at: Routes.address("/identity/schools/{school}/admissions", school), needing: .admitCaterers)
         return [(.catererRoles, gap)]
     }
@@ -140,7 +142,7 @@ struct PeopleNeeds: Sendable {
     private func signingIn(_ visit: Visit, isAlone: Bool) -> SchoolNeeds.Gap? {
         if isAlone, !hasConfirmedAddress {
             return .init(
-                visit.tr("Confirm your e-mail address: nobody at the school can reset your password."),
+                visit.tr("Confirm your e-mail address: nobody can reset your password for you."),
                 at: "/identity/profile/confirmation")
         }
         guard !hasChosenSecondStep else { return nil }
