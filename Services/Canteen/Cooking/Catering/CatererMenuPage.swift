@@ -16,6 +16,8 @@ struct CatererMenuPage: Page {
         let state: String
         /// Names the schools that have their own version of the day.
         let changed: String?
+        /// Asks to publish the day again, because the cycle differs from what some schools have.
+        let outdated: String?
         let lacksPrice: Bool
         let canPublish: Bool
     }
@@ -59,6 +61,9 @@ extension CatererMenuPage {
         let cycle: CyclicMenu
         let schools: [SchoolRecord]
         let written: CateredDays
+        let served: [UUID: [Day: [MenuOfDay.Served]]]
+        /// The schools that have no meals, by day, as far as `CountPortions` has looked ahead.
+        let resting: [Day: [UUID]]
         let products: [Product]
 
         init(around day: Day?, changed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -72,6 +77,14 @@ extension CatererMenuPage {
             cycle = try CyclicMenu.of(caterer, in: tx)
             schools = try Directory.schools(ofCaterer: caterer, in: tx)
             written = try CateredDays(of: caterer, at: schools.map(\.id), from: monday, through: monday + 6, in: tx)
+            served = try MenuOfDay.served(schools: schools.map(\.id), from: monday, until: monday + 6, in: tx)
+            let daysOff: [(Day, UUID)] = try tx.rows(
+                """
+                select day, school_id from portion_day
+                where school_id = any(\(schools.map(\.id))) and day between \(monday) and \(monday + 6) and state = 'dayOff'
+                    and counted_at >= \(visit.now - PortionDay.maximumAge)
+                """, as: Day.self, UUID.self)
+            resting = Dictionary(grouping: daysOff) { $0.0 }.mapValues { $0.map { $0.1 } }
             products = try Product.all(of: caterer, and: changed, in: tx)
         }
 
@@ -79,21 +92,39 @@ extension CatererMenuPage {
             Routes.address("/canteen/caterers/{caterer}/menu", caterer, query: ["day": day, "week": week])
         }
 
+        /// Whether a school's day has these meals, whichever way it spells their rations.
+        private func has(_ meals: [PublishedMeal], at school: UUID, on day: Day) -> Bool {
+            let own: [PublishedMeal] = (served[school]?[day] ?? []).map(\.meal)
+            let rations: [String] = own.map(\.ration)
+            let spelled: [PublishedMeal] = meals.map {
+                PublishedMeal(
+                    kind: $0.kind, ration: CyclicMenu.ration(named: $0.ration, among: rations), shift: $0.shift, dishes: $0.dishes)
+            }
+            return own == spelled
+        }
+
         func row(of day: Day, inWeek week: Int?, _ visit: Visit) -> DayRow {
             let meals: [DraftMeal] = cycle.number(of: day, inWeek: week).map(cycle.meals(of:)) ?? []
             let admitting: [SchoolRecord] = schools.filter { $0.takesMenu(of: caterer, on: day) }
-            let published: Int = admitting.count { written.author(at: $0, on: day) == .caterer }
-            let changed: [String] = admitting.filter { written.author(at: $0, on: day) == .school }.map(\.name)
-            let isComing: Bool = admitting.contains { day >= $0.zone.day(of: visit.now) }
+            let feeding: [SchoolRecord] = admitting.filter { resting[day]?.contains($0.id) != true }
+            let published: Int = feeding.count { written.author(at: $0, on: day) == .caterer }
+            let changed: [String] = feeding.filter { written.author(at: $0, on: day) == .school }.map(\.name)
+            let isComing: Bool = feeding.contains { day >= $0.zone.day(of: visit.now) }
             let lacksPrice: Bool = meals.contains { !$0.flaws.isEmpty }
+            let canPublish: Bool = isComing && !meals.isEmpty && !lacksPrice
+            let planned: [PublishedMeal] = meals.compactMap(\.served)
+            let isOutdated: Bool = feeding.contains { written.author(at: $0, on: day) == .caterer && !has(planned, at: $0.id, on: day) }
             return DayRow(
                 date: day.iso, title: visit.format.longDate(day), meals: meals.map { CyclePage.Meal($0, withRation: true, visit) },
                 published: published,
                 state: admitting.isEmpty
                     ? visit.tr("No school admits you on this day.")
-                    : visit.tr("Schools with your menu: %@ of %@.", published, admitting.count),
+                    : feeding.isEmpty
+                        ? visit.tr("Your schools have no meals on this day.")
+                        : visit.tr("Schools with your menu: %@ of %@.", published, feeding.count),
                 changed: changed.isEmpty ? nil : PublishCateredDay.Outcome.changedBySchool.line(naming: changed, visit),
-                lacksPrice: lacksPrice, canPublish: isComing && !meals.isEmpty && !lacksPrice)
+                outdated: canPublish && isOutdated ? visit.tr("These dishes differ from the published ones. Publish the day again.") : nil,
+                lacksPrice: lacksPrice, canPublish: canPublish)
         }
 
         func row(of product: Product, isChanged: Bool, _ visit: Visit) -> KitchenPage.Row {
@@ -164,7 +195,7 @@ extension PublishCateredDay.Outcome {
         let names: String = schools.joined(separator: "; ")
         switch self {
         case .published: return nil
-        case .changedBySchool: return visit.tr("Changed by the school, and kept: %@.", names)
+        case .changedBySchool: return visit.tr("The school's own menu stays: %@.", names)
         case .ofOtherCaterer: return visit.tr("Published by another caterer, and kept: %@.", names)
         case .sold: return visit.tr("Meals are already sold, so only the school's kitchen can correct the menu: %@.", names)
         case .dayOff: return visit.tr("No meals on this day: %@.", names)

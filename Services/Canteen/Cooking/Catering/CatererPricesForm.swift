@@ -45,7 +45,9 @@ struct CatererPricesForm {
                 let (school, list) = try Self.offer(of: caterer, to: id, visit, in: tx)
                 let target = TemplateTarget(
                     school, modes: modes, by: visit.viewer.personID, at: visit.now, isPreview: seen == nil, outbox: outbox)
-                let outcomes: [TemplateOutcome] = try MenuTemplate.read(from: caterer, at: visit.now, in: tx).apply(to: target, in: tx)
+                var template: MenuTemplate = try MenuTemplate.read(from: caterer, at: visit.now, in: tx)
+                template.withdrawn = list.withdrawn
+                let outcomes: [TemplateOutcome] = try template.apply(to: target, in: tx)
                 let preview: CopyPreview = CopyPreview(outcomes, from: caterer, visit)
                 guard let seen, seen.text == preview.seen else { throw Unseen(preview: preview) }
                 try list.noteDecision(about: list.digest, in: tx)

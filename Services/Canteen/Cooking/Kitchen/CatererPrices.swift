@@ -15,6 +15,8 @@ struct CatererPrices: Sendable {
     let school: UUID
     let caterer: SchoolRecord
     let products: [Product]
+    /// The folded names of the products that the caterer has taken off sale.
+    let withdrawn: Set<String>
     /// The digest of the list that the school last took over or declined.
     private let decided: UUID?
 
@@ -28,8 +30,12 @@ struct CatererPrices: Sendable {
         var lists: [CatererPrices] = []
         for caterer in try Directory.schools(admitted, in: tx) {
             let decided: UUID? = decisions.first { $0.0 == caterer.id }?.1
-            lists.append(
-                CatererPrices(school: school.id, caterer: caterer, products: try Product.all(of: caterer.id, in: tx), decided: decided))
+            let all: [Product] = try tx.records(
+                "select id, name, product_group, price_kopecks, allergens, ended from product where school_id = \(caterer.id)",
+                as: Product.self)
+            let listed: [Product] = all.filter { !$0.isEnded }
+            let withdrawn: Set<String> = Set(all.map(\.name.foldedLine)).subtracting(listed.map(\.name.foldedLine))
+            lists.append(CatererPrices(school: school.id, caterer: caterer, products: listed, withdrawn: withdrawn, decided: decided))
         }
         return lists
     }
@@ -48,14 +54,16 @@ struct CatererPrices: Sendable {
     func waits(beside own: [Product]) -> Bool {
         guard decided != digest else { return false }
         let onSale: [String: Product] = Dictionary(own.filter { !$0.isEnded }.map { ($0.name.foldedLine, $0) }) { first, _ in first }
+        guard withdrawn.isDisjoint(with: onSale.keys) else { return true }
         return products.contains { listed in
             guard let sold: Product = onSale[listed.name.foldedLine] else { return true }
-            return sold.price != listed.price || sold.group != listed.group || !["", sold.allergens].contains(listed.allergens)
+            return sold.price != listed.price || !["", sold.group].contains(listed.group)
+                || !["", sold.allergens].contains(listed.allergens)
         }
     }
 
     func link(_ visit: Visit) -> Link {
-        Link(text: visit.tr("«%@» has a new price list. See what would change.", caterer.name), address: Self.address(at: school))
+        Link(text: visit.tr("%@ has a new price list. See what would change.", caterer.name), address: Self.address(at: school))
     }
 
     /// Records that the school has taken over or declined the list with this digest.

@@ -13,6 +13,8 @@ struct MenuTemplate: SchoolTemplate {
 
     var products: [ImportProducts.Listed] = []
     var cycle: CyclicMenu = CyclicMenu(days: [:])
+    /// The folded names of the products that are taken off sale.
+    var withdrawn: Set<String> = []
 
     func apply(to target: TemplateTarget, in tx: borrowing Transaction) throws -> [TemplateOutcome] {
         try CyclicMenu.lock(target.school.id, in: tx)
@@ -24,7 +26,7 @@ struct MenuTemplate: SchoolTemplate {
 
     /// Products match by name, and those that the template does not name stay on sale.
     private func applyProducts(to target: TemplateTarget, in tx: borrowing Transaction) throws -> TemplateOutcome {
-        guard !products.isEmpty else { return TemplateOutcome(empty: Self.productsPart) }
+        guard !products.isEmpty || !withdrawn.isEmpty else { return TemplateOutcome(empty: Self.productsPart) }
         let school: UUID = target.school.id
         let names: Product.Names = try Product.names(of: school, in: tx)
         let onSale: [UUID: Product] = Dictionary(try Product.all(of: school, in: tx).map { ($0.id, $0) }) { first, _ in first }
@@ -42,6 +44,10 @@ struct MenuTemplate: SchoolTemplate {
                 one.name, group: one.group, price: one.price, allergens: one.allergens, school: school, among: names, in: tx)
             if isChanged { outcome.changes += Self.changes(of: own, to: one) }
         }
+        for own in onSale.values.sorted(by: { $0.name < $1.name }) where withdrawn.contains(own.name.foldedLine) {
+            try Product.end(own.id, school: school, in: tx)
+            outcome.changes.append(Sentence("Take off sale: %@", own.name))
+        }
         if kept > 0 {
             outcome.notes.append(Sentence("Products that keep the school's own price, or stay off sale: %@.", "\(kept)"))
         }
@@ -55,7 +61,9 @@ struct MenuTemplate: SchoolTemplate {
         if own.price != new.price {
             found.append(Sentence("%@: %@ ₽ in place of %@ ₽", own.name, price, ListOutcome.Stored.shown(own.price)))
         }
-        if own.group != new.group { found.append(Sentence("%@: the group «%@» in place of «%@»", own.name, new.group, own.group)) }
+        if !new.group.isEmpty, own.group != new.group {
+            found.append(Sentence("%@: the group «%@» in place of «%@»", own.name, new.group, own.group))
+        }
         if !new.allergens.isEmpty, own.allergens != new.allergens {
             found.append(Sentence("%@: the allergens «%@» in place of «%@»", own.name, new.allergens, own.allergens))
         }

@@ -43,6 +43,7 @@ struct Product: Sendable, Equatable {
     /// It has one price, however its name is typed: «Чай с лимоном» and «чай  с лимоном» are the same.
     ///
     /// - Parameters:
+    ///   - group: empty leaves it as it is, so that a new price lifts no parent's ban of the group.
     ///   - allergens: empty leaves them as they are, so that a new price list forgets none.
     ///   - names: of ``names(of:in:)``, for a list that names each product once.
     static func put(
@@ -57,10 +58,11 @@ struct Product: Sendable, Equatable {
             """
             insert into product as known (id, school_id, name, product_group, price_kopecks, allergens)
             values (\(id), \(school), \(name), \(group), \(price), \(allergens))
-            on conflict (id) do update set product_group = excluded.product_group, price_kopecks = excluded.price_kopecks, ended = false,
+            on conflict (id) do update set price_kopecks = excluded.price_kopecks, ended = false,
+                product_group = coalesce(nullif(excluded.product_group, ''), known.product_group),
                 allergens = coalesce(nullif(excluded.allergens, ''), known.allergens)
-            where (known.product_group, known.price_kopecks, known.ended) is distinct from (excluded.product_group, excluded.price_kopecks, false)
-                or excluded.allergens not in ('', known.allergens)
+            where (known.price_kopecks, known.ended) is distinct from (excluded.price_kopecks, false)
+                or excluded.product_group not in ('', known.product_group) or excluded.allergens not in ('', known.allergens)
             """) == 1 || !doubles.isEmpty
     }
 

@@ -76,8 +76,11 @@ extension CatererPortionsPage {
         self.diets = DietCount.sum(own.flatMap(diets)).map { $0.words(visit) }
         schools = own.map { school in
             let count: PortionDay? = stored[school.id]
+            let today: Day = school.zone.day(of: visit.now)
+            let isDue: Bool = count == nil && school.has(module: "canteen") && shown >= today && shown <= today + CountPortions.daysAhead
             return SchoolRow(
-                id: school.id.text, name: school.name, portions: count?.portions, summary: Self.summary(of: count, visit),
+                id: school.id.text, name: school.name, portions: count?.portions,
+                summary: isDue ? visit.tr("Portions are being counted. Look again in a few minutes.") : Self.summary(of: count, visit),
                 diets: diets(of: school).map { $0.words(visit) }, openUntil: count.flatMap { Self.openUntil($0, at: school, visit) })
         }
         missingMenus = own.filter { stored[$0.id]?.state == .noMenu }.listedNames

@@ -10,23 +10,30 @@ struct DietCount: Codable, Sendable, Equatable {
     let isAllergy: Bool
     var eaters: Int
 
-    private var key: String { what.map { "\(isAllergy) \(FoodName.key($0))" } ?? "" }
+    private var key: String { what.map { "\(isAllergy) \(FoodName.key($0))" } ?? "\(isAllergy)" }
 
     /// Counts the children of these places. A child counts once for each of his diets, however many meals he has.
     ///
     /// A family's free text may name the child. So only a text that the nurse has confirmed, and that lacks his name, is passed on.
+    /// Any other text is counted by the known foods that it excludes, and by its kind.
     static func all(of ordered: [Place]) -> [DietCount] {
         var seen: Set<UUID> = []
         let eaters: [Place] = ordered.filter { !$0.diets.isEmpty && seen.insert($0.child.id).inserted }
         return sum(
             eaters.flatMap { place -> [DietCount] in
-                let own: [DietCount] = place.diets.map { diet in
-                    let isShown: Bool = diet.isConfirmed && !names(place.child, in: diet.what)
-                    return DietCount(what: isShown ? diet.what : nil, isAllergy: isShown && diet.kind == .allergy, eaters: 1)
-                }
+                let own: [DietCount] = place.diets.flatMap { counts(of: $0, place.child) }
                 var keys: Set<String> = []
                 return own.filter { keys.insert($0.key).inserted }
             })
+    }
+
+    private static func counts(of diet: Diet, _ child: ChildRecord) -> [DietCount] {
+        let isAllergy: Bool = diet.kind == .allergy
+        let words: [String] = diet.what.foldedWords.map { String($0) }.filter { !names(child, in: $0) }
+        let known: (names: [String], isWhole: Bool) = KnownFood.excluded(by: words, isAllergy: isAllergy)
+        var texts: [String?] = known.names
+        if !known.isWhole { texts = diet.isConfirmed && !names(child, in: diet.what) ? [diet.what] : texts + [nil] }
+        return texts.map { DietCount(what: $0, isAllergy: isAllergy, eaters: 1) }
     }
 
     /// Adds up the counts of the same diets, the most frequent first and the unnamed ones last.
@@ -35,13 +42,17 @@ struct DietCount: Codable, Sendable, Equatable {
         for count in counts {
             sums[count.key, default: DietCount(what: count.what, isAllergy: count.isAllergy, eaters: 0)].eaters += count.eaters
         }
-        let unnamed: DietCount? = sums.removeValue(forKey: "")
-        return sums.values.sorted { ($1.eaters, $0.key) < ($0.eaters, $1.key) } + [unnamed].compactMap(\.self)
+        let unnamed: [DietCount] = [true, false].compactMap { sums.removeValue(forKey: "\($0)") }
+        return sums.values.sorted { ($1.eaters, $0.key) < ($0.eaters, $1.key) } + unnamed
     }
 
     /// Returns the count as «без глютена: 3».
     func words(_ visit: Visit) -> String {
-        guard let what else { return visit.tr("others, which the school's kitchen knows: %@", eaters) }
+        guard let what else {
+            return isAllergy
+                ? visit.tr("other allergies, which the school's kitchen knows: %@", eaters)
+                : visit.tr("other diets, which the school's kitchen knows: %@", eaters)
+        }
         return isAllergy ? visit.tr("allergy (%@): %@", what, eaters) : "\(what): \(eaters)"
     }
 

@@ -204,6 +204,44 @@ import Testing
         }
     }
 
+    @Test("CT-7: a new price keeps the group, and a withdrawal reaches a school through its preview") func withdrawal() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let reader: Browser = try await counter.reader(manager)
+            let cook: Browser = try await counter.reader(canteen.cook)
+            _ = try await reader.post(root + "/products", ["name": "Чай", "group": "Напитки", "price": "15"])
+            _ = try await reader.post(root + "/products", ["name": "Чай", "price": "27,5"])
+            let listed: [Product] = try await canteen.database.read { try Product.all(of: caterer, in: $0) }
+            expectEqual(listed.map(\.group), ["Напитки"])
+            let tea: Product = try #require(listed.first)
+            _ = try await reader.post(root + "/products/\(tea.id.text)/end")
+            try await expect(cook.get("/canteen/kitchen").body.contains("новый прейскурант"))
+            let preview: String = try await cook.post(prices, ["from": caterer.text]).body
+            expect(preview.contains("Снять с продажи: Чай"))
+            try await expectEqual(teaPrice(), Money(roubles: 15))
+            _ = try await cook.post(prices, ["from": caterer.text, "seen": Self.value("seen", in: preview)])
+            try await expectEqual(teaPrice(), nil)
+        }
+    }
+
+    @Test("CT-7: the office is told of an edited day, a pending count and a day without meals") func hints() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await plan(Self.lunch("Суп"))
+            let reader: Browser = try await counter.reader(manager)
+            func week() async throws -> String { try await reader.get("/canteen/caterer/menu?day=\(monday.iso)").body }
+            try await publish(reader)
+            try await expect(reader.get("/canteen/caterer?day=\(monday.iso)").body.contains("Порции подсчитываются"))
+            try await expect(!week().contains("Опубликуйте день заново"))
+            try await plan(Self.lunch("Борщ"))
+            try await expect(week().contains("Опубликуйте день заново"))
+            let dayOff: PortionDay = PortionDay(school: canteen.school, day: monday, state: .dayOff, countedAt: canteen.now)
+            try await canteen.database.transaction { try dayOff.save(in: $0) }
+            let page: String = try await week()
+            expect(page.contains("в ваших школах нет питания") && !page.contains("Опубликовать во всех школах"))
+        }
+    }
+
     @Test("CT-8: the caterer's menu needs as many statements for twelve schools as for two") func statements() async throws {
         try await Counter.story(canteen) { counter in
             try await found()

@@ -176,11 +176,17 @@ import Testing
             }
             try await count()
             let page: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
-            expectEqual(page.diets, ["без глютена: 2", "другие, их знает школьная кухня: 2"])
+            expectEqual(page.diets, ["без глютена: 2", "без сахара: 1", "аллергия (орехи): 1"])
 
             try await count(at: canteen.now + 5 * 86_400)
             try await expectEqual(canteen.database.rows("select count(*) from portion_day where diets <> '[]'", as: Int.self), [0])
         }
+    }
+
+    @Test("CT-10: a known food counts only where the text excludes it") func knownFoods() {
+        expectEqual(KnownFood.excluded(by: ["без", "мяса", "только", "рыба"], isAllergy: false).names, ["без мяса"])
+        expectEqual(KnownFood.excluded(by: ["безглютеновая", "диета"], isAllergy: false).names, ["без глютена"])
+        expect(!KnownFood.excluded(by: ["орехи", "и", "киви"], isAllergy: true).isWhole)
     }
 
     @Test("CT-10: a complaint reaches the caterer of its purchase's day, without child, author or words") func complaints() async throws {
