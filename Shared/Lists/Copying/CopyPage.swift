@@ -35,8 +35,12 @@ public struct CopyPreview: Encodable, Sendable {
     let parts: [Part]
     /// What the form sends back to confirm exactly these changes; nil if there are none.
     public let seen: String?
+    /// The title of the confirming button.
+    let confirmation: String
 
-    public init(_ outcomes: [TemplateOutcome], from source: UUID, _ visit: Visit) {
+    /// - Parameter button: the translated title of the confirming button; nil for «Скопировать в эту школу».
+    public init(_ outcomes: [TemplateOutcome], from source: UUID, button: String? = nil, _ visit: Visit) {
+        confirmation = button ?? visit.tr("Copy to this school")
         parts = outcomes.map { outcome in
             Part(
                 title: visit.tr(outcome.part.title), notes: outcome.remarks.map { visit.tr($0) },
