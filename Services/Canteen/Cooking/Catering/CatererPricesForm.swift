@@ -48,7 +48,7 @@ struct CatererPricesForm {
                 var template: MenuTemplate = try MenuTemplate.read(from: caterer, at: visit.now, in: tx)
                 template.withdrawn = list.withdrawn
                 let outcomes: [TemplateOutcome] = try template.apply(to: target, in: tx)
-                let preview: CopyPreview = CopyPreview(outcomes, from: caterer, visit)
+                let preview: CopyPreview = CopyPreview(outcomes, from: caterer, button: visit.tr("Accept the changes"), visit)
                 guard let seen, seen.text == preview.seen else { throw Unseen(preview: preview) }
                 try list.noteDecision(about: list.digest, in: tx)
             }
