@@ -176,7 +176,8 @@ import Testing
             }
             try await count()
             let page: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
-            expectEqual(page.diets, ["без глютена: 2", "без сахара: 1", "аллергия (орехи): 1"])
+            expectEqual(
+                page.diets, ["без глютена: 2", "без сахара: 1", "аллергия (орехи): 1", "другие аллергии, их знает школьная кухня: 1"])
 
             try await count(at: canteen.now + 5 * 86_400)
             try await expectEqual(canteen.database.rows("select count(*) from portion_day where diets <> '[]'", as: Int.self), [0])
