@@ -8,6 +8,8 @@ public import Spreadsheet
 public struct Paper: Sendable, Equatable {
     public let title: String
     public let school: String
+    /// What the XLSX calls `school` if that is another kind of organisation; `nil` for a school.
+    public let schoolLabel: String?
     /// The period covered, with its year: «2 четверть 2026/2027», «октябрь 2026».
     public let period: String
     /// The day as of which the paper's data is shown.
@@ -16,9 +18,12 @@ public struct Paper: Sendable, Equatable {
     public let binding: Binding
     public let parts: [Part]
 
-    public init(title: String, school: String, period: String, asOf: Day, binding: Binding = .loose, parts: [Part]) {
+    public init(
+        title: String, school: String, schoolLabel: String? = nil, period: String, asOf: Day, binding: Binding = .loose, parts: [Part]
+    ) {
         self.title = title
         self.school = school
+        self.schoolLabel = schoolLabel
         self.period = period
         self.asOf = asOf
         self.binding = binding

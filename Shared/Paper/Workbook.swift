@@ -25,7 +25,7 @@ struct Workbook {
         }
         if tables.isEmpty { tables = [([], DataTable(columns: [.init(""), .init(""), .init("")], rows: []))] }
         let head: [(String, TableCell)] = [
-            (words.school, .text(paper.school)), (words.period, .text(paper.period)), (words.asOf, .day(paper.asOf)),
+            (paper.schoolLabel ?? words.school, .text(paper.school)), (words.period, .text(paper.period)), (words.asOf, .day(paper.asOf)),
         ]
         let signed = part.signatures.map { ($0.role, TableCell.text("______________ \($0.name)")) }
         return tables.enumerated().map { place, sheet in

@@ -184,7 +184,10 @@ def check_month() -> None:
     own = [parts for parts, _ in BOOKED.values()]
     states = {school.name: "unknown" if not school.meals else "closed" if school.closes else "open" for school in SCHOOLS}
     compare("month, state", {row["name"]: row["state"] for row in shown["schools"]}, states)
-    compare("month, open or lacking", named(shown["warnings"]), [name for name in states if states[name] != "closed"])
+    waiting = [one.name for one in SCHOOLS if one.meals and not one.recounts and one.parts("canteen") != BOOKED[one.name][0]]
+    compare("month, waiting recounts", named([row["name"] for row in shown["schools"] if row["awaitsRecount"]]), waiting)
+    warned = [name for name in states if states[name] != "closed" or name in waiting]
+    compare("month, open, lacking or waiting", named(shown["warnings"]), warned)
     rows = {school.name: report_row([BOOKED[school.name][0]]) if school.meals else None for school in SCHOOLS}
     compare("month", {row["name"]: shown_row(row.get("own")) for row in shown["schools"]}, rows)
     compare("month", {row["title"]: shown_row(row) for row in shown["rows"]}, by_category(own))

@@ -71,6 +71,8 @@ struct HotMealsPage: Page {
     let organisation: String
     let month: String
     let months: Pager
+    /// The month with its year, for the print.
+    let period: String
     let coverage: HotMealsShown
     let back: String
 
@@ -81,6 +83,7 @@ struct HotMealsPage: Page {
         section = isTown ? "department-month" : "month"
         organisation = meals.organisation.name
         month = meals.month.iso
+        period = meals.month.period(visit)
         months = meals.month.pager(visit, address: meals.address(ofMonth:))
         coverage = HotMealsShown(meals, visit)
         back =

@@ -77,7 +77,8 @@ extension HotMeals {
             parts.append(.init(visit.tr("By school"), orientation: .landscape, blocks: notices + [.table(schoolTable(figures, visit))]))
         }
         return Paper(
-            title: visit.tr("Coverage by hot meals"), school: organisation.name, period: month.period(visit), asOf: visit.today,
+            title: visit.tr("Coverage by hot meals"), school: organisation.name,
+            schoolLabel: organisation.isMunicipality ? visit.tr("Municipality") : nil, period: month.period(visit), asOf: visit.today,
             parts: parts)
     }
 

@@ -43,6 +43,8 @@ struct ContradictionGroupView: Encodable, Sendable {
     let id: String
     let title: String
     let summary: String
+    /// Compares each rate that now holds with what was paid; empty unless a category owes more or less than it has paid.
+    let rateChanges: [String]
     let count: Int
     let countText: String
     let isOpen: Bool
@@ -56,7 +58,8 @@ struct ContradictionGroupView: Encodable, Sendable {
 
     /// - Parameter titles: of the school's categories.
     init(
-        _ group: ContradictionGroup, isFirst: Bool, at school: UUID, accounts: [UUID: Account], titles: [UUID: String], _ sent: FormRenderer
+        _ group: ContradictionGroup, isFirst: Bool, at school: UUID, accounts: [UUID: Account], titles: [UUID: String],
+        rates: [UUID: [MealRate]], _ sent: FormRenderer
     ) {
         let visit: Visit = sent.visit
         let inputs: MealDecisionForm.Fields = MealDecisionForm.inputs
@@ -65,6 +68,7 @@ struct ContradictionGroupView: Encodable, Sendable {
         let offered: [MealChoice] = group.choices
         id = group.id
         title = Self.title(of: group, accounts: accounts, titles: titles, visit)
+        rateChanges = Self.rateChanges(of: group, rates: rates, visit)
         let all: [ContradictionGroup.Row] = group.rows
         let decided: [ContradictedDay] = all.filter { ticked?.contains($0.id) ?? true }.flatMap(\.days)
         let holders: String = visit.trn(Set(group.days.map(\.accountID)).count, "%d account", "%d accounts")
@@ -127,6 +131,20 @@ struct ContradictionGroupView: Encodable, Sendable {
             return [days, classes, period.reason ?? ""].filter { !$0.isEmpty }.joined(separator: " · ")
         case .benefit(let change, let category):
             return "«\(titles[category] ?? visit.tr("Category"))»: \(visit.words(change))"
+        }
+    }
+
+    /// A replaced rate is not stored, so the most that the category has paid for one child's day stands for it.
+    private static func rateChanges(of group: ContradictionGroup, rates: [UUID: [MealRate]], _ visit: Visit) -> [String] {
+        guard case .benefit(let change, let category) = group.cause, change == .raised || change == .lowered else { return [] }
+        let known: [MealRate] = (rates[category] ?? []).sorted { $0.from < $1.from }
+        return known.compactMap { rate -> String? in
+            let days: [ContradictedDay] = group.days.filter { day in known.last { $0.from <= day.day }?.from == rate.from }
+            let paid: [Money] = days.map { day in day.charges.flatMap(\.parts).filter { $0.categoryID == category }.map(\.amount).total }
+            guard let most = paid.max(), most != rate.amount else { return nil }
+            return visit.tr(
+                "From %@ the rate is %@ a day, but the category has paid up to %@ a day.", visit.date(rate.from),
+                visit.money(rate.amount), visit.money(most))
         }
     }
 

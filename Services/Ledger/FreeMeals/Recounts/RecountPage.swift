@@ -69,6 +69,7 @@ extension RecountPage {
         let recount: Recount
         let accounts: [UUID: Account]
         let titles: [UUID: String]
+        let rates: [UUID: [MealRate]]
         /// The first month that is open; nil while none is closed.
         let firstOpen: Month?
         let made: [Made]
@@ -81,10 +82,10 @@ extension RecountPage {
             let children: [UUID] = Array(Set(recount.contradictions.map(\.personID)))
             accounts = Dictionary(
                 try transaction.accounts(.children(children), at: visit.now).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-            titles = Dictionary(
-                try transaction.rows(
-                    "select id, title from meal_category where school_id = \(school)", as: UUID.self, String.self),
-                uniquingKeysWith: { $1 })
+            let categories: [(UUID, String, JSON<[MealRate]>)] = try transaction.rows(
+                "select id, title, rates from meal_category where school_id = \(school)", as: UUID.self, String.self, JSON<[MealRate]>.self)
+            titles = Dictionary(categories.map { ($0.0, $0.1) }, uniquingKeysWith: { $1 })
+            rates = Dictionary(categories.map { ($0.0, $0.2.value) }, uniquingKeysWith: { $1 })
             firstOpen = try transaction.first(
                 "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self
             ).map { Month(of: $0).next }
@@ -155,7 +156,8 @@ extension RecountPage {
         done = try await Self.outcome(of: decision, at: school, visit, database)
         withoutCause = RefundsWithoutCause(read.withoutCause, visit)
         groups = ContradictionGroup.all(in: read.recount).enumerated().map { index, group in
-            ContradictionGroupView(group, isFirst: index == 0, at: school, accounts: read.accounts, titles: read.titles, form)
+            ContradictionGroupView(
+                group, isFirst: index == 0, at: school, accounts: read.accounts, titles: read.titles, rates: read.rates, form)
         }
         decisions = Routes.address("/ledger/schools/{school}/recount/decisions", school, query: ["month": shown.iso])
         let closed: String? = Self.closedMonths(among: read.recount.undecided.map(\.day), read, visit)

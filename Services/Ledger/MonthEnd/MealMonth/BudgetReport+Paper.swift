@@ -76,9 +76,10 @@ extension Visit {
     func monthWithYear(_ month: Month) -> String { "\(format.month(month.first)) \(month.year)" }
 
     /// Returns the pager to the previous and next month.
-    func mealMonths(around month: Month, address: (Month) -> String) -> Pager {
+    func mealMonths(around month: Month, title: String? = nil, address: (Month) -> String) -> Pager {
         Pager(
-            tr("Month"), monthTitle(month), before: month.previous.year >= 2000 ? address(month.previous) : nil, tr("Earlier"),
+            tr("Month"), title ?? monthTitle(month),
+            before: month.previous.year >= 2000 ? address(month.previous) : nil, tr("Earlier"),
             after: month < Month(of: today) ? address(month.next) : nil, tr("Later"))
     }
 

@@ -14,18 +14,33 @@ extension TownMonth {
         return try await database.read { try TownMonth(of: id, month: month, in: $0) }
     }
 
-    /// Returns the sentences that name the schools which the sums lack, and those whose month is open.
+    /// Returns the sentences that name the schools which the sums lack, those whose month is open, and those whose recount waits.
     func warnings(_ visit: Visit) -> [String] {
         func names(_ state: School.State) -> String? {
             let found: [String] = schools.filter { $0.state == state }.map(\.name)
             return found.isEmpty ? nil : found.joined(separator: ", ")
         }
+        let waiting: String = schools.filter(\.awaitsRecount).map(\.name).joined(separator: ", ")
         let warnings: [String?] = [
             schools.isEmpty ? visit.tr("The municipality has no schools in this month.") : nil,
             names(.unknown).map { visit.tr("The sums lack the schools that have booked no meals in this month: %@.", $0) },
             names(.open).map { visit.tr("The month is still open, so the figures may change: %@.", $0) },
+            waiting.isEmpty
+                ? nil : visit.tr("A recount of this or an earlier month awaits the accountant, and the sums do not show it: %@.", waiting),
         ]
         return warnings.compactMap(\.self)
+    }
+
+    /// Returns the heading of the corrections, which names the months that they correct.
+    func titleOfCorrections(_ visit: Visit) -> String {
+        let months: [String] = Set(schools.flatMap(\.correctedMonths)).sorted().map { visit.monthWithYear(Month(of: $0)) }
+        return "\(visit.tr("Corrections of closed months")): \(months.joined(separator: ", "))"
+    }
+
+    /// Returns how much of a budget's sum corrects closed months; nil if nothing does.
+    func corrected(from budget: MealBudget?) -> Money? {
+        let found: [Line] = lines.filter { $0.isCorrection && $0.subject.budget == budget }
+        return found.isEmpty ? nil : found.amount
     }
 
     static func title(of budget: MealBudget?, _ visit: Visit) -> String {
@@ -36,18 +51,23 @@ extension TownMonth {
         let notices: [Paper.Block] = warnings(visit).map { .notice($0) }
         var parts: [Paper.Part] = []
         if let own {
-            let facts: [Paper.Block] = budgets.map { .fact(Self.title(of: $0, visit), .money(lines.amount(from: $0))) }
+            let facts: [Paper.Block] = budgets.flatMap { budget -> [Paper.Block] in
+                let whole: Paper.Block = .fact(Self.title(of: budget, visit), .money(lines.amount(from: budget)))
+                guard let part = corrected(from: budget) else { return [whole] }
+                return [whole, .fact(visit.tr("Including corrections of closed months, ₽"), .money(part))]
+            }
             let blocks: [Paper.Block] = notices + [.table(categoryTable(own, visit))] + facts
             parts.append(Paper.Part(visit.tr("By category"), orientation: .landscape, blocks: blocks))
         }
         parts.append(Paper.Part(visit.tr("By school"), orientation: .landscape, blocks: notices + [.table(schoolTable(visit))]))
         if own != nil { parts.append(Paper.Part(visit.tr("Schools' rows"), orientation: .landscape, blocks: [.table(lineTable(visit))])) }
         return Paper(
-            title: visit.tr("Report on free meals"), school: name, period: visit.monthWithYear(month), asOf: visit.today, parts: parts)
+            title: visit.tr("Report on free meals"), school: name, schoolLabel: visit.tr("Municipality"),
+            period: visit.monthWithYear(month), asOf: visit.today, parts: parts)
     }
 
     private func figureColumns(_ visit: Visit) -> [TableColumn] {
-        [visit.tr("Children fed"), visit.tr("Mean cost of a day, ₽"), visit.tr("Child-days"), visit.tr("Sum, ₽")].map { .init($0, .figure) }
+        [visit.tr("Children fed"), visit.tr("Child-days"), visit.tr("Mean cost of a day, ₽"), visit.tr("Sum, ₽")].map { .init($0, .figure) }
     }
 
     private func lineColumns(_ visit: Visit) -> [TableColumn] {
@@ -56,7 +76,7 @@ extension TownMonth {
 
     private func cells(_ figures: Figures, hasMean: Bool = true) -> [TableCell] {
         let mean: TableCell? = hasMean ? figures.mean.map(TableCell.money) : nil
-        return [.number(figures.children), mean ?? .empty, .number(figures.childDays), .money(figures.amount)]
+        return [.number(figures.children), .number(figures.childDays), mean ?? .empty, .money(figures.amount)]
     }
 
     private func cells(of line: Line, _ visit: Visit) -> [TableCell] {
@@ -73,10 +93,10 @@ extension TownMonth {
         let corrections: [Line] = rows(areCorrections: true)
         if !corrections.isEmpty {
             let all = Figures(adding: lines.map(\.figures))
-            body.append(TableRow([.text(visit.tr("Corrections of closed months"))], .heading))
+            body.append(TableRow([.text(titleOfCorrections(visit))], .heading))
             body += corrections.map { TableRow(cells(of: $0, visit)) }
             let title: TableCell = .text(visit.tr("Total with corrections"))
-            body.append(TableRow([title, .empty, .empty, .empty, .empty, .number(all.childDays), .money(all.amount)], .total))
+            body.append(TableRow([title, .empty, .empty, .empty, .number(all.childDays), .empty, .money(all.amount)], .total))
         }
         return DataTable(name: visit.tr("By category"), columns: lineColumns(visit), rows: body)
     }
@@ -103,7 +123,7 @@ extension TownMonth {
         let body: [TableRow] = schools.flatMap { school -> [TableRow] in
             let alone = TownMonth(id: id, name: name, month: month, schools: [school])
             return (alone.rows(areCorrections: false) + alone.rows(areCorrections: true)).map { line in
-                let days: String = line.isCorrection ? visit.tr("Corrections of closed months") : visit.monthWithYear(month)
+                let days: String = line.isCorrection ? alone.titleOfCorrections(visit) : visit.monthWithYear(month)
                 return TableRow([.text(school.name), .text(days)] + cells(of: line, visit))
             }
         }

@@ -35,6 +35,10 @@ struct TownMonth: Sendable {
         let lines: [Line]
         /// The total of the month's own days, in which a child of two categories is one child.
         let own: Figures
+        /// The first days of the closed months that this month corrects.
+        let correctedMonths: Set<Day>
+        /// Whether the accountant has yet to decide about meals of this month or an earlier one.
+        let awaitsRecount: Bool
     }
 
     let id: UUID
@@ -100,6 +104,7 @@ extension TownMonth {
         let school: UUID
         let isClosed: Bool
         let hasMeals: Bool
+        let awaitsRecount: Bool
         /// As they were at the closing, or as they are now.
         let categories: [MonthWording.Category]
     }
@@ -111,6 +116,8 @@ extension TownMonth {
         let isPrimary: Bool?
         let isCorrection: Bool
         let figures: Figures
+        /// The first days of the months in which the meals were eaten.
+        let months: [Day]
     }
 
     private static func school(_ record: SchoolRecord, books: Books?, sums: [Sum]) -> School {
@@ -122,7 +129,8 @@ extension TownMonth {
         let isKnown: Bool = books?.hasMeals == true || !lines.isEmpty
         return School(
             id: record.id, name: record.name, state: !isKnown ? .unknown : books?.isClosed == true ? .closed : .open, lines: lines,
-            own: Figures(adding: sums.filter { $0.category == nil && !$0.isCorrection }.map(\.figures)))
+            own: Figures(adding: sums.filter { $0.category == nil && !$0.isCorrection }.map(\.figures)),
+            correctedMonths: Set(sums.filter(\.isCorrection).flatMap(\.months)), awaitsRecount: isKnown && books?.awaitsRecount == true)
     }
 
     private static func books(of schools: [UUID], _ month: Month, in tx: borrowing Transaction) throws -> [Books] {
@@ -132,6 +140,8 @@ extension TownMonth {
                 coalesce(closed.month = \(month.first), false)
                     or exists (select from told_month where school_id = s.id and month = \(month.first) offset 0)
                     or exists (select from cash_movement where school_id = s.id and month = \(month.first) offset 0) as has_meals,
+                exists (
+                    select from account_to_recount where school_id = s.id and first_day < \(month.next.first) offset 0) as awaits_recount,
                 coalesce(closed.wording -> 'categories', (
                     select jsonb_agg(jsonb_build_object('id', c.id, 'title', c.title, 'budget', c.budget))
                     from meal_category c where c.school_id = s.id), '[]') as categories
@@ -142,7 +152,7 @@ extension TownMonth {
             """
         ) { row in
             try Books(
-                school: row["id"], isClosed: row["is_closed"], hasMeals: row["has_meals"],
+                school: row["id"], isClosed: row["is_closed"], hasMeals: row["has_meals"], awaitsRecount: row["awaits_recount"],
                 categories: row["categories", as: JSON<[MonthWording.Category]>.self].value)
         }
     }
@@ -150,15 +160,15 @@ extension TownMonth {
     private static func sums(of schools: [UUID], _ month: Month, in tx: borrowing Transaction) throws -> [Sum] {
         try tx.records(
             """
-            select s.id, t.category_id, t.is_primary, t.is_correction, t.children, t.child_days, t.amount
+            select s.id, t.category_id, t.is_primary, t.is_correction, t.children, t.child_days, t.amount, t.months
             from unnest(\(schools)::uuid[]) s (id)
             cross join lateral (
                 select category_id, is_primary, is_correction, count(distinct account_id) as children,
-                    sum(child_days)::bigint as child_days, sum(amount)::bigint as amount
+                    sum(child_days)::bigint as child_days, sum(amount)::bigint as amount, jsonb_agg(distinct eaten_in) as months
                 from (
                     select account_id, category_id, is_primary, day < \(month.first) as is_correction,
-                        sum(child_days) as child_days, sum(amount) as amount
-                    from \(BudgetReport.entries(of: "s.id", in: month)) entry group by 1, 2, 3, 4
+                        date_trunc('month', day::timestamp)::date as eaten_in, sum(child_days) as child_days, sum(amount) as amount
+                    from \(BudgetReport.entries(of: "s.id", in: month)) entry group by 1, 2, 3, 4, 5
                 ) child
                 group by grouping sets ((is_correction, category_id, is_primary), (is_correction))
             ) t
@@ -166,7 +176,8 @@ extension TownMonth {
         ) { row in
             try Sum(
                 school: row["id"], category: row["category_id"], isPrimary: row["is_primary"], isCorrection: row["is_correction"],
-                figures: Figures(children: row["children"], childDays: row["child_days"], amount: row["amount"]))
+                figures: Figures(children: row["children"], childDays: row["child_days"], amount: row["amount"]),
+                months: row["months", as: JSON<[Day]>.self].value)
         }
     }
 }

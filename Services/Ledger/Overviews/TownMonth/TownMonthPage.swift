@@ -14,6 +14,8 @@ struct TownMonthPage: Page {
         let budget: String?
         let amount: Money
         let amountText: String
+        /// The part of the amount that corrects closed months; nil if none does.
+        let correctedText: String?
     }
 
     struct School: Encodable, Sendable, Equatable {
@@ -22,6 +24,7 @@ struct TownMonthPage: Page {
         /// `closed`, `open` or `unknown`.
         let state: String
         let stateText: String
+        let awaitsRecount: Bool
         /// The total of the month's own days; nil if the school has no data.
         let own: Row?
         /// What the school's month adds to closed months; nil if it corrects none.
@@ -41,6 +44,7 @@ struct TownMonthPage: Page {
     /// Nil if no school has data.
     let ownTotal: Row?
     let corrections: [Row]
+    let correctionsTitle: String?
     let total: Row?
     let schools: [School]
     let pdf: String
@@ -58,18 +62,20 @@ extension TownMonthPage {
         title = visit.tr("The schools' month")
         municipality = town.name
         month = town.month.iso
-        months = visit.mealMonths(around: town.month) {
+        months = visit.mealMonths(around: town.month, title: visit.monthWithYear(town.month).capitalized) {
             Routes.address("/ledger/municipalities/{municipality}/month", town.id, query: ["month": $0.iso])
         }
         warnings = town.warnings(visit)
         budgets = town.budgets.map { budget in
             let amount: Money = lines.amount(from: budget)
             return Budget(
-                title: TownMonth.title(of: budget, visit), budget: budget?.rawValue, amount: amount, amountText: visit.plain(amount))
+                title: TownMonth.title(of: budget, visit), budget: budget?.rawValue, amount: amount, amountText: visit.plain(amount),
+                correctedText: town.corrected(from: budget).map(visit.plain))
         }
         rows = town.rows(areCorrections: false).map { Self.row(of: $0, visit) }
         ownTotal = town.own.map { Self.row(visit.tr("Total of the month"), $0, visit) }
         corrections = town.rows(areCorrections: true).map { Self.row(of: $0, visit) }
+        correctionsTitle = corrections.isEmpty ? nil : town.titleOfCorrections(visit)
         let all = TownMonth.Figures(adding: lines.map(\.figures))
         total = town.own.map { _ in
             Row(
@@ -81,6 +87,7 @@ extension TownMonthPage {
             let corrected: Money? = corrections.isEmpty ? nil : corrections.amount
             return School(
                 id: school.id, name: school.name, state: school.state.rawValue, stateText: school.state.words(visit),
+                awaitsRecount: school.awaitsRecount,
                 own: school.state == .unknown ? nil : Self.row(school.name, school.own, visit), corrected: corrected,
                 correctedText: corrected.map(visit.plain))
         }

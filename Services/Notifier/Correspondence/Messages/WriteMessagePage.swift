@@ -56,6 +56,8 @@ struct WriteMessagePage: Page {
     let isFurtherOpen: Bool
     /// There is nobody to choose and nobody to answer: the page says why instead of showing the form.
     let hasNobody: Bool
+    /// The reader works only for a municipality or a caterer, so the advice for families is not his.
+    let isPartner: Bool
     let wrongPeople: String?
     let subject: Field
     let text: Field
@@ -104,6 +106,7 @@ extension WriteMessagePage {
             further: further, hasFurther: read.sections.contains(where: \.isFurther),
             isFurtherOpen: school.isEmpty || further.contains(where: \.isOpen),
             hasNobody: read.receiver == nil && read.sections.isEmpty,
+            isPartner: visit.viewer.children.isEmpty && !visit.schools.isEmpty && visit.schools.allSatisfy(\.isPartner),
             wrongPeople: errors[inputs.recipients], subject: form.field(inputs.subject, read.subject), text: form.field(inputs.text),
             files: form.field(inputs.files),
             link: form.field(inputs.link), signature: read.signature)

@@ -115,6 +115,8 @@ import Testing
             PagesTests.isWhole(page)
             #expect(page.body.contains(made.id))
             for _ in 1...2 { try await expectEqual(accountant.post(own.address + "/link", ["town-category": made.id]).status, .seeOther) }
+            let standing: String = try await officer.get(made.address).body
+            expect(standing.contains("с документами детей: Школа") && standing.contains("как новую категорию: Лицей."))
             try await expectEqual(categories(canteen.school).map(\.id), [own.id])
             try await expectEqual(categories(canteen.school).map(\.title), ["Малообеспеченные семьи"])
             try await expectEqual(canteen.database.read { try MealEntitlement.all(in: own.id, in: $0) }.count, 1)

@@ -74,7 +74,7 @@ import Testing
             let page: String = try await reader.get(address).body
             expect(page.contains("могут измениться: Лицей.") && page.contains("за этот месяц: Школа без учёта.") && page.contains("84,00"))
             let printed: String = try await SchoolOfTests.words(ofPDF: reader.bytes(address + ".pdf"))
-            expect(printed.contains("2 84,00 4 336,00") && printed.contains("Школа без учёта нет данных"))
+            expect(printed.contains("2 4 84,00 336,00") && printed.contains("Школа без учёта нет данных"))
             try await expect(reader.bytes(address + ".xlsx").starts(with: "PK".utf8))
             try await expectEqual(cabinet.accountant().get(address).status, .notFound)
             try await expectEqual(reader.get("/ledger/schools/\(school.school.text)/meal-report").status, .notFound)
@@ -99,7 +99,28 @@ import Testing
         expectEqual(all.own, BudgetReport.Figures(own.own))
         expectEqual(all.rows(areCorrections: true).map(\.figures), own.rows(of: own.corrections).map(\.figures))
         expectEqual(all.lines.amount(from: .regional), .roubles(162))
+        expectEqual(all.corrected(from: .regional), .roubles(80))
+        expectEqual(all.schools.map(\.correctedMonths), [[school.october.first]])
         try await expectEqual(read(school.october).lines.amount, .roubles(82))
+    }
+
+    @Test("CT-5: the month names a school until it recounts a lowered rate, and its accountant reads both sums") func waiting() async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let meals = RecountSchool(books: school)
+            let day: Day = school.today - 1
+            try await meals.seat()
+            try await join(school.school, "Гимназия")
+            try await meals.rate(8_405, of: meals.primary)
+            try await meals.eat(school.masha, on: day)
+            try await expectEqual(read(Month(of: day)).schools.map(\.awaitsRecount), [false])
+            try await meals.rate(7_050, of: meals.primary, version: 2)
+            try await expect(cabinet.reader(officer).get(address + "?month=\(Month(of: day).iso)").body.contains("не учтён: Гимназия."))
+            let page: String = try await cabinet.accountant().get(RecountPage.address(school.school, Month(of: day))).body
+            expect(page.contains("норма — 70,50") && page.contains("оплачено до 84,05"))
+            try await meals.recount()
+            try await expectEqual(read(Month(of: day)).schools.map(\.awaitsRecount), [false])
+        }
     }
 
     @Test("CT-8: twelve schools need as many statements as two") func statements() async throws {

@@ -57,6 +57,12 @@ struct TownStanding: Sendable {
         return schools.filter { !following.contains($0.id) }.map(\.name)
     }
 
+    /// Returns the names of the schools that follow a category with a copy of it, or else with a category that they had before.
+    func following(_ category: TownCategory, byCopy: Bool) -> [String] {
+        let found: Set<UUID> = Set(links.filter { $0.townCategoryID == category.id && $0.isCopy == byCopy }.map(\.schoolID))
+        return schools.filter { found.contains($0.id) }.map(\.name)
+    }
+
     func reach(of category: TownCategory, _ visit: Visit) -> Tag {
         let missing: Int = lacking(category).count
         let words: String = visit.tr("schools: %@ of %@", schools.count - missing, schools.count)
@@ -102,6 +108,6 @@ extension TownCategoriesPage {
         ]
         let title: String = visit.tr("Benefits and rates")
         let sheet = Spreadsheet(name: title, heading: "\(title): \(read.municipality.name)", table: DataTable(columns: columns, rows: rows))
-        return .download(try sheet.xlsx(), name: "categories-\(read.today.iso).xlsx", type: Spreadsheet.type)
+        return .download(try sheet.xlsx(), name: "\(title), \(read.today.iso).xlsx", type: Spreadsheet.type)
     }
 }

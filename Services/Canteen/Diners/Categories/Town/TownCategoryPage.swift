@@ -26,6 +26,10 @@ struct TownCategoryPage: Page {
     let schools: Tag
     /// The names of the other schools.
     let lacking: [String]
+    /// Names the schools that have linked a category of their own.
+    let linked: String?
+    /// Names the schools that have the category as a new one.
+    let copied: String?
     let rates: [Rate]
     let ratesAddress: String
     let rate: Field
@@ -54,6 +58,10 @@ extension TownCategoryPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         schools = read.reach(of: town, visit)
         lacking = read.lacking(town)
+        let linkers: String = read.following(town, byCopy: false).joined(separator: ", ")
+        let copiers: String = read.following(town, byCopy: true).joined(separator: ", ")
+        linked = linkers.isEmpty ? nil : visit.tr("Linked a category of their own, with its children's documents: %@.", linkers)
+        copied = copiers.isEmpty ? nil : visit.tr("Have it as a new category: %@.", copiers)
         rates = terms.rates.reversed().map {
             Rate(from: $0.from, amount: $0.amount, words: $0.words(on: read.today, visit), isRemovable: terms.rates.count > 1)
         }
