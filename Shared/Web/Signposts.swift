@@ -81,11 +81,7 @@ struct Signposts: Sendable {
                     unread: entry.isCounted == true ? key : nil)
             }
         }
-        let outside: [Link] = entries.filter(\.isOutside).map { entry in
-            Link(
-                key: entry.section, title: entry.title, address: entry.address, icon: "icons/diary", holds: entry.holds.map { visit.tr($0) }
-            )
-        }
+        let outside: [Link] = Self.outsideLinks(among: entries, visit)
         func linksOfSection(_ key: String) -> [Link] { key == Menu.outsideSection ? outside : [link(key)].compactMap(\.self) }
         let filled = plan.map { (area: $0, links: $0.sections.flatMap(linksOfSection)) }.filter { !$0.links.isEmpty }
         let ofTopRow = filled.filter { $0.area.place == nil }
@@ -137,6 +133,14 @@ struct Signposts: Sendable {
         areas = filled.map { Area(key: $0.area.key, title: visit.tr($0.area.title), icon: "icons/\($0.area.icon)", links: $0.links) }
         isAllCurrent = section == "sections"
         isOwnCurrent = current?.area.place == .name
+    }
+
+    /// Returns the links to the systems in which the family's schools keep their marks.
+    private static func outsideLinks(among entries: [Menu.Entry], _ visit: Visit) -> [Link] {
+        entries.filter(\.isOutside).map { entry in
+            let holds: String? = entry.holds.map { visit.tr($0) }
+            return Link(key: entry.section, title: entry.title, address: entry.address, icon: "icons/diary", holds: holds)
+        }
     }
 
     static func hasBothSides(_ visit: Visit) -> Bool { !visit.viewer.children.isEmpty && !visit.sections.isEmpty }

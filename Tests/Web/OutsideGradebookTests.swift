@@ -47,7 +47,7 @@ import Testing
         expect(week.bar[1].address == Self.address && !week.bar[1].isCurrent && !mother.mentionsMarks)
         try expectEqual(menu(visit(Self.mother, at: [without("Электронная школа области")])).bar[1].key, "school-week")
         try expectEqual(studies(visit(Self.mother, at: [without(nil)])), ["Неделя в школе"])
-        try expectEqual(studies(visit(Self.mother, at: [without()], closed: [.diary])), [])
+        try expectEqual(studies(visit(Self.mother, at: [without()], closed: [.diary])), ["Портфолио"])
     }
 
     @Test("BS-1: a family in several schools has what each keeps, and each system once") func severalSchools() throws {

@@ -36,16 +36,10 @@ struct ExpectedByLessons: Sendable {
     /// Reads a school's day as it is known at a moment.
     init(at school: SchoolRecord, _ moment: Date, in tx: borrowing Transaction) throws {
         let day: Day = school.zone.day(of: moment)
-        let hours: [(UUID, JSON<[PupilsDay.Lesson]>, Bool)] = try tx.rows(
-            """
-            select class_id, lessons, meetings <> '[]' from class_hours
-            where school_id = \(school.id) and day = \(day) and (lessons <> '[]' or meetings <> '[]')
-            """, as: UUID.self, JSON<[PupilsDay.Lesson]>.self, Bool.self)
+        let hours: [HoursOfClass] = try Self.classHours(at: school.id, on: day, in: tx)
         let hasMeetings: Bool = hours.contains(where: \.2)
         let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
-        let unlisted: [UUID: Range<TimeOfDay>] = calendar.classesWithoutTimetable(on: day).reduce(into: [:]) { found, id in
-            if !hours.contains(where: { $0.0 == id }) { found[id] = calendar.learningDay(day, of: id).unlistedHours }
-        }
+        let unlisted: [UUID: Range<TimeOfDay>] = Self.unlistedHours(on: day, beside: hours, calendar)
         guard !hours.isEmpty || !unlisted.isEmpty else { return }
         let lessons: [UUID: [PupilsDay.Lesson]] = hours.reduce(into: [:]) { found, row in
             if !calendar.learningDay(day, of: row.0).isAtHome { found[row.0] = row.1.value }
@@ -107,6 +101,24 @@ struct ExpectedByLessons: Sendable {
                 let entry = Entry(reason: reason, hours: hours, isWithoutTimetable: withoutTimetable.contains(person))
                 if !hours.isEmpty { people[building, default: [:]][person] = entry }
             }
+        }
+    }
+
+    /// A class, its lessons of a day, and whether any of its pupils has a meeting after them.
+    private typealias HoursOfClass = (UUID, JSON<[PupilsDay.Lesson]>, Bool)
+
+    private static func classHours(at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [HoursOfClass] {
+        try tx.rows(
+            """
+            select class_id, lessons, meetings <> '[]' from class_hours
+            where school_id = \(school) and day = \(day) and (lessons <> '[]' or meetings <> '[]')
+            """, as: UUID.self, JSON<[PupilsDay.Lesson]>.self, Bool.self)
+    }
+
+    /// Returns the hours in which the classes without a timetable are expected.
+    private static func unlistedHours(on day: Day, beside hours: [HoursOfClass], _ calendar: SchoolDays) -> [UUID: Range<TimeOfDay>] {
+        calendar.classesWithoutTimetable(on: day).reduce(into: [:]) { found, id in
+            if !hours.contains(where: { $0.0 == id }) { found[id] = calendar.learningDay(day, of: id).unlistedHours }
         }
     }
 

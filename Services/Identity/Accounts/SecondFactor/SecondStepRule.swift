@@ -27,7 +27,7 @@ enum SecondStepRule: Sendable {
         switch self {
         case .free: []
         case .narrow: [.accountant, .cashier, .curator, .secretary, .operatorOfSystem, .director]
-        case .whole: Self.narrow.roles + [.deputyHead, .socialPedagogue, .psychologist, .nurse] + PartnerKind.allCases.flatMap(\.roles)
+        case .whole: Self.narrow.roles + [.deputyHead, .socialPedagogue, .psychologist, .nurse] + Role.ofMunicipalities + Role.ofCaterers
         }
     }
 }

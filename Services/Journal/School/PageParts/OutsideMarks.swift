@@ -27,26 +27,11 @@ package struct OutsideMarks: Error {
         return Set((own + others).filter { !$0.keepsMarks }.map(\.id))
     }
 
-    /// Returns the school of a class or group whose marks are hidden, if it is one of the reader's schools.
-    ///
-    /// Clubs, courses and programmes keep their own registers. A pupil's individual lessons are his class's subjects, and do not.
-    package static func school(ofGroup id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord? {
-        let outside: [SchoolRecord] = visit.schools.filter { !$0.keepsMarks }
-        guard !outside.isEmpty else { return nil }
-        if let record = try Directory.schoolClass(id, in: tx) { return outside.first { $0.id == record.schoolID } }
-        guard let group = try Directory.group(id, in: tx), let school = outside.first(where: { $0.id == group.schoolID }) else {
-            return nil
-        }
-        guard [.club, .course, .supplementary].contains(group.kind) else { return school }
-        let purpose: String? = try tx.first("select purpose from study_group where id = \(id) and purpose is not null", as: String.self)
-        return purpose == GroupPurpose.individual.rawValue ? school : nil
-    }
-
-    /// Returns one of the schools at which the reader teaches, if they all keep their marks elsewhere.
+    /// Returns the school that the request is about, if all at which the reader teaches keep their marks elsewhere.
     static func workplace(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord? {
         guard visit.schools.contains(where: { !$0.keepsMarks }) else { return nil }
         let schools: [SchoolRecord] = try Directory.schools(Array(Directory.workplaces(of: visit.viewer, .enterLessons, in: tx)), in: tx)
-        return schools.contains(where: \.keepsMarks) ? nil : schools.first
+        return try schools.isEmpty || schools.contains(where: \.keepsMarks) ? nil : visit.school(among: schools)
     }
 
     /// Returns the sentence that says where the marks are.

@@ -97,11 +97,7 @@ extension FilePage {
         hasNames = !self.names.isEmpty
         explained = matched.explained.sorted { order($0) < order($1) }.map { field($0, nil) }
         hasExplained = !explained.isEmpty
-        left = file.timetable.left.map { left in
-            let place = left.sheetRow.map { visit.tr($0) } ?? (left.place > 0 ? visit.tr("place %@", left.place) : "")
-            return [place, left.what, visit.tr(left.reason.english)]
-                .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }.joined(separator: ": ")
-        }
+        left = file.timetable.left.map { Self.sentence(on: $0, visit) }
         hasLeft = !left.isEmpty
         let words = LineWords(checked.planner, matched, visit)
         clashes = words.clashes(matched.newLines, from: from, sharedRooms: checked.sharedRooms)
@@ -139,6 +135,13 @@ extension FilePage {
         clashCount = clashes.count
         mayHaveMoreClashes = clashes.count == LineWords.maximumClashes
         newGroupCount = newGroups.count
+    }
+
+    /// Says which part of the file is left out, and why.
+    private static func sentence(on left: FileTimetable.Left, _ visit: Visit) -> String {
+        let place: String = left.sheetRow.map { visit.tr($0) } ?? (left.place > 0 ? visit.tr("place %@", left.place) : "")
+        return [place, left.what, visit.tr(left.reason.english)]
+            .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }.joined(separator: ": ")
     }
 }
 

@@ -54,7 +54,7 @@ extension TownYear: Record {
     }
 
     static func lock(_ municipality: UUID, in tx: borrowing Transaction) throws {
-        try tx.execute("select pg_advisory_xact_lock(hashtext('town_year'), hashtext(\(municipality.text)))")
+        try tx.lock(.townYear, of: municipality)
     }
 
     func save(in tx: borrowing Transaction) throws {
@@ -79,4 +79,8 @@ extension TownYear: Record {
             where excluded.version >= town_year_answer.version
             """)
     }
+}
+
+extension AdvisoryLock {
+    fileprivate static let townYear: AdvisoryLock = AdvisoryLock("town year")
 }

@@ -58,7 +58,7 @@ import Testing
             for _ in 1...2 { try await expectEqual(send(15, "assignment", ["account": "0270 000 001"]).status, .seeOther) }
             for (number, payer) in [(11, "Белова"), (15, "Зуев")] {
                 let seen: Browser.Seen = try await atSchool(number)
-                #expect(seen.status == .ok && !seen.body.contains(payer))
+                expect(seen.status == .ok && !seen.body.contains(payer))
             }
             try await expectEqual(send(15, "reopening").status, .unprocessableContent)
 
