@@ -2582,6 +2582,8 @@ create table opening_list (
     posted_on date,
     -- the former operator, if he held the money
     operator jsonb,
+    -- The former account numbers of the rows that are set aside, without leading zeros.
+    set_aside_numbers text[] not null default '{}',
     constraint opening_list_takes_two check (not (is_confirmed and decided_by = sent_by))
 );
 create index opening_list_of_school on opening_list (school_id);

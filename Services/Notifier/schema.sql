@@ -59,6 +59,8 @@ create table notice (
         'returnedWork')) not valid
 );
 create index notice_changed on notice (child_id, changed_at);
+-- Finds the days on which a school's gates recorded anybody.
+create index notice_entries on notice (school_id, day) where kind = 'entered' and not ended;
 -- What the last school day's meals cost, without reading a month of everything.
 create index notice_meals on notice (child_id, day) where kind = 'purchase' and not ended;
 create index notice_of_child on notice (child_id, day);
