@@ -47,6 +47,7 @@ function page({ hidden = false, renews = true, isSignedOut = false, isLive = tru
     body: { dataset: { zone: "Europe/Moscow" } },
     documentElement: { lang: "ru" },
     getElementById: () => strip,
+    querySelector: () => null,
     querySelectorAll: () => [footer],
   });
   const now = () => Date.parse("2027-01-04T15:34+03:00") + time;
