@@ -75,12 +75,18 @@ struct DecideOpeningList: Sendable {
         try tx.execute(
             """
             insert into opening_balance as known (account_id, school_id, amount, day, former_number, sent_at)
-            select m.id, \(school)::uuid, l.amount, \(list.day)::date, l.former_number, \(list.sentAt)::timestamptz
+            select m.id, \(school)::uuid, l.amount, \(list.day)::date,
+                (select named.former_number from opening_line named
+                    cross join lateral (select id, school_id, sent_at, is_confirmed from opening_list where id = named.list_id offset 0) o
+                    where named.person_id = l.person_id and named.former_number is not null and o.school_id = \(school)
+                        and (o.is_confirmed or o.id = \(list.id))
+                    order by o.sent_at desc, o.id = \(list.id) desc limit 1),
+                \(list.sentAt)::timestamptz
             from opening_line l join meals_account m on m.person_id = l.person_id where l.list_id = \(list.id)
             on conflict (account_id, school_id) do update
-            set amount = excluded.amount, day = greatest(known.day, excluded.day), sent_at = excluded.sent_at,
+            set amount = case when excluded.sent_at >= known.sent_at then excluded.amount else known.amount end,
+                day = greatest(known.day, excluded.day), sent_at = greatest(known.sent_at, excluded.sent_at),
                 former_number = coalesce(excluded.former_number, known.former_number)
-            where excluded.sent_at >= known.sent_at
             """)
         return changes.values.map(\.difference).total
     }

@@ -88,7 +88,10 @@ struct OpeningList: Sendable, Record {
                 select m.id, l.former_number from opening_line l
                 cross join lateral (select id from meals_account where person_id = l.person_id offset 0) m
                 where l.list_id = \(id) and l.former_number is not null and not exists (
-                    select from opening_balance b where b.account_id = m.id and b.school_id = \(school) and b.sent_at > \(sentAt))
+                    select from opening_line later
+                    cross join lateral (select school_id, sent_at, is_confirmed from opening_list where id = later.list_id offset 0) o
+                    where later.person_id = l.person_id and later.former_number is not null
+                        and o.school_id = \(school) and o.is_confirmed and o.sent_at > \(sentAt) offset 0)
             )
             select min(former_number) filter (where is_listed) from (
                 select former_number, true as is_listed from listed

@@ -109,6 +109,19 @@ extension SchoolOfTests {
         try await expectEqual(school.holderDebts().map(\.unpaid), [Money(roubles: 200)])
     }
 
+    @Test("IN-4, IN-5: the former number and the opening day do not depend on the order of confirmations", arguments: [[2, 1, 0], [0, 2, 1]])
+    func outOfOrder(order: [Int]) async throws {
+        try await school.open()
+        let last: OpeningListSent = OpeningListSent(
+            listID: .v7(), schoolID: school.school, day: school.today - 9, balances: school.list([300]).balances, setAsideNumbers: [],
+            sentBy: .v7(), sentAt: school.now + 120)
+        let lists: [OpeningListSent] = [school.list([350], numbers: ["11111"]), school.list([320], numbers: ["22222"], minute: 1), last]
+        for place in order { try await school.answer(lists[place]) }
+        try await expectEqual(school.wholeRoubles(), [300, 0, 0])
+        try await expectEqual(school.database.rows("select former_number from opening_balance", as: String?.self), ["22222"])
+        try await expectEqual(school.database.rows("select day from opening_balance", as: Day.self), [school.today - 5])
+    }
+
     @Test("IN-4: lowering an opening balance pauses automatic top-up, and raising it does not") func pausing() async throws {
         try await school.open()
         try await school.database.execute(
