@@ -33,6 +33,8 @@ struct WrittenOffDebt: Sendable, Record {
     }
 
     /// Gives the schools their losses back from what a payment, just credited, has left on a leaver's account.
+    ///
+    /// A raised opening balance counts as a payment, with its list and its account as the key.
     static func cover(
         from payment: (partnerID: UUID, number: String, amount: Money), on number: String, by: UUID,
         in tx: borrowing Transaction, _ outbox: Outbox, at now: Date

@@ -69,6 +69,9 @@ struct DecideOpeningList: Sendable {
             try entry.post(
                 [.meals(account.id, line.difference), .organisation(source, -line.difference)], today: account.today, in: tx, at: now)
             if line.difference < .zero { try tx.pauseAutoTopUps(of: account.id, because: .topUpCancelled) }
+            if line.difference > .zero {
+                try WrittenOffDebt.cover(from: (list.id, account.id.text, line.difference), on: account.number, by: by, in: tx, outbox, at: now)
+            }
         }
         // Only the accounts' states are published: an opening balance is no top-up, so nobody is alerted (IN-2).
         for account in try tx.accounts(.children(people), at: now) { try outbox.publish(AccountChanged(account: account.state), in: tx) }

@@ -122,6 +122,22 @@ extension SchoolOfTests {
         try await expectEqual(school.database.rows("select day from opening_balance", as: Day.self), [school.today - 5])
     }
 
+    @Test("IN-4: a leaver's raised balance first repays his written-off debt") func raisedAfterWriteOff() async throws {
+        let school: SchoolOfTests = school
+        try await school.open()
+        try await school.answer(school.list([-128]))
+        try await school.database.transaction { tx in
+            try tx.execute("update meals_account set is_open = false where person_id = \(school.masha)")
+            guard let account = try tx.account(of: school.masha, at: school.now) else { return }
+            try WriteOff(of: account, in: tx).post(reason: "Приказ 5", by: school.accountant, in: tx, school.outbox, at: school.now)
+        }
+        try await school.answer(school.list([-28], minute: 1))
+        try await expectEqual(school.wholeRoubles(), [0, 0, 0])
+        try await school.answer(school.list([50], minute: 2))
+        try await expectEqual(school.wholeRoubles(), [50, 0, 0])
+        try await expectNil(school.firstDifference())
+    }
+
     @Test("IN-4: lowering an opening balance pauses automatic top-up, and raising it does not") func pausing() async throws {
         try await school.open()
         try await school.database.execute(
