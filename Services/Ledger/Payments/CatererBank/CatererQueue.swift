@@ -13,7 +13,8 @@ struct CatererQueue: Sendable {
         case closedAccount
         /// See `ListedPayment.hasTwin`.
         case maybeCredited
-        /// A former number fits several accounts of the schools whose money he holds on the payment's day.
+        /// A former number fits several accounts of the schools whose money he holds on the payment's day,
+        /// or an account at one of them and a set-aside row at another.
         case sharedFormerNumber
         /// It names a former number and is not dated after the opening day.
         case beforeOpening
@@ -38,7 +39,9 @@ struct CatererQueue: Sendable {
             }
             let fits: [FormerFit] = former[payment.statementKey] ?? []
             let meant: Set<String> = Set(fits.map(\.account) + (held(payment.account) == nil ? [] : [payment.account]))
-            guard meant.count <= 1 else {
+            // A school's own fit overrules its set-aside row, which a later list may have matched.
+            let aside: Set<UUID> = Set(fits.flatMap(\.setAsideAt)).subtracting(fits.map(\.school))
+            guard meant.count <= 1, !aside.contains(where: { schools.holds($0, on: payment.day) }) else {
                 unclear.append((payment, .sharedFormerNumber))
                 continue
             }

@@ -13,6 +13,8 @@ struct FormerFit: Sendable {
     let isAfterOpening: Bool
     /// See `ListedPayment.hasTwin`.
     let hasTwin: Bool
+    /// His schools whose confirmed lists have set aside a row with this number.
+    let setAsideAt: [UUID]
 
     /// Returns the fits of each payment in the schools whose money he holds on its day, in one statement.
     static func all(
@@ -28,7 +30,11 @@ struct FormerFit: Sendable {
         let fits: [FormerFit] = try tx.records(
             """
             select l.partner_id, l.number, l.day, b.school_id, m.number as account, b.day < least(l.day, s.dated) as is_after_opening,
-                \(ListedPayment.twin(on: "m.number")) as has_twin
+                \(ListedPayment.twin(on: "m.number")) as has_twin,
+                array(
+                    select school_id from opening_list
+                    where school_id = any(\(schools.terms.map(\.school))) and is_confirmed and written.number = any(set_aside_numbers)
+                ) as set_aside_at
             from unnest(\(payments.map(\.partnerID)), \(payments.map(\.number))) as k(partner_id, number)
             join register_line l on l.partner_id = k.partner_id and l.number = k.number
             join statement_payment s on s.partner_id = l.partner_id and s.number = l.number and s.amount = l.amount
@@ -44,6 +50,7 @@ extension FormerFit: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             payment: StatementNumbers.Key(partnerID: row["partner_id"], number: row["number"]), day: row["day"], school: row["school_id"],
-            account: row["account"], isAfterOpening: row["is_after_opening"], hasTwin: row["has_twin"])
+            account: row["account"], isAfterOpening: row["is_after_opening"], hasTwin: row["has_twin"],
+            setAsideAt: row["set_aside_at"])
     }
 }

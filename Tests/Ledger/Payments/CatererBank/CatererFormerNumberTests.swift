@@ -41,4 +41,30 @@ import Testing
             expectEqual(queue.unclear.map(\.doubt), [.beforeOpening, .sharedFormerNumber])
         }
     }
+
+    @Test("IN-5: a number that another of his schools has set aside is not credited to the one account that it fits", arguments: [0, 1])
+    func setAside(atSchool place: Int) async throws {
+        let bank: CatererBankOfTests = bank
+        try await Cabinet.story(bank.home) { _ in
+            try await bank.open()
+            try await bank.database.transaction { tx in
+                try tx.execute(
+                    """
+                    insert into opening_balance (account_id, school_id, amount, day, former_number, sent_at)
+                    select id, school_id, 0, '2026-11-15', '555555', \(bank.home.now) from meals_account
+                    where number = \(CatererBankOfTests.accounts[0])
+                    """)
+                try tx.execute(
+                    """
+                    insert into opening_list
+                        (id, school_id, day, total, set_aside, sent_by, sent_at, is_confirmed, decided_by, decided_at, set_aside_numbers)
+                    values (\(UUID.v7()), \(bank.schools[place]), '2026-11-15', 0, 0, \(UUID.v7()), \(bank.home.now), true, \(bank.clerk),
+                        \(bank.home.now), '{555555}')
+                    """)
+            }
+            try await bank.load([Paid(roubles: 20, purpose: "л/с 555555")], at: bank.caterer)
+            let queue: CatererQueue = try await bank.database.read { try CatererQueue(HeldSchools(of: bank.caterer, in: $0), in: $0) }
+            expectEqual(queue.unclear.map(\.doubt), place == 0 ? [] : [.sharedFormerNumber])
+        }
+    }
 }
