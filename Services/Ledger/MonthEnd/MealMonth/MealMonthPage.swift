@@ -128,9 +128,7 @@ extension MealMonthPage {
             mayClose =
                 try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: transaction) == .allowed
             differing = try mayClose ? Recount(of: school, month: month, today: visit.today, in: transaction).undecidedAccounts : 0
-            firstOpen = try transaction.first(
-                "select month from told_month where school_id = \(school) and not is_closed order by month limit 1", as: Day.self
-            ).map(Month.init(of:))
+            firstOpen = try MonthsToClose(of: school, before: Month(of: visit.today), in: transaction).months.first
             waitingRefunds =
                 try transaction.first(
                     """

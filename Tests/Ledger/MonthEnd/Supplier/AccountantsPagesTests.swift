@@ -74,6 +74,21 @@ import Testing
         }
     }
 
+    @Test("The closing form warns of an earlier month that has only cash sales") func earlierMonthInCash() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let page: String = "\(root)/month?month=2026-10"
+            try await expect(!accountant.get(page, accept: "application/json").body.contains("Первый открытый"))
+            let day: Day = school.october.previous.first
+            try await school.database.execute(
+                """
+                insert into cash_movement (sale_id, source, target, school_id, amount, day, month, what, made_at)
+                values (\(UUID.v7()), 'buyers', 'drawer', \(school.school), 100, \(day), \(day), 'Обед', \(school.now))
+                """)
+            try await expect(accountant.get(page, accept: "application/json").body.contains("Первый открытый — сентябрь"))
+        }
+    }
+
     @Test("«Сегодня» has the statement and the desk's sums, and «Лицевой счёт» the search and the receipts") func twoPages() async throws {
         try await Cabinet.story(school) { cabinet in
             let accountant: Browser = try await cabinet.bookkeeper()

@@ -1,13 +1,12 @@
 import Foundation
 import Kernel
 import Postgres
-import Web
 
 /// A school's months of meals that are over and not closed.
 struct MonthsToClose {
-    private let school: UUID
+    let school: UUID
     /// The months, oldest first. Each has a booked meal, a cash sale or a right to compensation at home.
-    private let months: [Month]
+    let months: [Month]
 
     /// Until a school's first closing, compensation counts from its first cash sale or from last month, as earlier months may be left out.
     init(of school: UUID, before current: Month, in tx: borrowing Transaction) throws {
@@ -31,12 +30,5 @@ struct MonthsToClose {
             order by 1
             """, as: Day.self
         ).map(Month.init(of:))
-    }
-
-    /// Returns the line that leads to the latest month, whose closing closes the earlier ones too.
-    func lines(_ visit: Visit) -> [WaitingLine] {
-        guard let last = months.last else { return [] }
-        let address: String = Routes.address("/ledger/schools/{school}/month", school, query: ["month": last.iso])
-        return [WaitingLine(title: visit.tr("Close the month: %@", visit.monthWithYear(last)), count: months.count, address: address)]
     }
 }
