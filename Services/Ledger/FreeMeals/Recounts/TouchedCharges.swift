@@ -43,14 +43,20 @@ struct TouchedCharges: Page {
     let refundedCount: Int
     let refunded: String?
 
-    private init(_ charges: [StandingCharge], refunds: [UneatenRefund] = [], _ visit: Visit) {
+    /// - Parameter isOfOrder: whether these are all meals of an order's days, of which a change of class may contradict none.
+    private init(_ charges: [StandingCharge], refunds: [UneatenRefund] = [], isOfOrder: Bool = false, _ visit: Visit) {
         refundedCount = refunds.count
         let sum: String = visit.money(refunds.map(\.amount).total)
         refunded =
             refunds.isEmpty ? nil : visit.tr("Charges of these days that were refunded as not eaten: %@, for %@.", refunds.count, sum)
         count = charges.count
         amount = charges.map(\.sale.left).total
-        words = charges.isEmpty ? nil : visit.tr("Charges for meals that this touches: %@, for %@.", count, visit.money(amount))
+        let total: String = visit.money(amount)
+        let sentence: String =
+            isOfOrder
+            ? visit.tr("Charges for meals on these days: %@, for %@. A change of class touches only those whose free meals differ.", count, total)
+            : visit.tr("Charges for meals that this touches: %@, for %@.", count, total)
+        words = charges.isEmpty ? nil : sentence
     }
 
     static func add(to book: inout RouteBook, _ database: Database) {
@@ -92,7 +98,7 @@ struct TouchedCharges: Page {
         let accounts: Set<UUID> = Set(pupils.map { Account.id(of: $0) })
         let refunds: [UneatenRefund] = try UneatenRefund.all(at: school, from: first, through: last, in: tx)
             .filter { $0.cause == ContradictionCause.order.key && accounts.contains($0.accountID) }
-        return TouchedCharges(charges, refunds: refunds, visit)
+        return TouchedCharges(charges, refunds: refunds, isOfOrder: true, visit)
     }
 
     private static func refundsOfPeriod(_ visit: Visit, in tx: borrowing Transaction) throws -> [UneatenRefund] {

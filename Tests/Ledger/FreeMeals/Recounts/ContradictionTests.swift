@@ -372,7 +372,9 @@ import Testing
             ]
             let root: String = "/ledger/schools/\(books.school.text)/touched-charges/"
             for one in expected { try await expectEqual(read(Touched.self, root + one.query, head).count, one.count) }
-            try await expect(head.get(root + expected[0].query).body.contains("списаний за питание: 3"))
+            let order: String = try await head.get(root + expected[0].query).body
+            expect(order.contains("за питание в эти дни: 3") && order.contains("Смена класса затронет только"))
+            try await expect(head.get(root + expected[3].query).body.contains("Затронуто списаний за питание: 6"))
         }
     }
 }
