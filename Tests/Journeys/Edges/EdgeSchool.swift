@@ -58,6 +58,7 @@ struct EdgeSchool: Sendable {
                 person: world.mother, session: .v7(), rights: 1, name: "Анна", kids: [.init(id: world.child, name: "Маша", accent: "sea")],
                 now: later),
             "official": SessionToken(person: world.authorisedBody, session: .v7(), rights: 1, name: "Нина", now: later),
+            "officer": SessionToken(person: world.educationOfficer, session: .v7(), rights: 1, name: "Нина", now: later),
             "caterer's manager": SessionToken(person: world.catererManager, session: .v7(), rights: 1, name: "Вера", now: later),
             "caterer's accountant": SessionToken(person: world.catererAccountant, session: .v7(), rights: 1, name: "Вера", now: later),
             "pupil": SessionToken(person: world.child, session: .v7(), rights: 0, name: "Маша", isPupil: true, now: later),

@@ -56,7 +56,7 @@ import Web
     }
 
     /// Once for the process: a trap then names what was being sent.
-    private static let reportsTraps: Void = TrapReport.install(Logger(label: "edges"))
+    static let reportsTraps: Void = TrapReport.install(Logger(label: "edges"))
 
     /// Routes after which there is less to send edges to, by the last step of their address.
     static func ends(_ path: String) -> Bool {
@@ -86,6 +86,7 @@ import Web
                 to: S.hearings(parts), &walk.edges)
             try await walk.openPages()
             try await walk.walk { $0 != .get && Self.ends($1) }
+            try await openTownPages(of: school, S.routes(parts), client, isIdentity: S.name == IdentityService.name)
             let unreached = walk.unreached
             print("\(S.name): \(walk.sent) requests, \(heard) messages taken, \(unreached.count) of \(walk.count) routes not reached")
             if ProcessInfo.processInfo.environment["ZVONOK_EDGES"] != nil { print(unreached.joined(separator: "\n")) }

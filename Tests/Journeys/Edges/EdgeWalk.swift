@@ -46,6 +46,8 @@ struct EdgeWalk {
     private let routesByShape: [String: [(path: String, steps: [String])]]
     /// The fields that each route describes as required.
     private let required: [String: [String]]
+    /// Who sends the bare request, at the routes of the education officer and of a caterer's office.
+    private var partners: [String: String] = [:]
     var edges: EdgeValues
     /// Requests that pages have offered, by route.
     private var offered: [String: [EdgeRequest]] = [:]
@@ -54,11 +56,12 @@ struct EdgeWalk {
     private var faults: Set<String> = []
     private(set) var sent = 0
 
-    init(_ book: RouteBook, _ client: TestClient, _ school: EdgeSchool) throws {
+    /// - Parameter town: the routes of a school that has joined a town. The walk then goes to no others.
+    init(_ book: RouteBook, _ client: TestClient, _ school: EdgeSchool, only town: [RouteBook.Route]? = nil) throws {
         self.client = client
         self.school = school
         edges = try EdgeValues()
-        routes = book.routes.compactMap { route in
+        routes = (town ?? book.routes).compactMap { route in
             // A stream has no end, and no fields.
             if case .live = route.act { return nil }
             return (route.method, route.path, route.path.components(separatedBy: "/"))
@@ -67,10 +70,13 @@ struct EdgeWalk {
         routesByShape = Dictionary(grouping: routes) { "\($0.method.rawValue) \($0.steps.count)" }.mapValues {
             $0.map { ($0.path, $0.steps) }
         }
+        for route in town ?? [] { partners["\(route.method.rawValue) \(route.path)"] = EdgeSchool.partner(at: route) }
     }
 
     /// The routes behind whose door nobody came.
     var unreached: [String] { routes.map { "\($0.method.rawValue) \($0.path)" }.filter { (best[$0]?.depth ?? 0) == 0 } }
+    /// The routes that have neither accepted a request nor refused one for its fields.
+    var unread: [String] { routes.map { "\($0.method.rawValue) \($0.path)" }.filter { (best[$0]?.depth ?? 0) < 2 } }
     var count: Int { routes.count }
 
     /// Opens every page that nobody has opened yet.
@@ -99,7 +105,10 @@ struct EdgeWalk {
     mutating func find(_ method: HTTPRequest.Method, _ route: String) async throws -> EdgeRequest? {
         let key = "\(method.rawValue) \(route)"
         if method == .get, let known = best[key], known.depth == 3 { return known.request }
-        let plain = school.requests(method, route)
+        var plain: [EdgeRequest] = school.requests(method, route)
+        if let partner: String = partners[key] {
+            plain = plain.prefix(1).map { EdgeRequest(method: method, route: route, reader: partner, values: $0.values) }
+        }
         var found: (request: EdgeRequest, depth: Int)?
         for candidate in school.special.filter({ $0.key == key }) + (offered[key] ?? []) + plain {
             var request = candidate

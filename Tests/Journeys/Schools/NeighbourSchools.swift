@@ -152,6 +152,7 @@ struct NeighbourSchools: Sendable {
         "person": ["child", "teacher"], "pupil": ["child"], "who": ["child"], "reader": ["child"], "about": ["child"],
         "from": ["school"], "to": ["child", "class"], "group": ["class", "half"], "with": ["class"], "near": ["school"],
         "answers": ["message"], "correct": ["remark", "note"], "corrects": ["remark"], "second": ["teacher"], "once": ["school"],
+        "caterer-id": ["caterer"], "contract-id": ["school"],
     ]
 
     /// The other school's for one of the own school's, and one that has ended.

@@ -18,11 +18,16 @@ import Testing
 /// query and body replaced by the other school's and by one that has ended: nothing of that school is read or changed. Then the staff
 /// work at both schools, and at last leave for the other one, and each time send everything again.
 @Suite struct NeighbourTests {
+    /// The statements that give the other school numbers of its own.
+    static let apartAtIdentity: [String] = [
+        "update school set code = code || 'n', name = name || ' рядом'",
+        "update pupil set account_number = '9' || substr(account_number, 2), pupil_code = pupil_code || '9'",
+    ]
+    static let apartAtJournal: [String] = ["update calendar_link set secret_hash = sha256('theirs')"]
+    static let apartAtLedger: [String] = ["update meals_account set number = '9' || substr(number, 2), pupil_code = pupil_code || '9'"]
+
     @Test("BY-10: another school at Identity", .database(IdentityService.migrations)) func identity() async throws {
-        let apart = [
-            "update school set code = code || 'n', name = name || ' рядом'",
-            "update pupil set account_number = '9' || substr(account_number, 2), pupil_code = pupil_code || '9'",
-        ]
+        let apart: [String] = Self.apartAtIdentity
         try await walk(IdentityService.self, apart: apart, reaches: ["POST /identity/schools/{school}/pupils/new": "class"]) {
             school, database in
             school.things = try await World.OfIdentity.settle(school.world, in: database).things
@@ -37,9 +42,7 @@ import Testing
         }
     }
     @Test("BY-10: another school at Ledger", .database(LedgerService.migrations)) func ledger() async throws {
-        let apart = [
-            "update meals_account set number = '9' || substr(number, 2), pupil_code = pupil_code || '9'"
-        ]
+        let apart: [String] = Self.apartAtLedger
         try await walk(LedgerService.self, apart: apart, reaches: ["POST /ledger/schools/{school}/services": "id"]) { school, database in
             school.things = try await World.OfLedger.settle(school.world, in: database)
         }
@@ -65,7 +68,7 @@ import Testing
             "POST /journal/schools/{school}/substitutions": "id", "POST /journal/schools/{school}/groups": "id",
             "POST /journal/schools/{school}/course-offers": "teacher",
         ]
-        try await walk(JournalService.self, apart: ["update calendar_link set secret_hash = sha256('theirs')"], reaches: reaches) {
+        try await walk(JournalService.self, apart: Self.apartAtJournal, reaches: reaches) {
             school, database in
             school.things = try await World.OfJournal.settle(school.world, in: database)
             try await school.teach(in: database)

@@ -76,6 +76,17 @@ struct NeighbourWalk {
         }
     }
 
+    /// Sends a request of the other caterer's office under the own caterer's address. What it names must not be found.
+    mutating func claim(_ theirs: EdgeRequest) async throws {
+        var request: EdgeRequest = theirs
+        request.values = theirs.values.map {
+            $0.name == "caterer" ? EdgeRequest.Value(.path, "caterer", schools.own.world.caterer.text) : $0
+        }
+        let said: String = "\(request.reader) sends \(request.key) about another caterer's record"
+        let seen: Seen = try await send(request, said)
+        expectEqual(seen.status, 404, "\(said)")
+    }
+
     /// A page may differ from one look to the next by its clock, or by a secret that it makes.
     private mutating func isAsForNothing(_ seen: Seen, _ slot: Slot, _ id: String) async throws -> Bool {
         let nothing = try await send(slot.with(UUID.v7().text), "for nothing").plain
