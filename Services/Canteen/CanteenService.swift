@@ -18,7 +18,7 @@ import Web
     static let name = "canteen"
     static let bundle = Bundle.module
 
-    static let settings = [SweepMealDocuments.term.setting]
+    static let settings = [SweepMealDocuments.term.setting, SweepSetAsideNames.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
 
@@ -108,6 +108,7 @@ import Web
             ChargeFreedMeals(context: context), WarnOfEndingDocuments(context: context), SweepMealDocuments(parts),
             PublishNewYearMeals(context: context), CompareSales(context: context, zone: parts.zone), RemindOfMenu(context: context),
             DeleteOldLists(context: context), OwedCompensation(context: context), CountPortions(context: context),
+            SweepSetAsideNames(parts),
         ]
     }
 

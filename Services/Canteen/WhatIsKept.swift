@@ -57,7 +57,8 @@ enum WhatIsKept {
             .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("opening_list", about: [], merely: ["loaded_by"], .kept("It is a document of the school's books; it names nobody.")),
         KeptTable(
-            "opening_row", about: ["person_id"], isForGuardians: true, .kept("It is a document of the school's books; it names nobody.")),
+            "opening_row", about: ["person_id"], isForGuardians: true,
+            .kept("It is a document of the school's books; a row that has its pupil names nobody.")),
         KeptTable("gate_day", about: ["person_id"], .deleted),
         KeptTable("menu_draft", about: [], merely: ["changed_by"], .kept("It is a menu; whoever wrote it is a number.")),
         KeptTable("order_rules", about: [], merely: ["set_by"], .kept("It says until when is ordered; whoever entered it is a number.")),

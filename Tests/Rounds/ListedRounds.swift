@@ -37,7 +37,7 @@ enum ListedRounds {
         ],
         "delete by age, with no rule of a school": [
             "DeleteOldLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",
-            "SweepPolls", "SweepWaitingCards", "TendBridge", "TendRegisters",
+            "SweepPolls", "SweepSetAsideNames", "SweepWaitingCards", "TendBridge", "TendRegisters",
         ],
         "pass stored rows on as they are, with no rule of a school": [
             "LettersOfBefore", "PublishPersonalFiles", "PublishStoredCertificates", "TypedCertificateRound",

@@ -68,8 +68,9 @@ struct OpeningBalancesPage: Page {
                 ?? visit.tr("Loaded list"),
             summary: visit.tr("Pupils: %@. Rows that match nobody: %@.", list.rows.count - aside.count, aside.count), state: state,
             setAside: aside.map { row in
-                [row.name, row.className, row.formerNumber ?? "", visit.format.money(row.amount)].filter { !$0.isEmpty }.joined(
-                    separator: " · ")
+                let name: String = row.name.isEmpty ? visit.tr("no name is kept") : row.name
+                return [name, row.className, row.formerNumber ?? "", visit.format.money(row.amount)].filter { !$0.isEmpty }
+                    .joined(separator: " · ")
             })
     }
 }

@@ -16,7 +16,7 @@ struct OpeningList: Sendable, Record {
         let line: Int
         /// Nil for a row that is set aside.
         let personID: UUID?
-        /// Empty for a row that has its pupil.
+        /// Empty for a row that has its pupil, and after ``SweepSetAsideNames`` has blanked it.
         let name: String
         let className: String
         let formerNumber: String?

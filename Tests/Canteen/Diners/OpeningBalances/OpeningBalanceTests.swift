@@ -108,6 +108,35 @@ private struct Head {
         }
     }
 
+    @Test("IN-1: unmatched rows lose their names after 1100 days, in a draft too, and the list keeps its total")
+    func retention() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let database: Database = head.canteen.database
+            try await head.load("ФИО;Класс;Лицевой счёт;Остаток\nКим Мария;3Б;0041200731;350,00\nГромов Пётр;5А;0041200732;-128,00\n")
+            try await expectEqual(head.send(head.lists().first, total: "222", setsAside: true), 303)
+            try await head.load("ФИО;Класс;Остаток\nКим Тимур;7А;1\nЛескова Вера;7Б;2\n")
+            let now: Date = Date()
+            try await database.execute(
+                "update opening_list set loaded_at = case when sent_at is null then \(now + 2 * 86_400)::timestamptz else \(now) end")
+            let before: [OpeningList] = try await head.lists()
+            let sweeper: SweepSetAsideNames = SweepSetAsideNames(try await CanteenService.parts(database: database))
+            let steps: [(days: Double, blanked: Int, names: [String])] = [
+                (1099, 0, ["Лескова Вера", "Громов Пётр"]), (1101, 1, ["Лескова Вера", ""]), (1103, 1, ["", ""]), (1104, 0, ["", ""]),
+            ]
+            for step in steps {
+                try await expectEqual(sweeper.round(at: now + step.days * 86_400), step.blanked)
+                try await expectEqual(head.lists().flatMap(\.setAside).map(\.name), step.names)
+            }
+            let after: [OpeningList] = try await head.lists()
+            expectEqual(after.map(\.total), [Money(roubles: 3), Money(roubles: 222)])
+            expectEqual(after.flatMap(\.rows).map(\.className), ["7А", "", "3Б", ""])
+            expectEqual(after.map(\.event), before.map(\.event))
+            let page: String = try await head.browser.get(head.root + "/opening-balances").body
+            expect(page.contains("имя не хранится · 0041200732") && !page.contains("Громов Пётр"))
+        }
+    }
+
     @Test("IN-1: the row of the total is checked by the rule that reads the other rows") func totals() async throws {
         try await Counter.story(canteen) { counter in
             let head: Head = try await Head(counter)
