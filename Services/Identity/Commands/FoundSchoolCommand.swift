@@ -15,8 +15,8 @@ struct FoundSchoolCommand: AsyncParsableCommand {
         discussion: """
             Everything else is done in the browser: the curator registers with the code and loads the school's lists. He also runs the \
             system there until he gives that role to somebody else. Repeating the command prints a new invitation as long as he has not \
-            registered. A code that another school has is refused. The curator is always a new person, even if another school has one of \
-            that name. To run both schools from one account, he registers and offers that account the role on the page of staff.
+            registered. A code that another school has is refused. If the curator has an account at another school, name it with --login: \
+            it gets this school too. Without --login he is a new person, even if another school has one of that name.
             """)
 
     @OptionGroup var options: ServiceOptions
@@ -25,11 +25,13 @@ struct FoundSchoolCommand: AsyncParsableCommand {
     @Option(help: "The school's time zone.") var zone = "Europe/Moscow"
     @Option(help: "Surname, name and patronymic of the first curator.") var curator: String
     @Option(help: "f or m, where the name does not say it.") var gender: String?
+    @Option(help: "The curator's login, if he has an account already; --curator must be its name.") var login: String?
     @Flag(help: "Give the existing school of this code and name a further curator.") var addCurator: Bool = false
 
     func run() async throws {
         var found = try FoundSchool(typedCode: code, name: name, zone: zone, person: (option: "--curator", name: curator), gender: gender)
         found.addsCurator = addCurator
+        found.login = login
         try await found.runAndInvite(options)
     }
 }
@@ -75,6 +77,8 @@ extension FoundSchool {
                 throw ValidationError("«\(name)» (\(code)) exists. Give another --code for a new school, or --add-curator for this one.")
             } catch Refusal.noSchool {
                 throw ValidationError("No school has the code «\(code)». Leave out --add-curator to found one.")
+            } catch Refusal.noAccount {
+                throw ValidationError("No adult called «\(curator.full)» has the login «\(login ?? "")»: check --login and --curator.")
             }
             var invitations = IssueInvitations(circle: .staff(school: founded.school), issuedBy: nil, now: Date())
             invitations.kinds = [.staff]

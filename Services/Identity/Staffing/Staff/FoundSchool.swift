@@ -25,6 +25,8 @@ struct FoundSchool: Sendable {
     var requiresSecondStep = false
     /// Whether the school exists, and gets a further curator.
     var addsCurator: Bool = false
+    /// The login of a curator who has an account already. Without it he is a new person, because a name alone may be a namesake's.
+    var login: String?
 
     private var isPartner: Bool { isMunicipality || isCaterer }
     private var firstRoles: [Role] { isCaterer ? [.catererManager] : isMunicipality ? [.authorisedBody, .registerKeeper] : Self.roles }
@@ -45,6 +47,8 @@ struct FoundSchool: Sendable {
         case otherCurator
         /// A curator is to be added to a school that does not exist.
         case noSchool
+        /// No adult has both the login and the curator's name.
+        case noAccount
     }
 
     /// Repeatable: a school that is there stays as it is, and so does its curator.
@@ -72,7 +76,7 @@ struct FoundSchool: Sendable {
             if correctsZone { try transaction.execute("update school set time_zone = \(zone.identifier) where id = \(school)") }
             try RepublishPartner(id: school).run(in: transaction, outbox)
         }
-        let namesakes: [UUID] = try Namesake.find(curator, kind: "staff", at: school, in: transaction).filter { !$0.hasLeft }.map(\.id)
+        let namesakes: [UUID] = try candidates(at: school, in: transaction)
         if isPartner, let known = namesakes.first { return (school, known) }
         let holder: UUID? = try transaction.first(
             """
@@ -88,6 +92,22 @@ struct FoundSchool: Sendable {
         try giveRoles(to: id, at: school, in: transaction)
         try TouchedPeople(people: [id], rights: [id]).publish(to: outbox, in: transaction)
         return (school, id)
+    }
+
+    /// Returns the known people who may be the curator: the login's owner, or else the school's staff of his name.
+    private func candidates(at school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        guard let login else {
+            return try Namesake.find(curator, kind: "staff", at: school, in: transaction).filter { !$0.hasLeft }.map(\.id)
+        }
+        // The name must agree too, so that a mistyped login does not give the school to a stranger.
+        let owner: (id: UUID, name: PersonName)? = try transaction.record(
+            """
+            select p.id, p.surname, p.given_name, p.patronymic from login l join person p on p.id = l.person_id
+            where l.name_key = \(LoginName.key(login)) and p.kind <> 'pupil' and not p.ended for update of p
+            """
+        ) { row in try (row["id", as: UUID.self], row.name()) }
+        guard let owner, owner.name.full.foldedLine == curator.full.foldedLine else { throw Refusal.noAccount }
+        return [owner.id]
     }
 
     private func enterCurator(at school: UUID, in transaction: borrowing Transaction) throws -> UUID? {
@@ -109,7 +129,7 @@ struct FoundSchool: Sendable {
                 on conflict (person_id, school_id, role, class_id, subject) do update set ended = false, ended_by = null,
                     source = 'appointment'
                 """)
-            try Audit.note(.roleGiven, by: nil, about: id, school: school, detail: ["role": role.rawValue], at: now, in: transaction)
+            try Audit.note(.roleGiven, by: nil, about: id, onlyAt: [school], detail: ["role": role.rawValue], at: now, in: transaction)
         }
     }
 }

@@ -2,6 +2,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Support
 import Testing
@@ -180,6 +181,39 @@ import Testing
         await #expect(throws: FoundSchool.Refusal.otherCurator) { try await found("Школа № 5", by: "Савина") }
         for surname in ["Орлова", "Орлова", "Савина"] { try await found("Школа № 5", by: surname, addsCurator: true) }
         try await expectEqual(curators(), ["Орлова", "Савина"])
+    }
+
+    @Test("A curator who is named by his login is one person at both schools, and a name alone makes another")
+    func secondSchool() async throws {
+        let outbox: Outbox = school.outbox
+        func found(_ code: String, by surname: String = "Савина", login: String? = nil) async throws -> (school: UUID, curator: UUID) {
+            var founding: FoundSchool = FoundSchool(
+                code: code, name: code, zone: .moscow, curator: PersonName(surname: surname, given: "Инна"), gender: .female, now: Date())
+            founding.login = login
+            return try await school.database.transaction { [founding] in try founding.run(in: $0, outbox) }
+        }
+        let first: (school: UUID, curator: UUID) = try await found("s5")
+        let numbers: [String] = try await school.database.rows(
+            "select roster_number from person where id = \(first.curator)", as: String.self)
+        let number: String = try #require(numbers.first)
+        try await school.give(number, login: "i.savina")
+        await #expect(throws: FoundSchool.Refusal.noAccount) { try await found("s7", login: "nobody") }
+        await #expect(throws: FoundSchool.Refusal.noAccount) { try await found("s7", by: "Орлова", login: "i.savina") }
+        try await expectEqual(school.database.rows("select code from school", as: String.self), ["s5"])
+
+        let second: (school: UUID, curator: UUID) = try await found("s7", login: "I.Savina")
+        expectEqual(second.curator, first.curator)
+        for login in ["i.savina", nil] { try await expectEqual(found("s7", login: login).curator, first.curator) }
+        let roles: [RoleHeld] = try await school.rights(number)?.roles ?? []
+        for id in [first.school, second.school] {
+            expectEqual(Set(roles.filter { $0.schoolID == id }.map(\.role)), Set(FoundSchool.roles))
+            let lines: [Int] = try await school.database.rows(
+                "select count(*) from audit where action = \(AuditAction.roleGiven.rawValue) and \(id) = any(schools)", as: Int.self)
+            expectEqual(lines, [FoundSchool.roles.count])
+        }
+
+        try await expect(found("s9").curator != first.curator)
+        await #expect(throws: FoundSchool.Refusal.otherCurator) { try await found("s9", login: "i.savina") }
     }
 
     @Test("With one person, once, who may then name everybody, a director too; his invitation brings him in")
