@@ -29,29 +29,30 @@ struct ImportRegisterCommand: AsyncParsableCommand {
             return day
         }
         let name = URL(fileURLWithPath: file).lastPathComponent
-        let credited = try await withParts(of: LedgerService.self, options) { parts -> Int in
+        let (report, credited) = try await withParts(of: LedgerService.self, options) { parts -> (CellAccount, Int) in
             guard let partner = try await parts.database.read({ try $0.partners().first { $0.name == partner } }) else {
                 throw ValidationError("no partner is called «\(partner)».")
             }
             let bringer = RegisterBringer(school: try await school.named(in: parts.database))
-            let unplaced = try await parts.database.transaction { tx -> Int? in
-                try register.bring(of: partner, file: name, days: days, by: bringer, in: tx, at: Date())
-                return try tx.first(
+            let (report, unplaced) = try await parts.database.transaction { tx -> (CellAccount, Int?) in
+                let report: CellAccount = try register.bringAndReport(of: partner, file: name, days: days, by: bringer, in: tx, at: Date())
+                let unplaced: Int? = try tx.first(
                     "select count(*) from register_line where partner_id = \(partner.id) and school_id is null", as: Int.self)
+                return (report, unplaced)
             }
             if let unplaced, unplaced > 0 {
                 print("\(unplaced) payments belong to no known school: run it again with --school.")
             }
-            guard credit else { return 0 }
+            guard credit else { return (report, 0) }
             let waiting = try await parts.database.read { try $0.creditableByRegister(of: partner) }
             var count = 0
             for line in waiting {
                 let put = CreditByRegister(partner: partner.name, number: line.number, schoolID: line.schoolID)
                 if try await put.runUnlessRefused(in: parts.database, parts.outbox, at: Date()) { count += 1 }
             }
-            return count
+            return (report, count)
         }
-        for line in register.account.lines { print(line) }
+        for line in report.lines { print(line) }
         if credit { print("\(credited) payments were put on their accounts by the register.") }
         print("\(register.lines.count) payments of \(partner), \(register.lines.map(\.amount).total) in all.")
     }

@@ -58,6 +58,12 @@ struct LoadedStatement {
         return waiting
     }
 
+    /// Returns the reader's notes that a line names no account, for the lines that a former account number settles.
+    func notesSettled(in statement: PartnerRegister, by waiting: Waiting) -> [Sentence] {
+        zip(statement.lines, lineKeys).filter { $0.0.account.isEmpty && waiting.byFormerNumber.contains($0.1) }
+            .map { PaymentMention($0.0).namesNoAccount }
+    }
+
     private static func key(of payment: ListedPayment) -> StatementNumbers.Key {
         StatementNumbers.Key(partnerID: payment.partnerID, number: payment.number)
     }

@@ -80,8 +80,9 @@ struct ReconciliationForm: Sendable {
             }
             if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
             let bringer = RegisterBringer(school: school, desks: schools, person: visit.viewer.personID)
-            try register.bring(of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
-            try Self.keep(register.account, of: fileName, school, visit, in: tx)
+            let report: CellAccount = try register.bringAndReport(
+                of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
+            try Self.keep(report, of: fileName, school, visit, in: tx)
             return Routes.address("/ledger/desk/registers", query: ["lines": register.lines.count])
         }
         guard let next else {

@@ -106,10 +106,7 @@ extension ListDoor {
             var outcome: ListOutcome = try answer(counts, isNews: isNews || marked > 0 || review.hasAddedFacts(in: tx), remarks)
             if left.ready > 0 { outcome.previewRemarks = [Sentence("Loading credits nothing. After it, press «Credit all».")] }
             outcome.rowCount = register.lines.count + register.debits.count
-            outcome.withdrawn =
-                found.withdrawn
-                + zip(register.lines, statement.lineKeys).filter { $0.0.account.isEmpty && left.byFormerNumber.contains($0.1) }
-                .map { PaymentMention($0.0).namesNoAccount }
+            outcome.withdrawn = found.withdrawn + statement.notesSettled(in: register, by: left)
             let creditAll: String = Routes.address("/ledger/schools/{school}/register-credits", context.school)
             if left.ready > 0 { outcome.nextStep = ListOutcome.Step(Sentence("Credit all"), action: creditAll) }
             return outcome

@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Ledger
@@ -219,6 +220,38 @@ extension SchoolOfTests {
                     "select convert_from(content, 'UTF8') from brought_list union all select d::text from bank_debit d", as: String.self)
             }
             for word in ["Окладов", "40817810000000000002"] { expect(!kept.joined().contains(word), "\(word)") }
+        }
+    }
+
+    @Test("EX-9: without a preview, too, an outgoing line that has its order is reported as matched and not as unused")
+    func oneStep() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: Desk = try await Desk(cabinet)
+            let school: SchoolOfTests = cabinet.school
+            try await school.lunch(school.masha, on: school.october.first, "все", 100_000, rate: 100_000)
+            for side in [SupplierPaymentTests.supplier, SupplierPaymentTests.payer] {
+                _ = try await desk.browser.post(desk.root + "/supplier/details", side)
+            }
+            let order: [String: String] = ["id": UUID.v7().text, "month": "2026-10", "amount": "400", "day": "18.11.2026", "number": "2"]
+            try await expectEqual(desk.browser.post(desk.root + "/supplier/payments", order).status, .seeOther)
+            let bank: Partner = TerminalOfTests.partner(.osmp, name: "sber", method: .bankRegister)
+            try await school.database.transaction { try $0.keep(bank, at: school.now) }
+            let file: Data = statement(outgoing(2, 400, on: 18), outgoing(3, 50, on: 18, to: "40817810000000000002"))
+            let register: PartnerRegister = try PartnerRegister.read(file, name: "")
+            // As the operator's command loads it, without and with `--school`.
+            for (named, unused) in [(nil, ["2", "3"]), (school.school, ["3"])] as [(UUID?, [String])] {
+                let report: CellAccount = try await school.database.transaction {
+                    try register.bringAndReport(of: bank, file: "", by: RegisterBringer(school: named), in: $0, at: school.now)
+                }
+                expectEqual(report.unused.filter { $0.place.values.count == 3 }.map { $0.place.values[0] }, unused)
+                let note: String = "note: Outgoing payment 2 of 18.11.2026, 400,00 ₽, is matched to the school's order of that number."
+                expectEqual(report.lines.contains(note), named != nil)
+            }
+            let sent: Browser.Seen = try await desk.browser.post(
+                "/ledger/desk/registers", ["partner": bank.name], file: "file", named: "kl_to_1c.txt", file)
+            let page: String = try await desk.browser.get(try #require(sent.location)).body
+            for text in ["сопоставлен с поручением", "сопоставлено с поручениями: 1"] { expect(page.contains(text), "\(text)") }
+            expectEqual(page.components(separatedBy: "он не зачисляется").count, 2)
         }
     }
 

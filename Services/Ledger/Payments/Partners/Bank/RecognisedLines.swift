@@ -19,9 +19,10 @@ struct RecognisedLines {
     /// Reads the lines of a statement that has been brought in.
     ///
     /// - Parameter keys: those of its incoming lines, in their order.
-    init(of statement: PartnerRegister, keys: [StatementNumbers.Key], at school: UUID, in tx: borrowing Transaction) throws {
+    /// - Parameter school: nil where the operator names none, so that its outgoing lines are not kept.
+    init(of statement: PartnerRegister, keys: [StatementNumbers.Key], at school: UUID?, in tx: borrowing Transaction) throws {
         try readIncoming(statement.lines, keys: keys, in: tx)
-        try readOutgoing(statement.debits, at: school, in: tx)
+        if let school { try readOutgoing(statement.debits, at: school, in: tx) }
     }
 
     private mutating func readIncoming(_ lines: [PartnerRegister.Line], keys: [StatementNumbers.Key], in tx: borrowing Transaction) throws {
