@@ -80,6 +80,17 @@ def test_the_first_grade_is_at_home_in_its_holidays_and_the_second_shift_in_the_
     assert {users[user] for user, _, time, *_ in touches if time < "12:30"} == set(range(2, 12)) - {4}
 
 
+@pytest.mark.parametrize("today", [DAY(2026, 12, 2), DAY(2027, 1, 5), DAY(2027, 4, 20)], ids=str)
+def test_every_charted_day_has_ill_pupils_outside_the_familys_classes(tmp_path: Path, today: datetime.date) -> None:
+    """The department counts only «б» as illness, and hides fewer than five."""
+    found, homes = lists(tmp_path, today, is_whole=False), {line["pupil_number"]: line["class"] for line in rows(LISTS / "pupils.csv")}
+    ill = [line for line in found["absences"] if line["state"] == "б"]
+    counts = collections.Counter(line["date"] for line in ill)
+    assert set(counts) == {line["date"] for line in found["lessons"] if line["date"] >= str(today - bring.CHARTED)}
+    assert all(5 <= count <= 20 for count in counts.values())
+    assert not {homes[line["pupil_number"]] for line in ill} & start.family_classes()
+
+
 def test_the_same_school_each_time(tmp_path):
     one, other = (lists(tmp_path / name, DAY(2026, 10, 9)) for name in "ab")
     assert one == other

@@ -10,11 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import heard
-from curriculum import AT_HOME, AT_HOME_SUBJECTS, SUBJECT_TEACHER
+from curriculum import AT_HOME, AT_HOME_SUBJECTS, SUBJECT_TEACHER, grade
 from opening import MENU, first_grade_holidays, terms
 from school import DATA, LISTS, SCHOOL, Demo, first_family, rows, write
 
-from past import keeping, meals, passages, pupils, results, topics
+from past import flu, keeping, meals, passages, pupils, results, topics
 from past.days import Lesson, Year
 from past.start import Start, family_classes
 
@@ -107,7 +107,7 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
     """Writes the lists. What was in a gradebook before its start stays on paper; only the marks of the present period come from there."""
     chance = random.Random(SEED)
     known = topics.table(rows(LISTS / "topics.csv"))
-    present = {grade: max(first for _, first, _ in results.periods(year, grade) if first <= today) for grade in range(1, 12)}
+    present = {level: max(first for _, first, _ in results.periods(year, level) if first <= today) for level in range(1, 12)}
     written = [
         keeping.as_kept(one, today) for school_class in year.classes for one in topics.until(today, year, school_class, known)
         if start.is_early(one.lesson) or one.lesson.day >= present[one.lesson.grade]]
@@ -138,8 +138,6 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
     def brought(lines: Iterable[list[object]]) -> list[list[object]]:
         return [line for line in lines if (home[line[0]], line[1], line[2]) in hours]
 
-    absences = [line for line in pupils.absences(everybody) if line[0] != AT_HOME]
-    write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], brought(absences))
     # For the last two weeks, the pupil at home has had lessons of his own in place of these.
     recent = [day for day in year.days if day < today][-10:]
     replaced = {
@@ -159,8 +157,14 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
         *results.of_years([pupil for pupil in everybody if pupil.school_class in family], known, year, random.Random(SEED)),
         *results.of_periods(marks, subjects, everybody, year, today),
         *results.of_running_period(marks, subjects, classes, year, today, random.Random(SEED), is_untouched)])
-    write(folder / "remarks.csv", ["pupil_number", "date", "text", "for", "subject"],
-          list(pupils.words(everybody, lessons, rows(LISTS / "remarks.csv"), chance)))
+    remarks = list(pupils.words(everybody, lessons, rows(LISTS / "remarks.csv"), chance))
+    write(folder / "remarks.csv", ["pupil_number", "date", "text", "for", "subject"], remarks)
+    # The flu spares the first five grades, which have the family's classes and the two absentees of `eaten.sql`.
+    flu.spread(
+        [pupil for pupil in everybody if grade(pupil.school_class) > 5 and pupil.number != AT_HOME], lessons,
+        [day for day in year.days if today - CHARTED <= day < today], {(line[0], line[1]) for line in marks + remarks}, random.Random(SEED))
+    absences = [line for line in pupils.absences(everybody) if line[0] != AT_HOME]
+    write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], brought(absences))
     cards_from = min(start.day, today - CHARTED)
     log, users = passages.log(
         everybody, lessons, chance, lambda pupil, day: pupil.number in siblings or (day >= cards_from and pupil.number != AT_HOME))

@@ -30,6 +30,8 @@ def log(
             touches.append((came, user, 0))
             if chance.random() > 0.02:
                 touches.append((midnight + datetime.timedelta(minutes=bells[last][1], seconds=chance.randint(90, 1500)), user, 1))
+    # These touches are dropped last, so that the flu moves nobody else's.
+    touches = [(moment, user, state) for moment, user, state in touches if moment.date() not in pupils[user - FIRST_USER].flu]
     return "".join(line(*touch) for touch in sorted(touches)), users
 
 

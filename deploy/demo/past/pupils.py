@@ -31,6 +31,8 @@ class Pupil:
     #: On which days he was ill, and which single lessons he missed or came late to, with what the gradebook says.
     ill: set[datetime.date] = field(default_factory=set)
     missed: dict[tuple[datetime.date, int], str] = field(default_factory=dict)
+    #: Further days of illness, which are chosen after his marks.
+    flu: set[datetime.date] = field(default_factory=set)
 
     def was_at(self, lesson: Lesson) -> bool:
         return lesson.day not in self.ill and self.missed.get((lesson.day, lesson.number), "оп").startswith("оп")
@@ -69,8 +71,9 @@ def miss(pupil: Pupil, lessons: list[Lesson], year_days: int, chance: random.Ran
 
 
 def absences(pupils: Iterable[Pupil]) -> Iterable[list[object]]:
-    """Lines of the list: a day of illness as a whole, single lessons by their numbers."""
+    """Lines of the list: a day as a whole, single lessons by their numbers. Only «б» names illness as the reason."""
     for pupil in pupils:
+        yield from ([pupil.number, day, "", "б"] for day in sorted(pupil.flu))
         yield from ([pupil.number, day, "", "excused"] for day in sorted(pupil.ill))
         yield from ([pupil.number, day, number, state] for (day, number), state in sorted(pupil.missed.items()) if day not in pupil.ill)
 
