@@ -14,7 +14,7 @@ from conftest import DESK, PASSWORD, PHONE, give_login, sign_in
 
 SCREENS = 3
 #: Whose every page gets the costlier checks; of the others only the first one does.
-AUDITED = {"guardian", "pupil", None}
+AUDITED = {"guardian", "small-guardian", "pupil", None}
 #: Where contrast is checked too: all pages take their colours from the same few tokens.
 COLOURED = {"/", "/identity/sign-in", "/journal/diary", "/notifier/parts"}
 #: The kinds of pages that may be longer, and why.
@@ -25,7 +25,8 @@ LONG = {
 #: Links to files, and ways out of a session or to another system.
 NO_PAGE = re.compile(r"\.\w+$|-example$|/kept$|/files?/|sign-out|renewal|gosuslugi|unsubscribe")
 
-# {child} is the demo mother's elder child, {class} his class, {parent} the mother, {register} the municipality, {palace} its organisation.
+# {child} is the demo mother's elder child, {class} his class, {parent} the mother, {register} the municipality, {palace} its organisation,
+# and {small} the school that keeps its marks elsewhere.
 PAGES = {
     "guardian": [
         "/", "/journal/diary", "/journal/timetable", "/ledger/money", "/canteen/meals", "/access/attendance", "/notifier/letters", "/identity/profile",
@@ -85,7 +86,8 @@ PAGES = {
     "nurse": ["/", "/identity/people/{child}"],
     "operator": ["/", "/access/devices", "/canteen/tills", "/identity/terminals", "/notifier/news/new"],
     "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/journal/schools/{school}/subjects", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
-                 "/notifier/messages/log", "/notifier/messages/hours", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
+                 "/notifier/messages/log", "/notifier/messages/hours", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire",
+                 "/journal/schools/{school}/town-year", "/journal/schools/{school}/year-copy", "/canteen/schools/{school}/menu-copy"],
     "deputyHead": [
         "/identity/people/{child}",
         "/journal/school", "/journal/schools/{school}/absent", "/journal/schools/{school}/teachers", "/journal/schools/{school}/search?q=7",
@@ -111,6 +113,9 @@ PAGES = {
     "educationOfficer": ["/", "/ledger/department", "/canteen/department/categories", "/journal/department/terms"],
     "catererManager": ["/", "/canteen/caterer/menu", "/canteen/caterer/complaints", "/ledger/caterer", "/identity/caterer-staff"],
     "catererAccountant": ["/", "/ledger/caterer"],
+    "small-director": ["/", "/journal/schools/{small}/school-year/class-days", "/canteen/schools/{small}/opening-balances"],
+    "small-teacher": ["/"],
+    "small-guardian": ["/", "/journal/diary"],
     None: ["/identity/sign-in", "/identity/privacy", "/identity/privacy?school={school}",
            "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
            "/notifier/schools", "/notifier/schools/{school}", "/notifier/help",
@@ -202,6 +207,7 @@ def test_pages(visitor, demo, family, met, who):
     waiting = deque(
         path.replace("{child}", child).replace("{class}", school_class).replace("{parent}", parent)
         .replace("{school}", school).replace("{register}", demo.facts["municipality"]).replace("{palace}", palace)
+        .replace("{small}", demo.facts["smallSchool"])
         for path in PAGES[who])
     wrong, measured = [], set()
     while waiting:

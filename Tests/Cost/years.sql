@@ -17,10 +17,11 @@ select oid from pg_class where oid::regclass::text ~ any (array[
     '\.(books_check|brought_list|year_change.*)$',
     '^identity\.(?!audit$|look$|pupil_order$|order_line$|invitation$)',
     '^access\.(allow_list.*|card|former_card_status|device|spare_card|library_book|library_copy)$',
-    '^canteen\.(known_card|diet|meal_category|meal_rate|meal_entitlement|meal_wish|sales_comparison)$',
+    '^canteen\.(known_card|diet|meal_category|meal_rate|meal_entitlement|meal_wish|sales_comparison|town_category.*)$',
+    '^(canteen|ledger)\.opening_(list|row|line|balance)$',
     '^journal\.(study_.*|programme.*|contract_funding|quiz|quiz_list|quiz_question|attached_.*|course_.*|stale_.*)$',
     '^ledger\.(account|meals_account|meal_category|meal_entitlement|partner|paid_service|service_price|subscription|told_month)$',
-    '^ledger\.(certificate.*|funding.*|chosen_programme)$',
+    '^ledger\.(certificate.*|funding.*|chosen_programme|desk_owner)$',
     '^notifier\.(digest_due|known_card|meal_category|meal_entitlement|attached_.*)$']);
 
 create temporary table past as

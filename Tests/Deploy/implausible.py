@@ -52,6 +52,7 @@ QUESTIONS = {
         select count(distinct a.person_id) from access.passage a
         join access.directory_pupil p on p.id = a.person_id join access.directory_class c on c.id = p.class_id
         where a.day = (timestamptz '{played}' at time zone '{zone}')::date and c.grade not in (1, {late})
+            and p.school_id = (select id from access.directory_school where code = 'demo')
         having count(distinct a.person_id) < 675""",
     "somebody fails more than four subjects in one period": """
         select person_id, part from journal.result where value = '2' and not ended and set_at <= '{played}'

@@ -87,7 +87,8 @@ def test_a_cashier_sells_by_card_and_for_coins(window: Window, demo: Demo) -> No
         join canteen.directory_class k on k.id = p.class_id and k.grade >= 5
         join canteen.account_hint h on h.person_id = p.id and h.is_open and h.daily_limit_kopecks is null
         join canteen.known_card c on c.person_id = p.id and c.status = 'active' and c.valid_until is null and c.mask = 1099511627775
-        where not p.ended and h.balance_kopecks - h.held_kopecks > 30000 and to_hex(c.value) ~ '[a-f]'
+        where p.school_id = (select id from canteen.directory_school where code = 'demo')
+            and not p.ended and h.balance_kopecks - h.held_kopecks > 30000 and to_hex(c.value) ~ '[a-f]'
             and not exists (select from canteen.diet d where d.person_id = p.id)
             and not exists (select from canteen.ban b where b.person_id = p.id)
             and not exists (select from canteen.sale s where s.person_id = p.id and s.day = '{demo.today}')

@@ -16,6 +16,8 @@ import pages
 from letters import inbox
 from stack import servers, services, up
 
+#: A start may count attendance and portions again. The figures are compared, and only the time of their count may move.
+TIME_OF_COUNT = (".counted", ".dataTime")
 #: Ends of an address and of a field's place that tell of the restore itself, or of the start that follows it.
 OF_THE_RESTORE = [
     # In the export of a person's rows: versions hold the owner's epoch, states are heard again, and every start counts the standings.
@@ -27,11 +29,21 @@ OF_THE_RESTORE = [
     # A corrected mark that is heard again forgets the value for undoing a slip, if its family has been told of the correction.
     ("/kept", (".notice[].facts.replaced",)),
     ("/canteen/sales/differences", (".compared",)),
+    ("/canteen/caterer", TIME_OF_COUNT),
     # No timer checks the demo's machine, so its only check grows old after a quarter of an hour.
     ("/identity/versions", (".machine.isStale",)),
 ]
 #: A restored Access sends the gates their whole lists, and hears them confirm.
 OF_THE_GATES = [("/devices", (".devices[].seen",))]
+
+
+def of_the_town(facts: dict[str, Any]) -> list[str]:
+    """«Who address» for the pages whose addresses name the municipality, the caterer or the small school."""
+    town = f"municipalities/{facts['municipality']}"
+    return [
+        *(f"educationOfficer {page}" for page in (f"/journal/{town}/today", f"/canteen/{town}/today", f"/ledger/{town}/month")),
+        f"catererAccountant /ledger/caterers/{facts['caterer']}/acts",
+        f"small-director /canteen/schools/{facts['smallSchool']}/opening-balances"]
 
 
 def by_table(kept: dict[str, Any]) -> dict[str, Any]:
@@ -65,8 +77,9 @@ class Pages:
 
     def __init__(self, site: Site) -> None:
         self.demo = site.demo
+        self.of_the_restore = [*OF_THE_RESTORE, (f"/{self.demo.facts['municipality']}/today", TIME_OF_COUNT)]
         # The first reading marks things as read.
-        first = pages.asked(self.demo, pages.askable(self.demo, site.openapi()))
+        first = pages.asked(self.demo, [*pages.askable(self.demo, site.openapi()), *of_the_town(self.demo.facts)])
         # The audit log, and the looks in a child's export, grow by this very reading.
         self.addresses = [
             page for page, answer in first.items() if not isinstance(answer, int) and not page.endswith(("/audit", "/export"))]
@@ -74,7 +87,7 @@ class Pages:
         #: What differs between two readings with no restore between them: tokens of forms, sessions, the time.
         self.unsteady: set[tuple[str, str]] = set()
         time.sleep(60)
-        self.unsteady = {(page, place) for page, place, _, _ in self.changes(OF_THE_RESTORE)}
+        self.unsteady = {(page, place) for page, place, _, _ in self.changes(self.of_the_restore)}
 
     def read(self) -> dict[str, Any]:
         # A sign-in counts as a wrong password until it is verified, so that page is read while nobody else signs in.
@@ -150,13 +163,13 @@ def test_a_restored_service_changes_nothing(site: Site, shown: Pages, service: s
     # Each state that is heard again adds a row for its readers, and Notifier's next round merges them.
     unmerged = "select count(*) - count(distinct person_id) from notifier.digest_due"
     servers.wait_until("Notifier has looked at its readers", 300, lambda: site.demo.ask(unmerged) == [["0"]])
-    expected = OF_THE_RESTORE
+    expected = shown.of_the_restore
     if service == "access":
         # The demo's gates answer only while a day is played; after a minute without an answer the operator would be warned of them.
         for name in (name for name, device in site.demo.facts["devices"].items() if device["keepsList"]):
             print(gate_lists.confirm(site.demo, name))
         site.settle()
-        expected = OF_THE_RESTORE + OF_THE_GATES
+        expected = expected + OF_THE_GATES
     changes = {f"{page} {place}": f"{str(old)[:150]} → {str(new)[:150]}" for page, place, old, new in shown.changes(expected)}
     changes |= {place: f"{old} → {new}" for place, old, new in differences(before, state())}
     assert not changes, f"{len(changes)} changes:\n" + "\n".join(map(": ".join, list(changes.items())[:60]))

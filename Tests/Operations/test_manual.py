@@ -8,7 +8,7 @@ from pathlib import Path
 
 import manual
 import pytest
-from site_of_tests import ROOT, SERVICES, Site
+from site_of_tests import ROOT, SERVICES, Site, eventually
 
 
 @pytest.fixture(scope="module")
@@ -24,7 +24,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def filled(line: str, folder: Path) -> str:
     """With this installation's values for the words in capitals."""
     line = re.sub(r"--url \S+", "", line).replace(" --config FILE", "").replace("/etc/zvonok", str(folder))
-    line = line.replace("--school s5", "--school five")
+    line = line.replace("--school s5", "--school five").replace("--from school-1", "--from five")
     line = line.replace("identity import-snils FILE", "GOSUSLUGI_SNILS_KEY=sixteen-signs-or-more identity import-snils snils.csv")
     return line.replace("import-register sber FILE", "import-register sber register.csv").replace("change NAME", "change sber")
 
@@ -42,8 +42,24 @@ def shell(line: str, site: Site, folder: Path) -> subprocess.CompletedProcess[st
     return subprocess.run(["bash", "-c", script], cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
-@pytest.mark.parametrize("line", manual.for_operations())
+def needs_other_schools(line: str) -> bool:
+    return "--to school-2" in line
+
+
+def add_other_schools(site: Site, folder: Path) -> None:
+    schools = "".join(f"school-{number},Школа № {number},Europe/Moscow,canteen;entrance;wallet\n" for number in (2, 3))
+    (folder / "school.csv").write_text(f"school,name,time_zone,modules\n{schools}")
+    site.demo.run("identity", "import-roster", folder / "school.csv", "--wait")
+    for service in SERVICES:
+        known = f"select count(*) from {service}.directory_school where code in ('school-2', 'school-3')"
+        eventually(f"{service} knows the other schools", lambda known=known: site.value(known) == "2")
+
+
+# A line without `--school` works only while there is one school, so the lines that need more come last.
+@pytest.mark.parametrize("line", sorted(manual.for_operations(), key=needs_other_schools))
 def test_a_line_of_the_manual_runs(site: Site, folder: Path, line: str) -> None:
+    if needs_other_schools(line):
+        add_other_schools(site, folder)
     program = line.split()[0]
     assert program in manual.RUNNABLE
     for service in SERVICES if program == "PROGRAM" else [program]:

@@ -66,8 +66,11 @@ def words(demo: Demo, browser: Browser, address: str) -> str:
 
 
 def sections(main: str) -> set[str]:
-    """The listed addresses, with the section's own in place of a menu's shortcut to one child's page."""
-    found = map(html.unescape, re.findall(r'<li[^>]*><a href="([^"]+)"', main))
+    """Zvonok's listed addresses, with the section's own in place of a menu's shortcut to one child's page.
+
+    The link to a gradebook on another site is no section, and is never opened.
+    """
+    found = map(html.unescape, re.findall(r'<li[^>]*><a href="(/[^"]*)"', main))
     return {SHORTCUTS.get(re.sub(r"[0-9a-f-]{36}", "{child}", address), address) for address in found}
 
 
