@@ -118,7 +118,7 @@ extension SchoolOfTests {
         let lists: [OpeningListSent] = [school.list([350], numbers: ["11111"]), school.list([320], numbers: ["22222"], minute: 1), last]
         for place in order { try await school.answer(lists[place]) }
         try await expectEqual(school.wholeRoubles(), [300, 0, 0])
-        try await expectEqual(school.database.rows("select former_number from opening_balance", as: String?.self), ["22222"])
+        try await expectEqual(school.database.rows("select former_number from opening_balance", as: String.self), ["22222"])
         try await expectEqual(school.database.rows("select day from opening_balance", as: Day.self), [school.today - 5])
     }
 
