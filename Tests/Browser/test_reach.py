@@ -86,7 +86,7 @@ UNLINKED = [
     ("/access/attendance", HEADS, "of own children"),
     ("/identity/people/_/snils", {"secretary"}, "only the curator enters the number"),
     ("/ledger/(money|services)", {"accountant"}, "of own children"),
-    ("/access/my-books", FAMILY, "of a school's staff; a family has /access/library"),
+    ("/access/my-books", FAMILY | PARTNERS, "of a school's staff; a family has /access/library"),
     ("/journal/(reviews|reports/own(/view)?)", {"director"}, "of the groups that one teaches"),
     ("/ledger/schools/_/certificate-(regulation|requests|terms)", {"accountant"}, "the municipality keeps them"),
     ("/notifier/(announcements|appeals|events|messages(/new|/hours)?|news|subscription)", PARTNERS, "a school's talk"),

@@ -23,9 +23,6 @@ extension OwnBooksPage {
             let pupil: ChildRecord? = viewer.isPupil ? try Directory.child(viewer.personID, in: tx) : nil
             return (try Loan.open(of: [viewer.personID], in: tx), try Directory.schools(of: viewer, .searchLibrary, in: tx), pupil)
         }
-        // A municipality or a caterer has no library, but a former member of a school's staff may still hold its books.
-        let isOnlyPartner: Bool = !visit.schools.isEmpty && visit.schools.allSatisfy(\.isPartner)
-        if isOnlyPartner && schools.isEmpty && loans.isEmpty { throw Problem.notFound }
         title = visit.tr("My books")
         done = visit.isAsked(ProlongForm.done) ? visit.tr("Renewed.") : nil
         self.loans = loans.map { LoanRow($0, for: .reader, hasLeft: pupil?.isGone(from: $0.schoolID) == true, visit) }
