@@ -57,6 +57,11 @@ extension PlayedTown {
             try await save(address("canteen", number) + "/export.zip", by: director(number), as: "\(school.name)/canteen-before.zip")
         }
         try await office("town").submit("\(categoryAddress)/rates", ["rate": "85,50", "rate-from": (plan.first + 2).iso])
+        // Ledger's consumer reads the real clock, by which the month has not begun.
+        for body in try await take(MealCategoryChanged.name, from: "canteen") {
+            let heard: Received<MealCategoryChanged> = try Envelope.decode(body, as: MealCategoryChanged.self, with: EventCoding.decoder)
+            try await portal.at("ledger") { [now] tx, _ in try WhenRightsChange.react(to: heard, in: tx, at: now) }
+        }
         try await carry()
         for (number, school) in TownPlan.schools.enumerated() where school.traits.contains(.recounts) {
             let page: [String: Any] = try await accountant(number).json(address("ledger", number) + "/recount")

@@ -99,7 +99,7 @@ struct Invitation: Sendable, Equatable {
             """
             select c.given_name from guardianship g join person c on c.id = g.child_id join pupil u on u.person_id = c.id
             where g.guardian_id = \(personID) and c.id <> \(childID) and u.school_id = \(schoolID) and not g.ended and not c.ended
-            order by c.given_name
+            order by \(SQL.nameOrder(text: "c.given_name"))
             """, as: String.self)
     }
 

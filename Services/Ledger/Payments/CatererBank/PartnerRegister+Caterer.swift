@@ -20,11 +20,20 @@ extension PartnerRegister {
             let held: [SupplyTerms] = try HeldSchools(of: caterer, in: tx).terms.filter { schools.contains($0.school) }
             let own: [BankParty] = held.flatMap(\.contracts).filter { $0.caterer == caterer }.compactMap { $0.supplier?.details }
             guard let party = own.first(where: { party in payees.contains { $0.names(party) } }),
-                try !Directory.staff(ofSchool: caterer, roles: [.catererAccountant], in: tx).isEmpty
+                try Self.hasAccountant(caterer, in: tx)
             else { continue }
             return Sentence("This is the statement of the caterer %@. His accountant loads it for all his schools.", party.name)
         }
         return nil
+    }
+
+    /// Asks for the role alone, because Ledger keeps no records of people.
+    private static func hasAccountant(_ caterer: UUID, in tx: borrowing Transaction) throws -> Bool {
+        try tx.first(
+            """
+            select true from \(Directory.rolesHeld) held
+            where held.school_id = \(caterer) and held.role = \(Role.catererAccountant.rawValue) limit 1
+            """, as: Bool.self) ?? false
     }
 }
 
