@@ -91,8 +91,8 @@ class School:
 
     def roll(self, day: str) -> dict[str, str]:
         """Returns the class of each pupil of a day. A pupil has come when her stays at other schools have ended."""
-        elsewhere = {surname(row["ФИО"]) for other in SCHOOLS for row in other.past if day <= row["По"]}
-        former = {surname(row["ФИО"]): row["Класс"] for row in self.past if within(day, row["С"], row["По"])}
+        elsewhere = {surname(row["Ученик"]) for other in SCHOOLS for row in other.past if day <= row["По"]}
+        former = {surname(row["Ученик"]): row["Класс"] for row in self.past if within(day, row["С"], row["По"])}
         return former | {row["surname"]: row["class"] for row in self.pupils if row["surname"] not in elsewhere}
 
     def is_at_home(self, home: str, day: str) -> bool:
