@@ -37,14 +37,15 @@ extension AttendanceCount {
             days = try ClassToday.of(Directory.classes(ofSchool: school.id, in: tx), on: day, school.zone, in: tx)
         }
         let time: TimeOfDay = school.zone.timeOfDay(of: min(now, school.zone.date(day + 1, .midnight) - 1))
-        self.init(pupils: 0)
+        // Outside the calendar a class without a timetable is only assumed to learn, and an assumption must not enter a sum.
+        let isKnown: Bool = days.contains { !$0.members.isEmpty && $0.timetable.schoolDays.byCalendar(day) != nil }
+        self.init(pupils: isKnown ? 0 : nil)
+        guard isKnown else { return }
         for today in days where !today.pupils.isEmpty {
             let learning: LearningDay = today.timetable.schoolDays.learningDay(day, of: today.classID)
             let isSentHome: Bool = learning.homePeriod.map { $0.kind != .mayStayHome } ?? (learning.lessons == .cancelled)
             add(today.pupils.map(\.day), isSentHome: isSentHome, at: time)
         }
-        let isKnownAsFree: Bool = days.contains { !$0.members.isEmpty && $0.timetable.schoolDays.byCalendar(day) != nil }
-        if isFree, !isKnownAsFree { pupils = nil }
     }
 
     /// Adds the pupils of one class.

@@ -97,6 +97,17 @@ struct DepartmentTests: ClassChangeSuite {
         }
     }
 
+    @Test("CT-2: a school without a timetable has figures only on the days that its calendar covers") func withoutTerms() async throws {
+        try await openTown()
+        try await school.database.transaction { tx in _ = try tx.execute("delete from timetable_line") }
+        try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2))
+        try await school.database.transaction { tx in
+            try tx.execute("delete from term")
+            try tx.execute("delete from unusual_day")
+        }
+        try await expectEqual(count(), AttendanceCount())
+    }
+
     @Test("CT-8: a school outside a municipality is not counted") func outside() async throws {
         try await open()
         try await expectEqual(count(), nil)
