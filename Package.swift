@@ -220,7 +220,7 @@ let journalParts = journalModules.map { Target.Dependency(stringLiteral: $0.name
 let executables: [Target] = [
     .service(
         "Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto],
-        functions: ["Paperwork/AlphabeticalBook/enter_in_book"]),
+        functions: ["Paperwork/AlphabeticalBook/enter_in_book", "Records/Audit/note_audit_people"]),
     .service(
         "Ledger", ["Curl", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
         functions: [

@@ -182,6 +182,9 @@ struct PersonalRecord: Sendable {
                 .init("t.detail", "Details"),
             ], order: "t.at", end: .kept("The log of changes stays without a name: its entries are never deleted.")),
         PersonalRecord(
+            table: "audit_person", about: [], merely: ["person_id"], title: "Log of changes", columns: [],
+            end: .kept("The log of changes stays without a name: its entries are never deleted.")),
+        PersonalRecord(
             table: "deletion_request", about: ["person_id"], merely: ["requested_by", "cancelled_by"], title: "Requests for deletion",
             columns: [
                 .init("t.requested_at", "Asked for"), .init("t.due_at", "Due"), .init("t.cancelled_at", "Cancelled"), .init("t.done_at", "Done"),

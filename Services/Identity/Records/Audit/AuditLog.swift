@@ -33,22 +33,10 @@ struct AuditLog: Sendable {
     var limit = 50
 
     func run(in transaction: borrowing Transaction) throws -> [Entry] {
-        try transaction.records(
+        let page: SQL = words.isEmpty ? newest(where: "a.schools && \(schools)") : newestOfNamedPeople
+        return try transaction.records(
             """
-            with a as materialized (
-                select * from audit a
-                where a.schools && \(schools)
-                  and (a.action <> all(\(AuditKind.categories.actions.map(\.rawValue))) or a.schools && \(directed))
-                  and (\(kind == nil) or a.action = any(\((kind?.actions ?? []).map(\.rawValue))))
-                  and (\(person == nil) or \(person ?? UUID.least) in (a.by_person_id, a.about_person_id))
-                  and (\(words.isEmpty) or exists (
-                        select from person x where x.id in (a.by_person_id, a.about_person_id)
-                          and (select bool_and(x.search_name like '%' || word || '%')
-                               from unnest(\(words.map(FindPeople.literal))::text[]) as word)))
-                  and (\(from == nil) or a.at >= \(from ?? .distantPast)) and (\(until == nil) or a.at < \(until ?? .distantFuture))
-                  and (\(after == nil) or (a.at, a.id) < (select x.at, x.id from audit x where x.id = \(after ?? UUID.least)))
-                order by a.at desc, a.id desc limit \(limit)
-            ), named as materialized (
+            with a as materialized (\(page)), named as materialized (
                 select id, surname, given_name, patronymic from person
                 where id = any(array(select unnest(array[by_person_id, about_person_id]) from a))
             )
@@ -64,5 +52,36 @@ struct AuditLog: Sendable {
                 by: row.optionalName("by_surname", "by_given", "by_patronymic"), byID: row["by_person_id"], about: row.optionalName(),
                 aboutID: row["about_person_id"], detail: row["detail", as: JSON<[String: String]>.self].value)
         }
+    }
+
+    /// A query for one page of the entries that meet a condition and every filter but `schools` and `words`.
+    private func newest(where condition: SQL) -> SQL {
+        """
+        select * from audit a
+        where \(condition)
+          and (a.action <> all(\(AuditKind.categories.actions.map(\.rawValue))) or a.schools && \(directed))
+          and (\(kind == nil) or a.action = any(\((kind?.actions ?? []).map(\.rawValue))))
+          and (\(person == nil) or \(person ?? UUID.least) in (a.by_person_id, a.about_person_id))
+          and (\(from == nil) or a.at >= \(from ?? .distantPast)) and (\(until == nil) or a.at < \(until ?? .distantFuture))
+          and (\(after == nil) or (a.at, a.id) < (select x.at, x.id from audit x where x.id = \(after ?? UUID.least)))
+        order by a.at desc, a.id desc limit \(limit)
+        """
+    }
+
+    /// A query for one page of a search by name. It finds the people first, so that a rare name does not read the whole log.
+    private var newestOfNamedPeople: SQL {
+        // `coalesce` keeps the planner from the index of schools, through which it would read the whole log for each person.
+        let isOfSchools: SQL = "coalesce(a.schools && \(schools), false)"
+        let done: SQL = newest(where: "a.by_person_id = found.id and \(isOfSchools)")
+        let concerning: SQL = newest(where: "a.about_person_id = found.id and \(isOfSchools)")
+        return """
+        select distinct on (e.at, e.id) e.* from (
+            select id from person
+            where id = any(array(select person_id from audit_person where school_id = any(\(schools))))
+              and search_name like all(\(words.map { "%" + FindPeople.literal($0) + "%" })::text[])
+            offset 0
+        ) found cross join lateral ((\(done)) union all (\(concerning))) e
+        order by e.at desc, e.id desc limit \(limit)
+        """
     }
 }

@@ -57,6 +57,9 @@ import Testing
         let about = try await log("S1") { $0.person = olga }
         #expect(about.map(\.action) == [.passwordGiven, .loginGiven])
         #expect(about[0].by?.surname == "Савина" && about[0].about?.surname == "Ветрова" && about[1].by == nil)
+        // The curator gave Ольга a password, so both people of that entry match.
+        let ofBoth = try await log("S1") { $0.words = ["а"] }
+        expectEqual(ofBoth.filter { $0.id == about[0].id }.count, 1)
         let named = try await log("S1") { $0.words = ["савина"] }
         #expect(named.contains { $0.action == .invitationsIssued && $0.detail["count"] != nil && $0.detail["class"] == ClassName("7Б")?.description })
         let (from, until) = (now.addingTimeInterval(3600), now.addingTimeInterval(90_000))
