@@ -7,7 +7,10 @@ import Postgres
 /// than the moment, which leaves room for clocks that differ. The day is added to the column so that no index of times is taken.
 enum EarlierPlace {
     /// SQL for such a place among the account's charges of one row; 0 if there is none.
-    static func ofCharges(of account: SQL, before moment: Date) -> SQL {
+    static func ofCharges(of account: SQL, before moment: Date) -> SQL { ofCharges(of: account, beforeValueOf: "\(moment)") }
+
+    /// SQL for the same place where the moment is an SQL expression, which may differ from account to account.
+    static func ofCharges(of account: SQL, beforeValueOf moment: SQL) -> SQL {
         """
         coalesce((
             select older.position from charge older

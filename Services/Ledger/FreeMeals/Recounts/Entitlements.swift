@@ -65,10 +65,20 @@ struct Entitlements: Sendable {
 
     init(of children: [UUID], at school: UUID, in transaction: borrowing Transaction) throws {
         categories = try KnownCategory.all(of: school, in: transaction)
-        let erased: Set<UUID> = Set(
-            try transaction.rows(
-                "select person_id from certificate_account where person_id = any(\(children)) and is_erased",
-                as: UUID.self))
+        // A row without a document names an erased child.
+        let held: [(child: UUID, document: Document?)] = try transaction.records(
+            """
+            select id, person_id, category_id, valid_from, valid_until from meal_entitlement
+            where person_id = any(\(children)) and not ended
+            union all
+            select null, person_id, null, null, null from certificate_account where person_id = any(\(children)) and is_erased
+            """
+        ) { row in
+            let child: UUID = try row["person_id"]
+            guard let id = try row["id", as: UUID?.self] else { return (child, nil) }
+            return try (child, Document(id: id, category: row["category_id"], from: row["valid_from"], until: row["valid_until"]))
+        }
+        let erased: Set<UUID> = Set(held.filter { $0.document == nil }.map(\.child))
         let all: [ClassStay] = try Directory.stays(ofPupils: children.filter { !erased.contains($0) }, in: transaction)
         stays = Dictionary(grouping: all, by: \.personID).mapValues { $0.filter { $0.schoolID == school } }
         let moves: [DayPlaces] = try Directory.moves(
@@ -77,16 +87,7 @@ struct Entitlements: Sendable {
         let finished: [UUID] = begun.values.flatMap(\.values)
         let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID) + finished)), in: transaction)
         names = Dictionary(classes.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
-        let held: [(UUID, [Document])] = try transaction.records(
-            """
-            select id, person_id, category_id, valid_from, valid_until from meal_entitlement
-            where person_id = any(\(children)) and not ended
-            """
-        ) { row in
-            let document = try Document(id: row["id"], category: row["category_id"], from: row["valid_from"], until: row["valid_until"])
-            return try (row["person_id", as: UUID.self], [document])
-        }
-        documents = Dictionary(held, uniquingKeysWith: +)
+        documents = Dictionary(held.compactMap { row in row.document.map { (row.child, [$0]) } }, uniquingKeysWith: +)
     }
 
     /// False for a child whose classes and documents are erased or have not arrived: no right of his can be told.

@@ -186,11 +186,13 @@ extension Recount.Scope {
         case .accounts(let firstDays):
             let accounts: [UUID] = Array(firstDays.keys)
             let days: [Day] = firstDays.values.map { max($0, oldest) }
+            let earlier: SQL = EarlierPlace.ofCharges(of: "a.id", beforeValueOf: "(a.first_day - 2)")
             return """
                 select k.id from unnest(\(accounts)::uuid[], \(days)::date[]) as a (id, first_day)
                 cross join lateral (
                     select id, decided_at, meal_on, business_on, portions, budget, payee_id from charge
                     where account_id = a.id and payee_id is not null and decided_at >= a.first_day - 2
+                        and position > (select \(earlier))
                     union all
                     select id, decided_at, meal_on, business_on, portions, budget, payee_id from charge
                     where account_id = a.id and payee_id is null and decided_at >= a.first_day - 2

@@ -81,13 +81,16 @@ struct CloseMealMonth {
     /// Returns the months with which a first closing may begin: that of the first sale, and back from it those with a rate at home.
     static func possibleFirstMonths(before month: Month, _ books: MonthBooks, in transaction: borrowing Transaction) throws -> [Month] {
         let school: UUID = books.school
-        let sold = try books.months(changedSince: Date(timeIntervalSince1970: 0), in: transaction).first
-        let rates = try transaction.rows(
-            "select rates from meal_category where school_id = \(school) and kind = 'home' and not ended", as: JSON<[MealRate]>.self)
-        let atHome = rates.flatMap(\.value).map(\.from).min().map { Month(of: max($0, month.first - Self.mostDaysBack)) }
-        let inCash: Day? = try transaction.first(
-            "select month from cash_movement where school_id = \(school) order by month limit 1", as: Day.self)
-        let begun: Month = min(month, sold ?? month, inCash.map(Month.init(of:)) ?? month)
+        let found: (Day?, Day?, JSON<[[MealRate]]>)? = try transaction.first(
+            """
+            select (select min(month) from meal_line where supplier_id = \(books.supplier)),
+                (select month from cash_movement where school_id = \(school) order by month limit 1),
+                (select coalesce(jsonb_agg(rates), '[]') from meal_category where school_id = \(school) and kind = 'home' and not ended)
+            """, as: Day?.self, Day?.self, JSON<[[MealRate]]>.self)
+        guard let (sold, inCash, rates) = found else { return [month] }
+        let firstRate: Day? = rates.value.joined().map(\.from).min()
+        let atHome: Month? = firstRate.map { Month(of: max($0, month.first - Self.mostDaysBack)) }
+        let begun: Month = Month(of: min(month.first, sold ?? month.first, inCash ?? month.first))
         return Array(sequence(first: begun) { $0 > (atHome ?? begun) ? $0.previous : nil })
     }
 }

@@ -109,9 +109,6 @@ extension MealMonthPage {
             let books = try MonthBooks.of(school, in: transaction)
             sums = try books?.sums(of: month, in: transaction) ?? []
             terms = try SupplyTerms(of: school, in: transaction)
-            if let books, try books.lastClosed(in: transaction) == nil {
-                firstMonths = try CloseMealMonth.possibleFirstMonths(before: month, books, in: transaction)
-            }
             others = try StaffAndCash.of(school, in: month, transaction)
             closed = try transaction.closedMealMonth(month, of: school)
             signers = try closed?.signers ?? transaction.signers(of: school)
@@ -129,13 +126,17 @@ extension MealMonthPage {
                 try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: transaction) == .allowed
             differing = try mayClose ? Recount(of: school, month: month, today: visit.today, in: transaction).undecidedAccounts : 0
             firstOpen = try MonthsToClose(of: school, before: Month(of: visit.today), in: transaction).months.first
-            waitingRefunds =
-                try transaction.first(
-                    """
-                    select count(*)::integer from refund_request r
-                    cross join lateral (select purchase, coalesce(meal_on, business_on) as day from charge where id = r.charge_id offset 0) k
-                    where r.school_id = \(school) and r.state = 'asked' and k.purchase <> 'service' and k.day < \(month.next.first)
-                    """, as: Int.self) ?? 0
+            let state: (Int, Bool)? = try transaction.first(
+                """
+                select count(*)::integer, exists (select from closed_month where school_id = \(school)) from refund_request r
+                cross join lateral (select purchase, coalesce(meal_on, business_on) as day from charge where id = r.charge_id offset 0) k
+                where r.school_id = \(school) and r.state = 'asked' and k.purchase <> 'service' and k.day < \(month.next.first)
+                """, as: Int.self, Bool.self)
+            waitingRefunds = state?.0 ?? 0
+            let hasClosedAny: Bool = state?.1 ?? false
+            if let books, mayClose, !hasClosedAny {
+                firstMonths = try CloseMealMonth.possibleFirstMonths(before: month, books, in: transaction)
+            }
         }
     }
 
