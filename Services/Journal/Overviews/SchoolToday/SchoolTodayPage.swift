@@ -95,6 +95,14 @@ extension SchoolTodayPage {
             let next: Day? =
                 ahead.first { next in classes.contains { !timetable.plan(of: $0.id, on: next).isEmpty } }
                 ?? ahead.first { next in !timetable.clubs.plan(on: next) { !$0.isClosed }.isEmpty }
+            let quota: SQL = SubmissionSettings.usedPercent(at: school)
+            try tx.prefetch([
+                AbsentTeacher.query(school: school, from: day, to: next ?? day), AssessmentRules.query(school: school, with: quota),
+            ])
+            // Each part of the page asks for the members of some of these groups, and is answered from this one statement.
+            let clubs: [UUID] = timetable.clubs.groups.filter { !$0.isOver(on: day) }.map(\.id)
+            let parts: [UUID] = classes.flatMap { timetable.partIDs(of: $0.id) }
+            _ = try GroupPeople.learners(of: Set(parts + clubs).sorted(), in: tx)
             let days = try SchoolDay.of(timetable, day...(next ?? day), order: classes.map(\.id), in: tx)
             let absences = try AbsentTeacher.of(school: school, from: day, to: next ?? day, in: tx)
             self.timetable = timetable
@@ -117,7 +125,7 @@ extension SchoolTodayPage {
             presence = ClassPresence.of(taught, try ClassToday.of(taught, on: day, visit.zone, in: tx), visit)
             gradebooks = try SchoolGradebooks(timetable, classes, today: day, in: tx)
             teachers = try Directory.people(gradebooks.teacherIDs.union(timetable.teacherIDs).sorted(), in: tx)
-            (rules, quotaPercent) = try AssessmentRules.of(school: school, with: SubmissionSettings.usedPercent(at: school), in: tx)
+            (rules, quotaPercent) = try AssessmentRules.of(school: school, with: quota, in: tx)
             unplaced = try UnplacedPupils(timetable, today: day, in: tx)
             unstaffed = try UnstaffedLoad.all(timetable, today: day, in: tx)
             townYears = try TownYearStanding.all(of: schools.first { $0.id == school }, today: day, in: tx)
