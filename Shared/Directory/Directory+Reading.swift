@@ -110,10 +110,11 @@ extension Directory {
             n.surname, n.given_name, n.patronymic, n.gender, n.accent, s.time_zone
         """
 
+    /// `offset 0` makes the school a look-up by key, so that the rows read do not depend on the number of schools.
     static let childJoins: SQL = """
         left join directory_class c on c.id = p.class_id
         left join directory_person n on n.id = p.id
-        left join directory_school s on s.id = p.school_id
+        left join lateral (select time_zone from directory_school where id = p.school_id offset 0) s on true
         """
 
     private static let childColumns: SQL = "select \(childFields) from directory_pupil p \(childJoins)"
