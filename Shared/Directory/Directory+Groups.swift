@@ -88,6 +88,20 @@ extension Directory {
         return groups
     }
 
+    /// Returns the groups with these ids and those that take pupils of these classes, sorted by subject and title.
+    public static func groups(atPlaces ids: [UUID], in tx: borrowing Transaction) throws -> [GroupRecord] {
+        guard !ids.isEmpty else { return [] }
+        let recalled: Recalled = tx.memory(Recalled.self)
+        let asked: Set<UUID> = Set(ids)
+        if let wider = recalled.groupsAtPlaces.first(where: { asked.isSubset(of: $0.places) }) {
+            return wider.groups.filter { asked.contains($0.id) || !asked.isDisjoint(with: $0.classIDs) }
+        }
+        let found: [GroupRecord] = try groupRows("(g.id \(ids.matched) or g.class_ids && \(ids))", in: tx)
+        recalled.groups.noteAsked(ids)
+        recalled.groupsAtPlaces.append((places: asked, groups: found))
+        return found
+    }
+
     /// Returns a school's groups that have not ended.
     public static func groups(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [GroupRecord] {
         try groups(ofSchools: [school], in: tx)
@@ -157,8 +171,7 @@ extension Directory {
 
     /// Returns the teachers of several classes or groups on a day, by id; one without teachers is left out.
     public static func teachers(ofPlaces ids: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [GroupTeacher]] {
-        guard !ids.isEmpty else { return [:] }
-        let groups = try groupRows("(g.id \(ids.matched) or g.class_ids && \(ids))", in: tx)
+        let groups: [GroupRecord] = try Self.groups(atPlaces: ids, in: tx)
         let byGroup = try teachers(of: groups.map(\.id), on: day, in: tx)
         let asked = Set(ids)
         var byPlace: [UUID: [GroupTeacher]] = [:]
@@ -207,6 +220,16 @@ extension Directory {
     public static func teachers(
         of groups: [UUID], on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [GroupTeacher]] {
+        let recalled: Recalled = tx.memory(Recalled.self)
+        var known: Recalled.Records<[GroupTeacher]> = recalled.teachers[day] ?? Recalled.Records()
+        let unknown: [UUID] = known.unknown(of: groups)
+        for (group, teachers) in try readTeachers(of: unknown, on: day, in: tx) { known.note(teachers, for: group) }
+        known.noteAsked(unknown)
+        recalled.teachers[day] = known
+        return groups.reduce(into: [:]) { $0[$1] = known[$1] }
+    }
+
+    private static func readTeachers(of groups: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [GroupTeacher]] {
         guard !groups.isEmpty else { return [:] }
         let rows = try tx.records(
             """

@@ -29,6 +29,10 @@ final class Recalled: ReadMemory {
     var classes = Records<ClassRecord>()
     /// The groups that Journal has published and that have not ended.
     var groups = Records<GroupRecord>()
+    /// The answers of `Directory.groups(atPlaces:in:)`, which also serve a later question about some of the same places.
+    var groupsAtPlaces: [(places: Set<UUID>, groups: [GroupRecord])] = []
+    /// By day and group; a group without teachers has no record.
+    var teachers: [Day: Records<[GroupTeacher]>] = [:]
     var schools = Records<(record: SchoolRecord, hasEnded: Bool)>()
     /// By school, and by the roles that were asked for.
     var staff: [UUID: [Set<Role>: [PersonRecord]]] = [:]

@@ -20,6 +20,8 @@ struct AddressBook: Sendable {
     private(set) var entries: [Entry] = []
     /// The schools where the writer works, studies or has a child.
     private(set) var schools: Set<UUID> = []
+    /// The groups other than the class in which each of the writer's children, or the pupil himself, learns today.
+    let groupsOfChildren: [UUID: [UUID]]
     /// The IDs of the writer's children; empty unless the writer is a guardian.
     private let family: Set<UUID>
     /// The writer's own ID, if the writer is a pupil.
@@ -36,7 +38,8 @@ struct AddressBook: Sendable {
         family = writer.isPupil ? [] : Set(children.map(\.id))
         pupil = writer.isPupil ? writer.personID : nil
         let present = children.filter { !$0.hasLeft }
-        let further = try Self.furtherGroups(of: present, at: now, in: tx)
+        groupsOfChildren = try Self.groups(beside: present, at: now, in: tx)
+        let further = try Self.furtherGroups(among: groupsOfChildren, classes: present.compactMap(\.classID), in: tx)
         let ordered: [ChildRecord] = present.filter { $0.id == chosen } + present.filter { $0.id != chosen }
         for schoolClass in ordered.compactMap(\.classID) { add([.teachers], schoolClass, isWhole: false) }
         for child in ordered {
@@ -82,17 +85,24 @@ struct AddressBook: Sendable {
         return try writer.isPupil ? Directory.children([writer.personID], in: tx) : family
     }
 
-    /// Returns the IDs of each child's current extracurricular groups, sorted by subject and title.
-    private static func furtherGroups(of children: [ChildRecord], at now: Date, in tx: borrowing Transaction) throws -> [UUID: [UUID]] {
+    /// Returns the IDs of each child's current groups other than his class.
+    private static func groups(beside children: [ChildRecord], at now: Date, in tx: borrowing Transaction) throws -> [UUID: [UUID]] {
         var beside: [UUID: [UUID: String]] = [:]
         // It is the same day at all their schools, unless those are in different zones.
         for (today, same) in try Dictionary(grouping: children, by: { try Directory.zone(of: $0.schoolID, in: tx).day(of: now) }) {
             beside.merge(try Directory.groups(beside: same.map(\.id), on: today, in: tx)) { $1 }
         }
-        // With their classes, which whoever reads the book asks for next.
-        let groups = try Directory.groups(beside.values.flatMap(\.keys) + children.compactMap(\.classID), in: tx)
+        return children.reduce(into: [:]) { $0[$1.id] = beside[$1.id]?.keys.sorted() ?? [] }
+    }
+
+    /// Returns the IDs of the extracurricular groups among each child's groups, sorted by subject and title.
+    private static func furtherGroups(among beside: [UUID: [UUID]], classes: [UUID], in tx: borrowing Transaction) throws -> [UUID: [UUID]]
+    {
+        // With their classes and all groups of those, which whoever reads the book asks for next.
+        let found: [GroupRecord] = try Directory.groups(atPlaces: Set(beside.values.joined()).union(classes).sorted(), in: tx)
+        let groups: [UUID: GroupRecord] = Dictionary(found.map { ($0.id, $0) }) { $1 }
         return beside.mapValues { own in
-            own.keys.compactMap { groups[$0] }.filter { further.contains($0.kind) }
+            own.compactMap { groups[$0] }.filter { further.contains($0.kind) }
                 .sorted { ($0.subject ?? "", $0.title, $0.id) < ($1.subject ?? "", $1.title, $1.id) }.map(\.id)
         }
     }

@@ -13,28 +13,29 @@ struct WantedTeacher: Inputs {
     let classTeacher = Input.tick("classTeacher")
 
     /// The keys of the recipients to tick. The page ticks only those whom its reader may write to.
-    func recipients(for visit: Visit, in tx: borrowing Transaction) throws -> [String] {
+    ///
+    /// - Parameter members: the people of the book's audiences; the read that has fetched them knows the groups' teachers too.
+    func recipients(in book: AddressBook, _ members: AudienceMembers, for visit: Visit, in tx: borrowing Transaction) throws -> [String] {
         let sent = visit.queryReader
         let subject: String? = sent[taught]
         guard subject != nil || sent[classTeacher] == true, let id: UUID = sent[child],
             id == visit.viewer.personID || visit.viewer.children.contains(where: { $0.id == id }),
             let record = try Directory.child(id, in: tx), let home = record.classID
         else { return [] }
-        var people: [UUID] = try subject.map { try Self.teachers(of: $0, to: record, visit, in: tx) } ?? []
-        if people.isEmpty {
-            people = try tx.rows(
-                """
-                select person_id from \(Directory.rolesHeld) held
-                where school_id = \(record.schoolID) and class_id = \(home) and role = \(Role.classTeacher.rawValue)
-                """, as: UUID.self)
-        }
-        return people.map { Recipient(Audience(.teachers, home), $0).key }
+        let audience: Audience = Audience(.teachers, home)
+        var people: [UUID] = []
+        if let subject, let groups = book.groupsOfChildren[id] { people = try Self.teachers(of: subject, in: [home] + groups, visit, tx) }
+        if people.isEmpty { people = members.of(audience).filter(\.isClassTeacher).map(\.personID) }
+        return people.map { Recipient(audience, $0).key }
     }
 
     /// Returns who teaches a child a subject today.
     static func teachers(of subject: String, to child: ChildRecord, _ visit: Visit, in tx: borrowing Transaction) throws -> [UUID] {
         let groups: [UUID: String] = try Directory.groups(beside: [child.id], on: visit.today, in: tx)[child.id] ?? [:]
-        return try Directory.teachers(of: [child.classID].compactMap(\.self) + groups.keys, on: visit.today, in: tx).values.joined()
-            .filter { $0.subject == subject }.map(\.personID)
+        return try teachers(of: subject, in: [child.classID].compactMap(\.self) + groups.keys, visit, tx)
+    }
+
+    private static func teachers(of subject: String, in groups: [UUID], _ visit: Visit, _ tx: borrowing Transaction) throws -> [UUID] {
+        try Directory.teachers(of: groups, on: visit.today, in: tx).values.joined().filter { $0.subject == subject }.map(\.personID)
     }
 }

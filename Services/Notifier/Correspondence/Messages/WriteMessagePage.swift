@@ -136,7 +136,7 @@ extension WriteMessagePage {
             }
             let book = try AddressBook(of: reader, beginningWith: visit.chosenChild, at: visit.now, in: tx)
             let opened = visit.query(WriteMessagePage.opened)
-            var ticked: Set<String> = try ticked.union(WriteMessagePage.teacher.recipients(for: visit, in: tx))
+            var ticked: Set<String> = ticked
             if let parent = try WriteMessagePage.parent.recipient(in: book, for: visit, in: tx) { ticked.insert(parent) }
             subject = visit.queryReader[WriteMessagePage.teacher.taught]
             let shown = book.entries.filter { entry in
@@ -149,7 +149,10 @@ extension WriteMessagePage {
             // Their zones come along, which the members of each organisation's groups are asked by.
             let schools = try schoolIDs.count > 1 ? Directory.schools(schoolIDs.sorted(), in: tx) : []
             let names = try AudienceNames(at: places, in: tx)
-            let boxes = try readBoxes(of: Set(shown.map(\.audience)), at: places, ticked, visit, in: tx)
+            let audiences: Set<Audience> = Set(shown.map(\.audience))
+            let members: AudienceMembers = try AudienceMembers(of: audiences, at: places, on: today, in: tx)
+            ticked.formUnion(try WriteMessagePage.teacher.recipients(in: book, members, for: visit, in: tx))
+            let boxes = try readBoxes(of: audiences, members, ticked, visit, in: tx)
             for (index, entry) in book.entries.enumerated() {
                 let audience = entry.audience
                 let key = entry.audience.key
@@ -199,9 +202,8 @@ extension WriteMessagePage {
 
         /// The people of each audience, but the reader, whose signature is read along.
         private mutating func readBoxes(
-            of audiences: Set<Audience>, at places: AudiencePlaces, _ ticked: Set<String>, _ visit: Visit, in tx: borrowing Transaction
+            of audiences: Set<Audience>, _ all: AudienceMembers, _ ticked: Set<String>, _ visit: Visit, in tx: borrowing Transaction
         ) throws -> [Audience: [Box]] {
-            let all = try AudienceMembers(of: audiences, at: places, on: visit.today, in: tx)
             let members = audiences.map { (audience: $0, listed: all.of($0).filter { $0.personID != visit.viewer.personID }) }
             let people = try Directory.people(members.flatMap(\.listed).flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
             let pupils = Dictionary(try Directory.children(people.values.filter(\.isPupil).map(\.id), in: tx).map { ($0.id, $0) }) { $1 }
