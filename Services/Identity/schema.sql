@@ -465,13 +465,14 @@ create table audit (
     detail jsonb not null default '{}',
     constraint audit_action_named check (action <> '')
 );
-create index audit_by_about on audit (about_person_id, at desc);
-create index audit_by_actor on audit (by_person_id, at desc);
+create index audit_by_about on audit (about_person_id, at desc, id desc);
+create index audit_by_actor on audit (by_person_id, at desc, id desc);
 create index audit_by_school on audit using gin (schools);
 create index audit_by_time on audit (at desc, id desc);
 create index audit_of_bank_details on audit using gin (schools) where action = 'bank-details-changed';
 create trigger audit_never_changes before delete or update or truncate on audit
     for each statement execute function audit_is_only_written();
+create trigger audit_notes_people after insert on audit for each row execute function note_audit_people();
 
 create function audit_is_only_written() returns trigger language plpgsql as $$
 begin
@@ -1496,7 +1497,21 @@ create table caterer_admission (
 create index caterer_admission_by_caterer on caterer_admission (caterer_id);
 create index caterer_admission_by_school on caterer_admission (school_id, first_day);
 
+-- ---- Migrations/2100-people-of-the-audit-log.sql ----------------------------------------------------------------------------------------
+
+-- One row is a person whom a school's audit log mentions. A search by name begins here, so that it does not read the whole log.
+create table audit_person (
+    school_id uuid not null,
+    person_id uuid not null,
+    primary key (school_id, person_id)
+);
+
 -- ---- Paperwork/AlphabeticalBook/enter_in_book.sql ---------------------------------------------------------------------------------------
 
 -- Gives these pupils the next numbers under the letters of their surnames, in the order of their coming. Who has a number keeps it.
 create function enter_in_book(schools uuid[], people uuid[]) returns void;
+
+-- ---- Records/Audit/note_audit_people.sql ------------------------------------------------------------------------------------------------
+
+-- Fills audit_person for every new entry of the log, also for one that an older version of the service writes.
+create function note_audit_people() returns trigger;
