@@ -152,6 +152,8 @@ def test_teachers_names_stay_whole_in_the_days_lessons(visitor: Any) -> None:
     page: Page = visitor("class-teacher", PHONE).go("/")
     page.get_by_role("link", name="Мой класс").first.click()
     expect(page.locator("main .class-pupils")).to_be_visible()
+    for fold in page.locator("main .class-lessons summary").all():
+        fold.click()
     lines = page.locator("main td.class-teacher").evaluate_all("""cells => cells.flatMap(cell => {
         const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT), counts = [];
         while (texts.nextNode()) {

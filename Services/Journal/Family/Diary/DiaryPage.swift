@@ -52,7 +52,7 @@ package struct DiaryPage: Page {
         var hours: String?
         /// The lesson's bells and class, on a day with lessons in two classes: `8:30–9:15 · 7 «Б»`.
         var bellsAndClass: String?
-        /// Whether a telephone folds it away: it is not today's, and has no mark, absence or change, nor homework that is still to do.
+        /// Whether a telephone folds it away: it has no mark, absence, change or homework to do, and is not of a school day under way.
         var isQuiet = false
     }
 
@@ -219,7 +219,8 @@ extension DiaryPage {
                 let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
                 if !attends { row.change = nil }
-                row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
+                let isOver: Bool = day < today || day == today && read.opening.isAfterLessons
+                row.isQuiet = row.mark == nil && row.absence == nil && row.change == nil && (isOver || day > today && row.due.isEmpty)
                 if row.link != nil && day >= today || read.opening.isAfterLessons && day == nextDay { row.isQuiet = false }
                 return row
             }
