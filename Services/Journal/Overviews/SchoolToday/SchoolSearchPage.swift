@@ -54,7 +54,7 @@ struct SchoolSearchPage: Page {
 extension SchoolSearchPage {
     static let typed = Input.line("q", .tr("Gradebook, teacher or pupil"), maximumLength: 100)
     /// The maximum number of unfolded rows, in all parts together.
-    private static let maximumShown = 30
+    private static let maximumShown = 20
 
     static func address(_ school: UUID, _ typed: String?) -> String {
         Routes.address("/journal/schools/{school}/search", school, query: ["q": typed])

@@ -267,6 +267,7 @@ extension TimetablePage {
                     visit.tr("Change the timetable"),
                     Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass])),
                 .init(visit.tr("Check the timetable"), PlanningStep.check.address(school)),
+                .init(visit.tr("Free rooms"), Routes.address("/journal/schools/{school}/free-rooms", school)),
                 .init(visit.tr("Compose a timetable"), PlanningStep.curriculum.address(school)),
                 .init(visit.tr("Hand over a load"), HandoverPage.address(school, teacher: teacher)),
                 .init(visit.tr("Quarantine and days at home"), HomePeriodsPage.address(school)),
