@@ -45,6 +45,7 @@ UNLINKED = [
     ("/canteen/children/_/menu", STAFF, "/canteen/meals has the school's menu"),
     ("/canteen/schools/_/tills", {"curator", "operator"}, "/canteen/tills has the tills of one's only school"),
     ("/canteen/caterers/_/(complaints|portions)", {"catererManager"}, "/canteen/caterer has those of one's only caterer"),
+    ("/canteen/municipalities/_/categories", {"educationOfficer"}, "/canteen/department/categories is the same page"),
     ("/journal/children/_/people", HEADS, "/journal/classes/_/people has the same people"),
     ("/journal/children/_/results/remarks", HEADS | {"guardian", MOTHER}, "who reads the diary has them in …/words"),
     ("/journal/children/_/leaving", HEADS, "the school prints these papers from its list of leavers"),
