@@ -25,6 +25,7 @@ def filled(line: str, folder: Path) -> str:
     """With this installation's values for the words in capitals."""
     line = re.sub(r"--url \S+", "", line).replace(" --config FILE", "").replace("/etc/zvonok", str(folder))
     line = line.replace("--school s5", "--school five").replace("--from school-1", "--from five")
+    line = line.replace('"Савина Инна Петровна" --login i.savina', '"Петрова Вера Ильинична" --login petrova')
     line = line.replace("identity import-snils FILE", "GOSUSLUGI_SNILS_KEY=sixteen-signs-or-more identity import-snils snils.csv")
     return line.replace("import-register sber FILE", "import-register sber register.csv").replace("change NAME", "change sber")
 
@@ -43,7 +44,7 @@ def shell(line: str, site: Site, folder: Path) -> subprocess.CompletedProcess[st
 
 
 def needs_other_schools(line: str) -> bool:
-    return "--to school-2" in line
+    return "--to school-2" in line or "found-school --name" in line
 
 
 def add_other_schools(site: Site, folder: Path) -> None:
