@@ -70,7 +70,8 @@ struct DecideOpeningList: Sendable {
                 [.meals(account.id, line.difference), .organisation(source, -line.difference)], today: account.today, in: tx, at: now)
             if line.difference < .zero { try tx.pauseAutoTopUps(of: account.id, because: .topUpCancelled) }
             if line.difference > .zero {
-                try WrittenOffDebt.cover(from: (list.id, account.id.text, line.difference), on: account.number, by: by, in: tx, outbox, at: now)
+                try WrittenOffDebt.cover(
+                    from: (list.id, account.id.text, line.difference), on: account.number, by: by, in: tx, outbox, at: now)
             }
         }
         // Only the accounts' states are published: an opening balance is no top-up, so nobody is alerted (IN-2).

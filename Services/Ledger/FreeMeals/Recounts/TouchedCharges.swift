@@ -54,7 +54,8 @@ struct TouchedCharges: Page {
         let total: String = visit.money(amount)
         let sentence: String =
             isOfOrder
-            ? visit.tr("Charges for meals on these days: %@, for %@. A change of class touches only those whose free meals differ.", count, total)
+            ? visit.tr(
+                "Charges for meals on these days: %@, for %@. A change of class touches only those whose free meals differ.", count, total)
             : visit.tr("Charges for meals that this touches: %@, for %@.", count, total)
         words = charges.isEmpty ? nil : sentence
     }

@@ -109,7 +109,9 @@ extension SchoolOfTests {
         try await expectEqual(school.holderDebts().map(\.unpaid), [Money(roubles: 200)])
     }
 
-    @Test("IN-4, IN-5: the former number and the opening day do not depend on the order of confirmations", arguments: [[2, 1, 0], [0, 2, 1]])
+    @Test(
+        "IN-4, IN-5: the former number and the opening day do not depend on the order of confirmations",
+        arguments: [[2, 1, 0], [0, 2, 1]])
     func outOfOrder(order: [Int]) async throws {
         try await school.open()
         let last: OpeningListSent = OpeningListSent(
