@@ -54,7 +54,7 @@ extension JournalService {
             submission_setting
             assessment_rule timetable_name timetable_norms bell_variant variant_bell short_day week_count homework_limit archive_terms
             organisation programme_time plan_use subject_setting town_year town_year_answer
-            curriculum_item class_weekdays blocked_hour room_capacity
+            curriculum_item class_weekdays class_planned_hours blocked_hour room_capacity
             """,
             .working: """
             load_handover_row removed_lesson displaced_record trip_place evening busy_times

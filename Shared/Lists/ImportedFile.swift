@@ -18,6 +18,8 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     public let outcome: Outcome?
     /// The unused and guessed cells of the original file, where only its known columns are stored.
     let account: CellAccount?
+    /// The answers to the preview's questions, by their keys.
+    var answers: [String: String] = [:]
 
     /// Stores a file for its preview and returns its identifier.
     ///
@@ -47,7 +49,7 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     ) throws -> Self? {
         try transaction.record(
             """
-            select file_name, content, about, outcome, account from brought_list
+            select file_name, content, about, outcome, account, answers from brought_list
             where id = \(id) and door = \(door) and school_id = \(school)
                 and brought_by = coalesce(\(author), brought_by)
             """
@@ -55,7 +57,8 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
             try Self(
                 id: id, fileName: row["file_name"], content: row["content"], about: row["about"],
                 outcome: row["outcome", as: JSON<Outcome>?.self]?.value,
-                account: row["account", as: JSON<CellAccount>?.self]?.value)
+                account: row["account", as: JSON<CellAccount>?.self]?.value,
+                answers: row["answers", as: JSON<[String: String]>?.self]?.value ?? [:])
         }
     }
 
@@ -88,6 +91,12 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     public func change(about: String, in transaction: borrowing Transaction) throws {
         let changed = try transaction.execute("update brought_list set about = \(about) where id = \(id)")
         guard changed == 1 else { throw Problem.notFound }
+    }
+
+    /// Adds answers to those that are stored, unless the file has been loaded.
+    func keep(answers: [String: String], in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            "update brought_list set answers = coalesce(answers, '{}') || \(JSON(answers))::jsonb where id = \(id) and taken_at is null")
     }
 
     /// Deletes the file, for an importer that shows no result.

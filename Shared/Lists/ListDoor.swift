@@ -22,6 +22,19 @@ public struct ListDoor: Sendable {
         public let isPreview: Bool
         /// The counter of processed rows.
         public let done: RowsDone
+        /// The answers to the preview's questions, by their keys.
+        public var answers: [String: String] = [:]
+    }
+
+    /// A table that was made of a file, and what the file leaves open.
+    public struct Converted: Sendable {
+        public let file: TableFile
+        public let questions: [ListQuestion]
+
+        public init(_ file: TableFile, questions: [ListQuestion] = []) {
+            self.file = file
+            self.questions = questions
+        }
     }
 
     /// The texts of the upload page; English, the catalogue has the Russian.
@@ -105,6 +118,18 @@ public struct ListDoor: Sendable {
         /// Makes a table of a ZIP of OneRoster; nil where none is taken.
         private(set) var unpacking: (@Sendable (OneRoster) throws -> TableFile)?
 
+        /// Makes a table of a file by the answers so far; nil where the preview asks no questions.
+        private(set) var asking: (@Sendable (TableFile, [String: String]) throws -> Converted?)?
+
+        /// Lets the preview ask questions: those of this conversion, and those of ``ListOutcome/questions``.
+        ///
+        /// - Parameter converting: gets the answers so far, and returns nil for a file that is read as it is. It may throw `FileRefused`.
+        public static func asking(_ converting: @escaping @Sendable (TableFile, [String: String]) throws -> Converted?) -> Reading {
+            var reading = Reading()
+            reading.asking = converting
+            return reading
+        }
+
         /// Takes a ZIP of OneRoster beside tables.
         ///
         /// - Parameter table: may throw `FileRefused`.
@@ -184,6 +209,7 @@ public struct ListDoor: Sendable {
         let inputs = ListInputs(self)
         var endpoint = ImportEndpoint(path, parameter: "list", permission, file: inputs.file)
         endpoint.query = inputs.about
+        if reading.asking != nil { endpoint.loadInputs = ListQuestion.answers }
         if let chosen = inputs.about {
             endpoint.uploadInputs = about?.unchosen == nil ? inputs.file.and(chosen) : inputs.file.and(chosen.conditional)
         } else if reading.unpacking != nil {

@@ -34,11 +34,11 @@ struct ListImporter: TableImporter {
         let question = try await question(visit)
         let file: TableFile
         if door.reading.unpacking == nil {
-            file = try await read(sent.content, sent.name, about: about, question)
+            file = try await read(sent.content, sent.name, about: about, question).file
         } else {
             if door.about == nil { about = SchoolInZip.about(in: reader) }
             file = try await SchoolInZip.asking(of: sent, about: about, visit) {
-                try await read(sent.content, sent.name, about: about, question)
+                try await read(sent.content, sent.name, about: about, question).file
             }
         }
         var table: Table?
@@ -54,7 +54,7 @@ struct ListImporter: TableImporter {
     }
 
     func columns(of list: ImportedList, _ visit: Visit) async throws -> ColumnChoice {
-        let file = try await converted(list.content, list.fileName, about: list.about)
+        let file = try await converted(list.content, list.fileName, about: list.about, answers: list.answers).file
         return ColumnChoice(try await question(visit), about: file, section: try door.home(of: visit).section)
     }
 
@@ -65,29 +65,37 @@ struct ListImporter: TableImporter {
     }
 
     func preview(of list: ImportedList, _ visit: Visit, errors: FieldErrors) async throws -> ImportedListPage {
-        let table = try await table(list, visit)
+        let (table, asked) = try await tableAndQuestions(list, visit)
         let progress = try await progress(of: list, visit)
         var outcome = ListOutcome([], isNews: false, bad: [])
         if progress.loading == nil { outcome = try await self.outcome(of: list, table, visit) }
         let about = try await choices(visit).first { $0.value == list.about }?.title
-        return try ImportedListPage(
+        var page = try ImportedListPage(
             visit, door, list, about: about, table, outcome, loading: progress.loading,
             alarm: errors["form"] ?? progress.failure)
+        let questions: [ListQuestion] = asked + (outcome.questions ?? [])
+        if !questions.isEmpty, list.outcome == nil, progress.loading == nil {
+            page.ask(questions, try await FormRenderer(for: visit, errors: errors))
+        }
+        return page
     }
 
     func load(_ list: ImportedList, _ visit: Visit) async throws -> Answer {
         /// Rolls back a list for which the page offers no button, if the request is sent anyway.
         struct NothingToLoad: Error {}
+        if door.reading.asking != nil, try await !visit.formReader().rows(of: ListQuestion.answers).isEmpty {
+            return try await keepAnswers(about: list, visit)
+        }
         let rows = try await table(list, visit).rows.count
         return try await loadInBackground(list, rows: rows, visit) { [self] done in
-            let table = try await table(list, visit)
+            let (table, asked) = try await tableAndQuestions(list, visit)
             let context = try context(list, visit, isPreview: false, done)
             do {
                 try await database.transaction { tx in
                     try tx.allowTime(for: visit)
                     try list.loadOnce(at: context.now, in: tx) {
                         let outcome = try door.take(table, context, tx, outbox)
-                        guard outcome.isNews else { throw NothingToLoad() }
+                        guard outcome.isNews, !(asked + (outcome.questions ?? [])).contains(where: \.isOpen) else { throw NothingToLoad() }
                         // Only a preview shows the records, and encoding those of a long list takes much memory.
                         var result: ListOutcome = ListOutcome(
                             outcome.counts, isNews: true, bad: outcome.bad, remarks: outcome.remarks ?? [], account: outcome.account)
@@ -124,6 +132,15 @@ struct ListImporter: TableImporter {
         return try .importSheet(sheet, named: "example")
     }
 
+    /// Stores the answers that a form gives, and leads to the preview that follows them.
+    private func keepAnswers(about list: ImportedList, _ visit: Visit) async throws -> Answer {
+        let (table, asked) = try await tableAndQuestions(list, visit)
+        let questions: [ListQuestion] = asked + (try await outcome(of: list, table, visit).questions ?? [])
+        let answers: [String: String] = try ListQuestion.read(questions, from: try await visit.formReader())
+        try await database.transaction { try list.keep(answers: answers, in: $0) }
+        return .seeOther(endpoint.address(of: list.id, at: try visit.uuid(endpoint.ownerParameter)))
+    }
+
     private func question(_ visit: Visit) async throws -> ColumnQuestion {
         let school = try visit.uuid(endpoint.ownerParameter)
         let names = try await columnNames(visit)
@@ -137,30 +154,36 @@ struct ListImporter: TableImporter {
         return about.isTranslated ? choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) } : choices
     }
 
-    private func converted(_ content: Data, _ name: String, about: String) async throws -> TableFile {
+    private func converted(_ content: Data, _ name: String, about: String, answers: [String: String]) async throws -> ListDoor.Converted {
         if let unpacking = door.reading.unpacking,
             let roster = try await OneRoster.read(content, name: name, school: SchoolInZip.id(in: about))
         {
-            return try unpacking(roster)
+            return ListDoor.Converted(try unpacking(roster))
         }
         let file = try await TableFile.read(content, name: name)
-        return try door.reading.converting(file) ?? file
+        if let asking = door.reading.asking {
+            return try await BackgroundThread.run { try asking(file, answers) } ?? ListDoor.Converted(file)
+        }
+        return ListDoor.Converted(try door.reading.converting(file) ?? file)
     }
 
     /// Reads a file, and adds a header where its program writes none.
     private func read(
-        _ content: Data, _ name: String, about: String, _ question: ColumnQuestion
-    ) async throws -> TableFile {
-        let file = try await converted(content, name, about: about)
+        _ content: Data, _ name: String, about: String, answers: [String: String] = [:], _ question: ColumnQuestion
+    ) async throws -> ListDoor.Converted {
+        let converted = try await converted(content, name, about: about, answers: answers)
+        let file = converted.file
         let isKnown = { (try? Table(file, as: [question.names.callsColumns(of: door.kind)])) != nil }
-        guard !door.reading.titles.isEmpty, !isKnown(), !question.isWorthAsking(about: file) else { return file }
-        return try file.titled(door.reading.titles)
+        guard !door.reading.titles.isEmpty, !isKnown(), !question.isWorthAsking(about: file) else { return converted }
+        return ListDoor.Converted(try file.titled(door.reading.titles))
     }
 
-    private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table {
+    private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table { try await tableAndQuestions(list, visit).0 }
+
+    private func tableAndQuestions(_ list: ImportedList, _ visit: Visit) async throws -> (Table, [ListQuestion]) {
         let question = try await question(visit)
-        let file = try await read(list.content, list.fileName, about: list.about, question)
-        return try Table(file, as: [question.names.callsColumns(of: door.kind)])
+        let read = try await read(list.content, list.fileName, about: list.about, answers: list.answers, question)
+        return (try Table(read.file, as: [question.names.callsColumns(of: door.kind)]), read.questions)
     }
 
     /// Returns the stored result of loading a list, or the result of a dry run if it is not loaded yet.
@@ -178,6 +201,6 @@ struct ListImporter: TableImporter {
     ) throws -> ListDoor.Context {
         ListDoor.Context(
             school: try visit.uuid(endpoint.ownerParameter), viewer: visit.viewer, now: visit.now, about: list.about,
-            isPreview: isPreview, done: done)
+            isPreview: isPreview, done: done, answers: list.answers)
     }
 }

@@ -76,6 +76,10 @@ public struct ListOutcome: Sendable, Codable, Equatable {
     public var rowCount: Int?
     /// The guesses, and the places of unused parts, that the reading of the file has reported and the importer has settled.
     public var withdrawn: [Sentence]?
+    /// What the preview asks. The list is not loaded while one of them is open; see ``ListDoor/Reading/asking(_:)``.
+    public var questions: [ListQuestion]?
+    /// What the preview shows of the list as a whole.
+    public var matrix: ListMatrix?
 
     /// - Parameter isNews: whether the list can be loaded; false for an all-or-nothing list while any row is bad.
     public init(

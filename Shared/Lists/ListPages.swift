@@ -158,6 +158,10 @@ public struct ImportedListPage: Page {
     let hasSamples: Bool
     private(set) var mayTake: Bool
     let nextStep: Step?
+    let matrix: MatrixView?
+    private(set) var questions: [Field] = []
+    /// Whether the list cannot be loaded before a question is answered.
+    private(set) var awaitsAnswer: Bool = false
 
     /// The preview or the result of a list that has routes of its own, because it is no table or belongs to something else than a school.
     ///
@@ -237,5 +241,13 @@ public struct ImportedListPage: Page {
         hasSamples = !samples.isEmpty
         mayTake = !isDone && outcome.isNews
         nextStep = isDone ? outcome.nextStep.map { Step(label: visit.tr($0.title), target: $0.action) } : nil
+        matrix = showsStored ? outcome.matrix.map { MatrixView($0, visit) } : nil
+    }
+
+    /// Shows questions, and takes away the button that loads while one is open.
+    mutating func ask(_ asked: [ListQuestion], _ form: FormRenderer) {
+        questions = asked.map { $0.field(form) }
+        awaitsAnswer = asked.contains(where: \.isOpen)
+        mayTake = mayTake && !awaitsAnswer
     }
 }

@@ -35,17 +35,25 @@ public struct FileColumns: Sendable, Equatable {
         doubts = layout.doubts
     }
 
-    /// The likeliest header where none is understood: the first row with the most titles.
+    /// The likeliest header where none is understood: the first row with the most titles, in the likeliest sheet.
+    ///
+    /// That is the sheet with the most known titles, and then with the most cells below them.
     private static func widest(in file: TableFile, as kind: TableKind) -> HeaderSearch.Fit? {
-        var best: (sheet: Int, header: Header, width: Int)?
+        var likeliest: (fit: HeaderSearch.Fit, rank: [Int])?
         for (index, sheet) in file.sheets.enumerated() where !sheet.isHidden {
+            var best: (header: Header, width: Int)?
             for header in Header.candidates(in: sheet) where header.rows.count == 1 || header.isCertain {
                 let filled = header.titles.filter { !$0.isEmpty }
                 guard filled.count > max(1, best?.width ?? 0), !filled.contains(where: Header.isValue) else { continue }
-                best = (index, header, filled.count)
+                best = (header, filled.count)
             }
+            guard let (header, width) = best else { continue }
+            let fit = HeaderSearch.Fit(header, of: kind, in: sheet, at: index)
+            // The sheets of a text are the same text by other separators.
+            let rank: [Int] = file.form == .text ? [width] : [fit.places.count, width * (sheet.rows.count - header.rows.upperBound), width]
+            if likeliest?.rank.lexicographicallyPrecedes(rank) ?? true { likeliest = (fit, rank) }
         }
-        return best.map { HeaderSearch.Fit($0.header, of: kind, in: file.sheets[$0.sheet], at: $0.sheet) }
+        return likeliest?.fit
     }
 }
 

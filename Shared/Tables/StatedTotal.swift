@@ -50,7 +50,8 @@ public struct StatedTotal: Sendable, Equatable {
 }
 
 extension CellAccount {
-    static let differingTotal = "The total in row %@ says %@, but what was read comes to %@."
+    /// The template of the guess that a total differs.
+    public static let differingTotal = "The total in row %@ says %@, but what was read comes to %@."
 
     /// Records a total as unused, and says whether it agrees with what was read.
     ///

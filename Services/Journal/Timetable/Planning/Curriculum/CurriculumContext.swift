@@ -111,17 +111,11 @@ struct CurriculumContext: Sendable {
 
     /// Returns the lessons that a pupil of a class can have in two weeks. Subgroups that learn side by side count once.
     func halfHours(of schoolClass: UUID, extracurricular: Bool = false) -> Int {
-        let own: [CurriculumItem] = curriculum.items(of: schoolClass).filter { isExtracurricular($0) == extracurricular }
-        let divisions: [[String]: [CurriculumItem]] = Dictionary(grouping: own) {
-            $0.groupTitle.isEmpty ? [] : $0.block.isEmpty ? [$0.subject] : ["", $0.block.folded]
-        }
-        return divisions.reduce(0) { sum, division in
-            let byGroup: [[UUID]: Int] = Dictionary(division.value.map { (division.key.isEmpty ? [] : $0.groups, $0.halfHours) }) {
-                $0 + $1
-            }
-            return sum + (byGroup.values.max() ?? 0)
-        }
+        CurriculumItem.halfHours(ofPupilIn: curriculum.items(of: schoolClass).filter { isExtracurricular($0) == extracurricular })
     }
+
+    /// Returns the lessons in two weeks that a class's imported curriculum has, and for which no subject is named yet.
+    func remainder(of schoolClass: UUID) -> Int { curriculum.plannedHalfHours[schoolClass].map { max(0, $0 - halfHours(of: schoolClass)) } ?? 0 }
 
     /// Returns a teacher's surname and initials, or the full name where a colleague has the same.
     func name(_ teacher: UUID, _ visit: Visit) -> String {

@@ -40,15 +40,34 @@ struct CurriculumItem: Sendable, Hashable, Codable {
 
     var maximumDoubles: Int { halfHours / 4 }
 
-    /// Reads weekly hours as «3», «0,5» or «2.50 ч», and returns them doubled; nil unless they are whole or half hours.
+    /// Reads weekly hours as «3», «0,5», «4+1» or «2.50 ч», and returns them doubled; nil unless they are whole or half hours.
     static func halfHours(_ text: String) -> Int? {
         let text: String = NumberSpelling.quantity(text)
+        let terms: [Substring] = text.split(separator: "+", maxSplits: 9, omittingEmptySubsequences: false)
+        if terms.count > 1 {
+            let each: [Int] = terms.compactMap { $0.contains("+") ? nil : halfHours($0.trimmingCharacters(in: .whitespaces)) }
+            let sum: Int = each.reduce(0, +)
+            return each.count == terms.count && sum <= maximumHours * 2 ? sum : nil
+        }
         let figure: Substring = text.prefix { $0.isASCII && $0.isNumber || $0 == "," || $0 == "." }
         let unit: String = text.dropFirst(figure.count).foldedWords.joined()
         guard ["", "ч", "час", "часа", "часов", "h"].contains(unit), let hours = Double(figure.replacing(",", with: ".")),
             hours <= Double(maximumHours)
         else { return nil }
         return Int(exactly: hours * 2)
+    }
+
+    /// Returns the lessons that a pupil can have in two weeks among some items of his class. Subgroups that learn side by side count once.
+    static func halfHours(ofPupilIn items: [CurriculumItem]) -> Int {
+        let divisions: [[String]: [CurriculumItem]] = Dictionary(grouping: items) {
+            $0.groupTitle.isEmpty ? [] : $0.block.isEmpty ? [$0.subject] : ["", $0.block.folded]
+        }
+        return divisions.reduce(0) { sum, division in
+            let byGroup: [[UUID]: Int] = Dictionary(division.value.map { (division.key.isEmpty ? [] : $0.groups, $0.halfHours) }) {
+                $0 + $1
+            }
+            return sum + (byGroup.values.max() ?? 0)
+        }
     }
 
     /// Writes weekly hours as ``halfHours(_:)`` reads them.

@@ -10,6 +10,8 @@ struct SchoolCurriculum: Sendable {
     private(set) var items: [CurriculumItem] = []
     /// The weekdays of the classes for which the school has chosen them.
     private(set) var weekdays: [UUID: [Int]] = [:]
+    /// The lessons in two weeks of the classes whose imported curriculum left some of them without a subject.
+    private(set) var plannedHalfHours: [UUID: Int] = [:]
 
     var year: PlanningYear { PlanningYear(of: day) }
 
@@ -19,10 +21,15 @@ struct SchoolCurriculum: Sendable {
     static func of(school: UUID, on day: Day, groups: CurriculumGroups? = nil, in tx: borrowing Transaction) throws -> SchoolCurriculum {
         var curriculum: SchoolCurriculum = SchoolCurriculum(school: school, day: day)
         let year: PlanningYear = curriculum.year
-        let chosen: [(UUID, [Int])] = try tx.rows(
-            "select class_id, weekdays from class_weekdays where school_id = \(school) and year = \(year.number)", as: UUID.self, [Int].self
-        )
-        curriculum.weekdays = Dictionary(chosen) { $1 }
+        let chosen: [(UUID, [Int], Int)] = try tx.rows(
+            """
+            select class_id, weekdays, 0 from class_weekdays where school_id = \(school) and year = \(year.number)
+            union all
+            select class_id, '{}'::integer[], half_hours from class_planned_hours where school_id = \(school) and year = \(year.number)
+            """, as: UUID.self, [Int].self, Int.self)
+        for (schoolClass, weekdays, halfHours) in chosen {
+            if halfHours > 0 { curriculum.plannedHalfHours[schoolClass] = halfHours } else { curriculum.weekdays[schoolClass] = weekdays }
+        }
         let rows: [(item: CurriculumItem, known: [UUID])] = try tx.records(
             """
             select id, class_ids, subject, group_title, group_ids, half_hours, teacher_ids, rooms, doubles, block, handover_ids
@@ -88,6 +95,17 @@ struct SchoolCurriculum: Sendable {
                 rooms, doubles, block
             from jsonb_to_recordset(\(JSON(new))::jsonb) as item (id uuid, classes uuid[], subject text, "groupTitle" text, groups uuid[],
                 "halfHours" integer, teachers uuid[], rooms text[], doubles integer, block text)
+            """)
+    }
+
+    /// Replaces the ``plannedHalfHours`` of some classes. A class without an entry has no hours left to name.
+    func store(planned: [UUID: Int], of classes: [UUID], in tx: borrowing Transaction) throws {
+        try tx.execute("delete from class_planned_hours where school_id = \(school) and year = \(year.number) and class_id = any(\(classes))")
+        try tx.execute(
+            """
+            insert into class_planned_hours (school_id, year, class_id, half_hours)
+            select \(school), \(year.number), class_id, half_hours
+            from unnest(\(Array(planned.keys))::uuid[], \(Array(planned.values))::integer[]) as planned (class_id, half_hours)
             """)
     }
 

@@ -43,7 +43,7 @@ package enum CurriculumList {
             let today: Day = try Directory.zone(of: school, in: tx).day(of: Date())
             return PlanningYear.offered(today: today).map { .init("\($0.number)", $0.title) }
         },
-        kind: kind, reading: ListDoor.Reading(converting: { try CurriculumGrid.list(of: $0) }),
+        kind: kind, reading: .asking { try CurriculumGrid.list(of: $0, answers: $1) },
         example: [
             ("Класс", "5А"), ("Предмет", "Английский язык"), ("Подгруппа", "1"), ("Часов в неделю", "3"), ("Учитель", "Иванова А. П."),
             ("Кабинеты", "214, 215"), ("Сдвоенных уроков в неделю", "0"), ("Блок", ""),
@@ -56,6 +56,6 @@ package enum CurriculumList {
         }
         var importer: ImportCurriculum = try ImportCurriculum(table, CurriculumContext(upload.school, year, today: today, in: tx), in: tx)
         defer { upload.done.add(table.rows.count) }
-        return try importer.run(in: tx)
+        return try importer.run(answers: upload.answers, in: tx)
     }
 }

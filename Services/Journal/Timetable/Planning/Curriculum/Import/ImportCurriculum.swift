@@ -36,6 +36,8 @@ struct ImportCurriculum {
     private var curricular: Set<String> = []
     /// The mistakes in rows of several classes, as a grid's are. Among the refused rows, the wrong cell would be blamed.
     private var mistakes: [Sentence] = []
+    /// The rows whose subject gets no hours because they are merged with the row above.
+    private var mergedRows: [String] = []
 
     init(_ table: Table, _ context: CurriculumContext, in tx: borrowing Transaction) throws {
         self.table = table
@@ -47,11 +49,13 @@ struct ImportCurriculum {
         rooms = KnownSpellings(context.rooms)
     }
 
-    mutating func run(in tx: borrowing Transaction) throws -> ListOutcome {
+    mutating func run(answers: [String: String], in tx: borrowing Transaction) throws -> ListOutcome {
         guard table.rows.count <= CurriculumList.maximumRows else {
             return ListOutcome([], isNews: false, bad: [], remarks: [CurriculumList.tooLong.sentence])
         }
         let bad: [ListOutcome.BadRow] = readRows()
+        let totals: ListedTotals = ListedTotals(table)
+        let remainders: [UUID: Int] = read(remainders: totals)
         let new: [CurriculumItem] = completed()
         let old: [CurriculumItem] = context.curriculum.displaced(by: new, in: Set(counts.keys))
         let same: Set<CurriculumItem> = Set(old).intersection(new)
@@ -59,16 +63,56 @@ struct ImportCurriculum {
         let ids: Set<UUID> = Set(new.map(\.id))
         let gone: [CurriculumItem] = old.filter { !ids.contains($0.id) }
         let isWhole: Bool = bad.isEmpty && mistakes.isEmpty && table.damage.isEmpty
-        let isNews: Bool = isWhole && !(changed.isEmpty && gone.isEmpty)
-        if isNews { try context.curriculum.replace(gone, with: changed, in: tx) }
+        let marked: [String] = try newExtracurricular(in: tx)
+        let replaced: Set<UUID> = ids.union(old.map(\.id))
+        let preview: CurriculumPreview = CurriculumPreview(
+            new + context.curriculum.items.filter { !replaced.contains($0.id) }, of: Set(counts.keys).union(new.flatMap(\.classes)),
+            remainders: remainders, marked: Set(marked), context)
+        let planned: [UUID: Int] = Dictionary(uniqueKeysWithValues: remainders.keys.map { ($0, preview.total(of: $0)) })
+        let keepsRemainders: Bool = counts.keys.allSatisfy { context.remainder(of: $0) == remainders[$0] ?? 0 }
+        let isNews: Bool = isWhole && !(changed.isEmpty && gone.isEmpty && keepsRemainders)
+        if isNews {
+            try context.curriculum.replace(gone, with: changed, in: tx)
+            try context.curriculum.store(planned: planned, of: Array(counts.keys), in: tx)
+        }
+        let norms: WeekNorms = try WeekNorms.of(school: context.school, in: tx)
         var remarks: [Sentence] = isWhole ? warnings(changed, gone: gone) : []
-        if isWhole { remarks += try markExtracurricular(in: tx) }
+        if isWhole { remarks += try markExtracurricular(marked, in: tx) }
+        let overloaded: [String] = preview.overloaded(norms)
+        if !overloaded.isEmpty { remarks.append(Sentence("These classes have more hours than the norm allows: %@", Self.list(overloaded))) }
         if !isWhole { remarks.append(Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")) }
         remarks += mistakes.prefix(20)
         if isWhole, !isNews { remarks.append(Sentence("All of this is so already.")) }
-        return ListOutcome(
+        var outcome: ListOutcome = ListOutcome(
             [.init("new or changed rows", changed.count), .init("unchanged rows", same.count), .init("removed rows", gone.count)],
-            isNews: isNews, bad: bad, remarks: remarks, account: account, stored: changed.map(shown))
+            isNews: isNews, bad: bad, remarks: remarks, account: account, stored: [])
+        outcome.matrix = preview.matrix(norms)
+        outcome.withdrawn = totals.withdrawn
+        outcome.questions = questions(totals, answers: answers)
+        return outcome
+    }
+
+    private func questions(_ totals: ListedTotals, answers: [String: String]) -> [ListQuestion] {
+        let merged: ListQuestion = ListQuestion(
+            "merged", Sentence("These subjects share their hours with the row above, and get none: %@", Self.list(mergedRows)),
+            among: [.init("skip", Sentence("Leave these hours out"))], answers: answers)
+        return [mergedRows.isEmpty ? nil : merged, HoursSums.question(about: totals.differences, of: "list", answers: answers)].compactMap(\.self)
+    }
+
+    /// Returns the lessons in two weeks that have no subject yet, by class.
+    private mutating func read(remainders totals: ListedTotals) -> [UUID: Int] {
+        var found: [UUID: Int] = [:]
+        for remainder in totals.remainders {
+            guard let classes = ListedClasses(classes: context.groups.classes).read(remainder.classes) else {
+                mistakes += [
+                    Sentence("Row %@ (%@) has a mistake:", "\(remainder.line)", remainder.classes),
+                    Sentence("The school has no class «%@».", remainder.classes),
+                ]
+                continue
+            }
+            for id in classes.joined() where counts[id] != nil { found[id, default: 0] += remainder.halfHours }
+        }
+        return found
     }
 
     private mutating func readRows() -> [ListOutcome.BadRow] {
@@ -79,6 +123,12 @@ struct ImportCurriculum {
         // Whose hours the current cell has given. A merged one counts once for each class, subgroup and subject of a block.
         var counted: Set<[String]> = []
         for row in table.rows {
+            let label: HoursLabel = HoursLabel(row["subject"])
+            guard label == .subject else {
+                let why: Sentence = Sentence("It is not the hours of a subject in a class.")
+                if label != .ownPart, label != .unnamed { account.skip(table.place(ofLine: row.line), cells: row.cells, why: why) }
+                continue
+            }
             if isByTeachers, row["teacher"].isEmpty, !teacher.isEmpty {
                 account.guess(CurriculumList.teacherAbove)
             } else {
@@ -87,6 +137,7 @@ struct ImportCurriculum {
             if !row.continued.contains("hours") { counted = [] }
             guard counted.insert([row["class"], row["group"], row["block"].isEmpty ? "" : row["subject"]]).inserted else {
                 account.skip(table.place(ofLine: row.line), cells: row.cells, why: Self.mergedHours)
+                if !row.continued.contains("subject") { mergedRows.append("\(row["class"]) \(row["subject"].prefix(120))") }
                 continue
             }
             do throws(Refusal) { try read(row, teacher: teacher) } catch {
@@ -219,13 +270,16 @@ struct ImportCurriculum {
         }
     }
 
-    /// Marks the new subjects that the table lists as «внеурочная деятельность». Known ones may have marks, so they are only named.
-    private func markExtracurricular(in tx: borrowing Transaction) throws -> [Sentence] {
+    /// Returns the new subjects that the table lists as «внеурочная деятельность». Known ones may have marks, so they stay lessons.
+    private func newExtracurricular(in tx: borrowing Transaction) throws -> [String] {
         guard !extracurricular.isEmpty else { return [] }
         let known: Set<String> = curricular.union(context.subjects + Kernel.SchoolSubjects.usual)
         let settings: SubjectSettings = try SubjectSettings.of(school: context.school, in: tx)
+        return extracurricular.keys.sorted().filter { !known.contains($0) && !settings.knows($0) }
+    }
+
+    private func markExtracurricular(_ new: [String], in tx: borrowing Transaction) throws -> [Sentence] {
         let all: [String] = extracurricular.keys.sorted()
-        let new: [String] = all.filter { !known.contains($0) && !settings.knows($0) }
         for subject in new {
             for grade in extracurricular[subject] ?? [] {
                 try SubjectSettings.store(
@@ -263,13 +317,4 @@ struct ImportCurriculum {
     }
 
     private func title(_ item: CurriculumItem) -> String { "\(item.subject) (\(context.groups.learners(of: item)))" }
-
-    private func shown(_ item: CurriculumItem) -> ListOutcome.Stored {
-        ListOutcome.Stored([
-            ("Class", context.groups.learners(of: item)), ("Subject", item.subject), ("Hours a week", CurriculumItem.text(item.halfHours)),
-            ("Teacher", item.teachers.compactMap { context.names[$0]?.full }.joined(separator: ", ")),
-            ("Rooms", item.rooms.joined(separator: ", ")), ("Double lessons a week", item.doubles > 0 ? "\(item.doubles)" : ""),
-            ("Block of subjects", item.block),
-        ])
-    }
 }

@@ -89,12 +89,14 @@ extension SchoolCurriculumPage.Row {
         let limit: Int = norms.weeklyLimit(grade: record.name.grade, days: days)
         let halfHours: Int = context.halfHours(of: record.id)
         let vacant: Int = items.count(where: context.isVacant)
+        let unnamed: Int = context.remainder(of: record.id)
+        let remainder: [String] = unnamed > 0 ? [visit.tr("%@ h without a subject yet", visit.weeklyHours(unnamed))] : []
         name = record.name.text
         address = ClassCurriculumPage.address(record.id, context.school, context.year)
         let hours: String = items.isEmpty ? visit.tr("no hours yet") : visit.tr("%@ of %@ h", visit.weeklyHours(halfHours), limit)
         summary = hours + ", " + visit.trn(days, "%d day", "%d days")
         warnings =
-            (halfHours > limit * 2 ? [visit.tr("above the norm")] : []) + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
+            remainder + (halfHours > limit * 2 ? [visit.tr("above the norm")] : []) + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
             + (context.subjectsTaughtOtherwise(to: record.id, today: visit.today).isEmpty ? [] : [visit.tr("differs from the timetable")])
             + (context.emptyClasses.contains(record.id) ? [visit.tr("no pupils in that year")] : [])
     }
