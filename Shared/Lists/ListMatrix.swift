@@ -15,15 +15,15 @@ public struct ListMatrix: Sendable, Codable, Equatable {
     }
 
     public struct Row: Sendable, Codable, Equatable {
-        public let title: Sentence
+        /// The name of a record; empty for a sum.
+        public let name: String
+        /// The title of a row of sums.
+        public let sum: Sentence?
         public let cells: [Cell]
-        public let isSum: Bool
 
-        public init(_ title: Sentence, _ cells: [Cell], isSum: Bool = false) {
-            self.title = title
-            self.cells = cells
-            self.isSum = isSum
-        }
+        public init(_ name: String, _ cells: [Cell]) { (self.name, sum, self.cells) = (name, nil, cells) }
+
+        public init(sum: Sentence, _ cells: [Cell]) { (name, self.sum, self.cells) = ("", sum, cells) }
     }
 
     public let heading: Sentence
@@ -57,6 +57,6 @@ struct MatrixView: Encodable, Sendable {
         heading = visit.tr(matrix.heading)
         corner = visit.tr(matrix.corner)
         titles = matrix.columns
-        lines = matrix.rows.map { Row(title: visit.tr($0.title), cells: $0.cells, isSum: $0.isSum) }
+        lines = matrix.rows.map { row in Row(title: row.sum.map { visit.tr($0) } ?? row.name, cells: row.cells, isSum: row.sum != nil) }
     }
 }

@@ -34,13 +34,17 @@ import Testing
             [("1 кл. (абвгд)", "1АБВГД"), ("2 кл. (аб)", "2АБ")], [("5 а, б", "5АБ"), ("6-е классы", "6")],
         ]
         let classes: [(title: String, name: String)] = headers[seed % headers.count]
-        let subjects: [String] = ["Языки;Литература", "Естественно-научные предметы;Физика", "Общественно-научные предметы;История", ";Право"]
+        let subjects: [String] = [
+            "Языки;Литература", "Естественно-научные предметы;Физика", "Общественно-научные предметы;История", ";Право",
+        ]
         let hours: [[Int]] = subjects.map { _ in classes.map { _ in Int.random(in: 1...6, using: &random) } }
         let unnamed: Int = Int.random(in: 0...3, using: &random)
         let sums: [Int] = classes.indices.map { column in hours.reduce(0) { $0 + $1[column] } }
         func line(_ title: String, _ cells: [String]) -> String { ([title] + cells).joined(separator: ";") }
         let head: String = line("Предметные области;Учебные предметы", classes.map(\.title))
-        func table(_ cell: (Int) -> String) -> String { ([head] + zip(subjects, hours).map { line($0, $1.map(cell)) }).joined(separator: "\n") }
+        func table(_ cell: (Int) -> String) -> String {
+            ([head] + zip(subjects, hours).map { line($0, $1.map(cell)) }).joined(separator: "\n")
+        }
         let weekly: String = table { own in ["\(own)", "\(own - 1)+1", "\(own)/\(own * 34)"].randomElement(using: &random) ?? "" }
         func file(error: Int, isWord: Bool) -> Data {
             let closing: [String] = [
@@ -91,6 +95,8 @@ import Testing
         expect(levels.rows == ["5 Музыка 1", "4 Труд 1"] && levels.questions.map(\.proposed) == ["all"])
         let long: Read = try read(Data("\(fifth)\nПредмет;5\nТруд;2\nИтого;3".utf8))
         expect(long.rows == ["5 Музыка 1", "5 Труд 2"] && long.questions.isEmpty)
+        let split: Data = word([("План", "Область;Предмет;5;6\nИскусство;Музыка;1;1"), ("", "Ритмика;1;-\n\(HoursLabel.remainder);2;0")])
+        try expectEqual(read(split).rows, ["5 Музыка 1", "6 Музыка 1", "5 Ритмика 1", "5 ? 2"])
         #expect(throws: FileRefused.self) { try read(Data("Предмет;5;6\nМузыка;34;34".utf8)) }
         try expectEqual(read(word([("Контрольные работы", fifth)])).questions.map(\.value), [nil])
     }
@@ -134,6 +140,7 @@ import Testing
             .init("План", "Поток;Предмет;Объём\n5А;Музыка;1\n5Б;Музыка;1"),
         ])
         try expectEqual(
-            FileColumns(of: TableFile(book.xlsx, name: "план"), as: CurriculumList.kind)?.columns.map(\.title), ["Поток", "Предмет", "Объём"])
+            FileColumns(of: TableFile(book.xlsx, name: "план"), as: CurriculumList.kind)?.columns.map(\.title),
+            ["Поток", "Предмет", "Объём"])
     }
 }

@@ -197,6 +197,36 @@ import Testing
         }
     }
 
+    @Test("TT-2: a differing total is answered before loading, and unnamed hours stay a remainder") func answers() async throws {
+        let now: Date = Date()
+        let year: PlanningYear = PlanningYear(of: SchoolZone.moscow.day(of: now))
+        try await story(at: now) { [self] deputy in
+            func bring(_ file: Data) async throws -> String {
+                let form: [String: String] = ["about": "\(year.number)"]
+                return try #require(try await deputy.post(root + "/curriculum-lists", form, file: "file", named: "план", file).location)
+            }
+            let text: String = "Предмет;5 кл. (аб)\nМатематика;14+1\nМузыка;13\nИтого;27\n\(HoursLabel.remainder);2\nУчебные недели;34"
+            let address: String = try await bring(Data(text.utf8))
+            let preview: String = try await deputy.get(address).body
+            for words in ["27 ≠ 28", "Не распределено", "5Б (30 &gt; 29)"] { #expect(preview.contains(words), "\(words)") }
+            let field: String = String(try #require(preview.firstMatch(of: /name="(answer-[^"]+)"/)).output.1)
+            try await expectEqual(deputy.post(address, [field: "other"]).status, .unprocessableContent)
+            _ = try await deputy.post(address)
+            try await expectEqual(rows(of: fifth[1], on: year.last), [])
+            for form in [[field: "load"], [:]] { try await expectEqual(deputy.post(address, form).status, .seeOther) }
+            try await expectEqual(rows(of: fifth[1], on: year.last), ["Мат 15", "Муз 13"])
+            try await expect(deputy.get(root + "/curriculum?year=\(year.number)").body.contains("не распределено: 2"))
+
+            try await send("/curriculum/item?year=\(year.number)", ["class": fifth[1].text, "subject": "Труд", "hours": "0,5"], by: deputy)
+            let file: Data = try await deputy.bytes(root + "/load.xlsx?year=\(year.number)")
+            _ = try await school.database.execute("delete from class_planned_hours")
+            _ = try await deputy.post(bring(file))
+            try await expectEqual(fifth.map(context(on: year.last).remainder), [4, 3])
+            _ = try await deputy.post(bring(Data("Предмет;5А\nМатематика;5".utf8)))
+            try await expectEqual(fifth.map(context(on: year.last).remainder), [0, 3])
+        }
+    }
+
     // The upload page offers its years by the machine's clock.
     @Test("TT-2: lists and grids are imported whole or not at all, and the XLSX reads back") func tables() async throws {
         let now: Date = Date()
@@ -209,6 +239,9 @@ import Testing
                 let preview: String = try await deputy.get(address).body
                 let keepsYear: Bool = ["curriculum?year=", "curriculum-lists?about="].allSatisfy { preview.contains($0 + "\(year.number)") }
                 #expect(keepsYear)
+                for question in preview.matches(of: /name="(answer-[^"]+)"/) {
+                    try await expectEqual(deputy.post(address, [String(question.output.1): "skip"]).status, .seeOther)
+                }
                 _ = try await deputy.post(address)
                 return preview
             }

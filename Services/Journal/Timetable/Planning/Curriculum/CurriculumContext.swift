@@ -115,7 +115,9 @@ struct CurriculumContext: Sendable {
     }
 
     /// Returns the lessons in two weeks that a class's imported curriculum has, and for which no subject is named yet.
-    func remainder(of schoolClass: UUID) -> Int { curriculum.plannedHalfHours[schoolClass].map { max(0, $0 - halfHours(of: schoolClass)) } ?? 0 }
+    func remainder(of schoolClass: UUID) -> Int {
+        curriculum.plannedHalfHours[schoolClass].map { max(0, $0 - halfHours(of: schoolClass)) } ?? 0
+    }
 
     /// Returns a teacher's surname and initials, or the full name where a colleague has the same.
     func name(_ teacher: UUID, _ visit: Visit) -> String {

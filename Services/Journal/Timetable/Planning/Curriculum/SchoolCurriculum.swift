@@ -100,7 +100,8 @@ struct SchoolCurriculum: Sendable {
 
     /// Replaces the ``plannedHalfHours`` of some classes. A class without an entry has no hours left to name.
     func store(planned: [UUID: Int], of classes: [UUID], in tx: borrowing Transaction) throws {
-        try tx.execute("delete from class_planned_hours where school_id = \(school) and year = \(year.number) and class_id = any(\(classes))")
+        try tx.execute(
+            "delete from class_planned_hours where school_id = \(school) and year = \(year.number) and class_id = any(\(classes))")
         try tx.execute(
             """
             insert into class_planned_hours (school_id, year, class_id, half_hours)

@@ -71,7 +71,9 @@ enum WorkloadSheets {
             ])
         }
         let remainders: [TableRow] = context.groups.classes.filter { context.remainder(of: $0.id) > 0 }.map { record in
-            let first: [TableCell] = [.text(record.name.compact), .text(HoursLabel.remainder), .empty, cell(context.remainder(of: record.id))]
+            let first: [TableCell] = [
+                .text(record.name.compact), .text(HoursLabel.remainder), .empty, cell(context.remainder(of: record.id)),
+            ]
             return TableRow(first + columns.dropFirst(first.count).map { _ in .empty })
         }
         return DataTable(columns: columns, rows: rows + remainders)

@@ -20,7 +20,7 @@ struct CurriculumGrid {
     /// Returns the list that a file's table makes; nil if the file has no such table.
     static func list(of file: TableFile, answers: [String: String]) throws -> ListDoor.Converted? {
         let sheets: [Sheet] = try file.grids()
-        let all: [HoursTable] = try sheets.enumerated().flatMap { try HoursTable.all(in: $1, at: $0) }.filter { !$0.rows.isEmpty }
+        let all: [HoursTable] = try HoursTable.all(in: sheets, isDocument: [.docx, .odt].contains(file.form))
         guard all.reduce(0, { $0 + $1.rows.count * $1.header.columns.count }) <= maximumCells * 5 else { throw CurriculumList.tooLong }
         let weekly: [HoursTable] = all.filter { !$0.weeklyColumns.isEmpty }
         let sound: [HoursTable] = weekly.filter { !$0.isDoubtful }
@@ -47,8 +47,9 @@ struct CurriculumGrid {
             }
             if !used.isEmpty {
                 damage += sheet.damage
-                grid.account.skipRest(of: sheet.without(rows: others), used: used, why: Sentence("It is not the hours of a subject in a class."))
-            } else if others.isEmpty {
+                grid.account.skipRest(
+                    of: sheet.without(rows: others), used: used, why: Sentence("It is not the hours of a subject in a class."))
+            } else if others.isEmpty, !all.contains(where: { $0.furtherSheets.contains(place) }) {
                 grid.account.skip(sheet, why: Sentence("It has no header of this list."))
             }
         }
@@ -67,7 +68,9 @@ struct CurriculumGrid {
     private mutating func choose(among tables: [HoursTable], isDoubted: Bool) -> [HoursTable] {
         guard tables.count > 1 || isDoubted else { return tables }
         let ranks: [Int] = tables.map(\.likelihood)
-        let best: [HoursTable] = tables.indices.sorted { (ranks[$1], $0) < (ranks[$0], $1) }.prefix(Self.maximumQuestions).map { tables[$0] }
+        let best: [HoursTable] = tables.indices.sorted { (ranks[$1], $0) < (ranks[$0], $1) }.prefix(Self.maximumQuestions).map {
+            tables[$0]
+        }
         var choices: [ListQuestion.Choice] = best.map { .init($0.id, Self.title(of: $0)) }
         let fitTogether: Bool = best.allSatisfy { one in !best.contains { $0.id != one.id && $0.competes(with: one) } }
         if fitTogether, best.count == tables.count, !isDoubted { choices.insert(.init("all", Sentence("All these tables")), at: 0) }
@@ -75,7 +78,8 @@ struct CurriculumGrid {
             isDoubted
             ? Sentence("No table looks like weekly hours. Choose one if it holds them all the same.")
             : Sentence("The file has several tables of weekly hours. Which is meant?")
-        let question: ListQuestion = ListQuestion("table", label, among: choices, proposed: isDoubted ? nil : choices[0].value, answers: answers)
+        let question: ListQuestion = ListQuestion(
+            "table", label, among: choices, proposed: isDoubted ? nil : choices[0].value, answers: answers)
         questions.append(question)
         return question.value == "all" ? tables : [best.first { $0.id == question.value } ?? best[0]]
     }
@@ -100,7 +104,9 @@ struct CurriculumGrid {
             let isNamed: Bool = row.spread[header.subject].contains(where: \.isLetter)
             let ownTeacher: String = header.places["teacher"].flatMap { $0 < header.subject ? row.written[$0] : nil } ?? ""
             let isInExtraArea: Bool = (0..<header.subject).contains { row.written[$0].folded.contains("внеуроч") }
-            if [.total, .note, .obligatory, .ownPart].contains(label) || !ownTeacher.isEmpty { isExtracurricular = table.isExtracurricular }
+            if [.total, .note, .obligatory, .ownPart].contains(label) || !ownTeacher.isEmpty {
+                isExtracurricular = table.isExtracurricular
+            }
             isExtracurricular = isExtracurricular || label == .extracurricular || isInExtraArea
             guard label == .subject else {
                 isBelowTotal = isBelowTotal || label == .total
@@ -161,6 +167,8 @@ struct CurriculumGrid {
     ) -> HoursLabel {
         let title: String = table.title(of: row)
         let label: HoursLabel = HoursLabel(title)
+        let teachers: [String] = cells.joined().map(\.teachers) + [table.header.places["teacher"].map { row.spread[$0] } ?? ""]
+        if label == .unnamed, teachers.contains(where: { !$0.isEmpty && $0 != title }) { return .subject }
         let stated: [(sum: HoursSums, hours: [Double])] = zip(sums, cells).map { ($0, figures(of: $1)) }.filter { !$0.1.isEmpty }
         guard label == .subject, !stated.isEmpty, !isUsual(title) else { return label }
         if let teacher = table.header.places["teacher"], HoursLabel(row.spread[teacher]) == .total { return .total }
@@ -183,7 +191,9 @@ struct CurriculumGrid {
     /// Returns a class's cells in a row. A merged cell counts once for each class that it covers.
     ///
     /// - Parameter isSharing: whether a cell that begins in a row above counts too.
-    private static func cells(of row: HoursTable.Row, from source: HoursColumns.Source, _ header: HoursHeader, isSharing: Bool) -> [HoursCell] {
+    private static func cells(of row: HoursTable.Row, from source: HoursColumns.Source, _ header: HoursHeader, isSharing: Bool)
+        -> [HoursCell]
+    {
         var counted: Set<Sheet.Merge> = []
         return source.columns.compactMap { column in
             guard let merge = row.merges.first(where: { $0.columns.contains(column.index) }) else {
@@ -203,7 +213,8 @@ struct CurriculumGrid {
         _ row: HoursTable.Row, of table: HoursTable, title: String, cells: [[HoursCell]], isMerged: Bool
     ) throws -> Bool {
         guard questions.count < Self.maximumQuestions else {
-            throw FileRefused(Sentence("Too many rows have hours that cannot be given to a subject. Give each subject a row with its hours."))
+            throw FileRefused(
+                Sentence("Too many rows have hours that cannot be given to a subject. Give each subject a row with its hours."))
         }
         let line: String = "\(row.written.number)"
         let excerpt: String = String(([table.title(of: row)] + cells.joined().map(\.text)).joined(separator: " ").prefix(100))

@@ -50,11 +50,11 @@ struct CurriculumPreview {
         guard !classes.isEmpty else { return nil }
         func sums(_ title: Sentence, _ halfHours: (ClassRecord) -> Int?) -> [ListMatrix.Row] {
             let all: [Int] = classes.map { halfHours($0) ?? 0 }
-            return all.contains { $0 > 0 } ? [.init(title, all.map { .init($0 > 0 ? CurriculumItem.text($0) : "") }, isSum: true)] : []
+            return all.contains { $0 > 0 } ? [.init(sum: title, all.map { .init($0 > 0 ? CurriculumItem.text($0) : "") })] : []
         }
         let bySubject: [[String: [CurriculumItem]]] = classes.map { Dictionary(grouping: items[$0.id] ?? [], by: \.subject) }
         var rows: [ListMatrix.Row] = subjects.prefix(Self.maximumSubjects).map { subject in
-            ListMatrix.Row(Sentence("%@", subject), bySubject.map { cell($0[subject] ?? []) })
+            ListMatrix.Row(subject, bySubject.map { cell($0[subject] ?? []) })
         }
         let rest: Set<String> = Set(subjects.dropFirst(Self.maximumSubjects))
         rows += sums(Sentence("Further subjects")) { record in

@@ -55,12 +55,14 @@ struct HoursColumns {
         }
         if all.allSatisfy({ one in all.allSatisfy { $0.name == one.name || !overlap($0, one) } }) {
             choices.append(.init("\(variants.count)", Sentence("Add these columns up")))
-            variants.append(variants[0].map { one in Source(name: one.name, columns: all.filter { $0.name == one.name }.flatMap(\.columns)) })
+            variants.append(
+                variants[0].map { one in Source(name: one.name, columns: all.filter { $0.name == one.name }.flatMap(\.columns)) })
         }
         let areParts: Bool = all.contains { $0.columns.contains { $0.title.folded.contains(/формируем|вариатив/) } }
         let question: ListQuestion = ListQuestion(
             "columns \(table.id) \(grade)",
-            Sentence("Grade %@ has several columns. Which is meant? If they are different classes, write their letters in the file.", grade),
+            Sentence(
+                "Grade %@ has several columns. Which is meant? If they are different classes, write their letters in the file.", grade),
             among: choices, proposed: areParts ? choices.last?.value : "0", answers: answers)
         questions.append(question)
         sources += variants[choices.firstIndex { $0.value == question.value } ?? 0]

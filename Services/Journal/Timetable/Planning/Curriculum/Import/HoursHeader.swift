@@ -159,7 +159,9 @@ struct HoursHeader: Equatable {
         let isCalledClass: Bool = words.contains { $0 == "кл" || $0.hasPrefix("класс") }
         if !isCalledClass, let word = words.first, periods.contains(where: word.hasPrefix) { return nil }
         // «5-й класс» and «5-е классы» have endings, and «5-е класс» a letter.
-        if ["й", "ый", "ой", "ий", "х", "ые", "е"].contains(words.first ?? ""), isCalledClass, words.first != "е" || words.contains("классы") {
+        if ["й", "ый", "ой", "ий", "х", "ые", "е"].contains(words.first ?? ""), isCalledClass,
+            words.first != "е" || words.contains("классы")
+        {
             return "\(grade)" + (letters(words.dropFirst().joined(separator: " ")) ?? "")
         }
         let own: [String] = words.filter { $0 != "кл" && !$0.hasPrefix("класс") }.map { word in

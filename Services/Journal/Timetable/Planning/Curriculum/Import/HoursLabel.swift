@@ -29,6 +29,13 @@ enum HoursLabel: Equatable {
         "резерв", "час", "наименован", "групп", "индивидуальн",
     ]
 
+    /// Reads a row of a list. An «Элективный курс» that has a teacher or a subgroup is a subject.
+    init(of row: Table.Row) {
+        let label: HoursLabel = HoursLabel(row["subject"])
+        let isTaught: Bool = !row["teacher"].isEmpty || !row["group"].isEmpty
+        self = isTaught && [.unnamed, .extracurricular].contains(label) ? .subject : label
+    }
+
     init(_ title: String) {
         let words: [String] = Array(String(title.prefix(300)).foldedWords.drop { $0.allSatisfy { $0.isNumber || "iv".contains($0) } })
         let line: String = words.joined(separator: " ")

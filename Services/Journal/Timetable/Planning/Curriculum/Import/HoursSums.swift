@@ -67,7 +67,11 @@ struct HoursSums {
         }
         beginSection()
         guard label != .total, let stated = hours.max(), !(label == .obligatory && isSum) else { return }
-        if label == .unnamed { choice = Part(label: label, line: line, stated: stated) } else { part = Part(label: label, line: line, stated: stated) }
+        if label == .unnamed {
+            choice = Part(label: label, line: line, stated: stated)
+        } else {
+            part = Part(label: label, line: line, stated: stated)
+        }
     }
 
     /// Lets a total begin here.

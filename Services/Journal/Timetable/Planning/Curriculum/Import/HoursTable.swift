@@ -24,10 +24,43 @@ struct HoursTable {
     private(set) var headerRows: [Sheet.Row]
     private(set) var rows: [Row] = []
 
+    /// The sheets without a header in which it goes on.
+    private(set) var furtherSheets: [Int] = []
+
     var line: Int { headerRows.first?.number ?? 0 }
 
+    /// Finds the tables of a file's sheets.
+    ///
+    /// - Parameter isDocument: whether the sheets are the tables of a text, where a page's end may split one.
+    static func all(in sheets: [Sheet], isDocument: Bool) throws -> [HoursTable] {
+        var found: [HoursTable] = []
+        for (place, sheet) in sheets.enumerated() {
+            let own: [HoursTable] = try all(in: sheet, at: place)
+            if isDocument, own.isEmpty, let last = found.last, (last.furtherSheets.last ?? last.sheet) == place - 1 {
+                found[found.count - 1].goOn(in: sheet, at: place)
+            }
+            found += own
+        }
+        return found.filter { !$0.rows.isEmpty }
+    }
+
+    /// Takes the rows of a table that has neither caption nor header, and lacks only some columns before the subject.
+    private mutating func goOn(in sheet: Sheet, at place: Int) {
+        let width: Int = (headerRows + rows.map(\.spread)).map(\.cells.count).max() ?? 0
+        let shift: Int = width - (sheet.rows.map(\.cells.count).max() ?? 0)
+        guard (0...header.subject).contains(shift), let first = sheet.rows.first,
+            header.columns.contains(where: { HoursCell(first[$0.index - shift])?.hours.isEmpty == false })
+        else { return }
+        let offset: Int = rows.last?.written.number ?? line
+        rows += sheet.rows.map { row in
+            let moved: Sheet.Row = Sheet.Row(number: offset + row.number, cells: repeatElement("", count: shift) + row.cells)
+            return Row(written: moved, spread: moved, merges: [])
+        }
+        furtherSheets.append(place)
+    }
+
     /// Finds the tables of a sheet. One that goes on below its repeated header stays one table.
-    static func all(in sheet: Sheet, at place: Int) throws -> [HoursTable] {
+    private static func all(in sheet: Sheet, at place: Int) throws -> [HoursTable] {
         let spread: [Sheet.Row] = sheet.spread.rows
         let merges: [Int: [Sheet.Merge]] = sheet.mergesByRow
         var found: [HoursTable] = []
@@ -103,7 +136,8 @@ struct HoursTable {
     var likelihood: Int {
         let titles: String = (header.columns.map(\.title) + [caption]).joined(separator: " ").folded
         let subjects: [Row] = subjectRows
-        let sums: [Double] = header.columns.map { column in subjects.reduce(0) { $0 + (HoursCell($1.written[column.index])?.perPupil ?? 0) } }
+        let sums: [Double] = header.columns.map { column in subjects.reduce(0) { $0 + (HoursCell($1.written[column.index])?.perPupil ?? 0) }
+        }
         let signs: [Bool] = [
             titles.contains("недел"), titles.contains("план"), rows.contains { HoursLabel(title(of: $0)) == .total },
             sums.contains { (18...40).contains($0) }, !isExtracurricular, !isExtracurricular,

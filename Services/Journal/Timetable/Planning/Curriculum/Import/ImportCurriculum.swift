@@ -96,7 +96,8 @@ struct ImportCurriculum {
         let merged: ListQuestion = ListQuestion(
             "merged", Sentence("These subjects share their hours with the row above, and get none: %@", Self.list(mergedRows)),
             among: [.init("skip", Sentence("Leave these hours out"))], answers: answers)
-        return [mergedRows.isEmpty ? nil : merged, HoursSums.question(about: totals.differences, of: "list", answers: answers)].compactMap(\.self)
+        return [mergedRows.isEmpty ? nil : merged, HoursSums.question(about: totals.differences, of: "list", answers: answers)].compactMap(
+            \.self)
     }
 
     /// Returns the lessons in two weeks that have no subject yet, by class.
@@ -123,10 +124,12 @@ struct ImportCurriculum {
         // Whose hours the current cell has given. A merged one counts once for each class, subgroup and subject of a block.
         var counted: Set<[String]> = []
         for row in table.rows {
-            let label: HoursLabel = HoursLabel(row["subject"])
-            guard label == .subject else {
+            let label: HoursLabel = HoursLabel(of: row)
+            let isRemainder: Bool = label == .ownPart || label == .unnamed
+            // Unnamed hours that cannot be read are refused as a subject's are.
+            guard label == .subject || isRemainder && !row["hours"].isEmpty && CurriculumItem.halfHours(row["hours"]) == nil else {
                 let why: Sentence = Sentence("It is not the hours of a subject in a class.")
-                if label != .ownPart, label != .unnamed { account.skip(table.place(ofLine: row.line), cells: row.cells, why: why) }
+                if !isRemainder { account.skip(table.place(ofLine: row.line), cells: row.cells, why: why) }
                 continue
             }
             if isByTeachers, row["teacher"].isEmpty, !teacher.isEmpty {

@@ -21,7 +21,9 @@ struct ListedTotals {
         func pass(totalsAbove line: Int) {
             while let total = totals.first, total.line < line {
                 totals.removeFirst()
-                guard let hours = HoursCell(total["hours"])?.hours, !hours.isEmpty, !total.cells.contains(where: Totals.isPart) else { continue }
+                guard let hours = HoursCell(total["hours"])?.hours, !hours.isEmpty, !total.cells.contains(where: Totals.isPart) else {
+                    continue
+                }
                 let known: Int = whole.differences.count
                 byClass[last]?.pass(.total, hours: [], line: total.line)
                 whole.pass(.total, hours: hours, line: total.line)
@@ -37,7 +39,7 @@ struct ListedTotals {
             if name != last { whole.pass(.total, hours: [], line: row.line) }
             last = name
             let hours: [Double] = CurriculumItem.halfHours(row["hours"]).map { [Double($0) / 2] } ?? []
-            let label: HoursLabel = HoursLabel(row["subject"])
+            let label: HoursLabel = HoursLabel(of: row)
             if label != .subject {
                 whole.pass(label, hours: hours, line: row.line)
                 byClass[name, default: HoursSums(of: name)].pass(label, hours: hours, line: row.line)
@@ -54,6 +56,8 @@ struct ListedTotals {
             if sums.remainder > 0 { remainders.append((name, Int(sums.remainder * 2), lines[name] ?? 0)) }
         }
         let doubts: [Sentence] = table.account.guesses.filter { $0.text == CellAccount.differingTotal }
-        if differences.isEmpty, compared.count == table.totals.count, !doubts.isEmpty { withdrawn = doubts + compared.map(table.place(ofLine:)) }
+        if differences.isEmpty, compared.count == table.totals.count, !doubts.isEmpty {
+            withdrawn = doubts + compared.map(table.place(ofLine:))
+        }
     }
 }

@@ -96,7 +96,8 @@ extension SchoolCurriculumPage.Row {
         let hours: String = items.isEmpty ? visit.tr("no hours yet") : visit.tr("%@ of %@ h", visit.weeklyHours(halfHours), limit)
         summary = hours + ", " + visit.trn(days, "%d day", "%d days")
         warnings =
-            remainder + (halfHours > limit * 2 ? [visit.tr("above the norm")] : []) + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
+            remainder + (halfHours > limit * 2 ? [visit.tr("above the norm")] : [])
+            + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
             + (context.subjectsTaughtOtherwise(to: record.id, today: visit.today).isEmpty ? [] : [visit.tr("differs from the timetable")])
             + (context.emptyClasses.contains(record.id) ? [visit.tr("no pupils in that year")] : [])
     }
