@@ -21,6 +21,8 @@ public enum ClassTitle {
         var found: Set<ClassName> = []
         for index in words.indices where words[index].count <= 2 && Int(words[index]) != nil {
             guard Int(word(index - 1)).map({ $0 > 13 }) ?? true, !otherWords.contains(word(index - 1)) else { continue }
+            // «7Б класс (9 чел.)» names no ninth grade.
+            if word(index + 1).hasPrefix("чел") || ["учащихся", "обучающихся", "учеников"].contains(word(index + 1)) { continue }
             let isOrdinal = ["й", "го", "ый"].contains(word(index + 1))
             let hasLetter = !isOrdinal && word(index + 1).count == 1 && word(index + 1).allSatisfy(\.isLetter)
             let isCalledSo = classWords.contains(word(index - 1)) || classWords.contains(word(index + (hasLetter || isOrdinal ? 2 : 1)))

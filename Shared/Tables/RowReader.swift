@@ -24,6 +24,9 @@ struct RowReader {
     private var beside: [Int: [String]] = [:]
     private var classHalves: Set<Int> = []
     private var running: RunningTotals
+    private var announced: AnnouncedTotals = AnnouncedTotals()
+    /// How many rows had been read when the current sheet or class began.
+    private var rowsBeforeBlock: Int = 0
     private var hidden: [Int] = []
     private var lastLine = 0
     /// The size budget, spent anew because a row also takes values from titles and from the rows above it.
@@ -65,6 +68,8 @@ struct RowReader {
         running.beginPart()
         var shape = try adopt(fit.header, in: sheet)
         let above = sheet.rows.prefix(fit.header.rows.lowerBound)
+        rowsBeforeBlock = rows.count
+        for row in above { announce(row, of: name) }
         let titleRow = fit.schoolClass?.row ?? beginGrades(above: above, sheet: sheet.name)
         for (index, row) in above.enumerated() where kind.readsHeadings {
             keep(heading: row, line: offset + row.number, namesClass: index == titleRow, isAboveHeader: true)
@@ -86,6 +91,7 @@ struct RowReader {
             if next.titles == shape.layout.header.titles { shape.move(to: next) } else { shape = try adopt(next, in: sheet) }
             running.beginPart()
         }
+        announced.reach(.sheet, with: running)
         damage += sheet.damage.map { Table.Damage(line: offset + $0.row, why: $0.why, cells: []) }
     }
 
@@ -98,15 +104,23 @@ struct RowReader {
             let row = sheet.rows[index]
             let line = (sheets.last?.offset ?? 0) + row.number
             defer { if !role.isRow { running.beginPart() } }
+            if !role.isRow { announced.reach(.part, with: running) }
             switch role {
             case .passed(let why):
                 account.skip(row: row.number, of: name, cells: row.cells, why: why)
             case .total(let label):
                 try budget.spend(cells: header.count)
                 totals.append(values(of: shape.arranged(row.cells, width: header.count), line: line))
-                let compared = running.compare(row.cells, label: label, in: shape)
+                let isAbove: Bool = rows.count == rowsBeforeBlock
+                if isAbove { announced.add(row: row.number, of: name, after: running) { $0.compare(row.cells, label: label, in: shape) } }
+                let compared = isAbove ? [] : running.compare(row.cells, label: label, in: shape)
                 account.skipTotal(row: row.number, of: name, cells: row.cells, compared: compared)
             case .title(let values):
+                if let key = kind.blockClass?.key, values[key] != nil {
+                    announced.reach(.block, with: running)
+                    rowsBeforeBlock = rows.count
+                    announce(row, of: name)
+                }
                 begin(values, title: row.cells)
                 for key in values.keys { last[key] = nil }
                 keep(heading: row, line: line, namesClass: true)
@@ -125,8 +139,22 @@ struct RowReader {
         }
     }
 
+    /// Notes the total or the number of people that a title states for the rows below it.
+    private mutating func announce(_ row: Sheet.Row, of sheet: String) {
+        let listsPeople: Bool = kind.content == .people
+        if let total = StatedTotal(row.cells) {
+            // The number of diners above a menu does not count its dishes.
+            guard listsPeople || !Totals.countsPeople(row[total.label]) else { return }
+            announced.add(row: row.number, of: sheet, after: running) { $0.compare(row.cells, label: total.label, in: nil) }
+        } else if listsPeople, let stated = StatedTotal.headcount(in: row.cells) {
+            announced.add(row: row.number, of: sheet, after: running) { $0.compare(headcount: stated) }
+        }
+    }
+
     /// Adds to the account what is known only when all rows are read.
     mutating func finish() {
+        announced.reach(.file, with: running)
+        announced.noteDifferences(in: &account)
         var columns = CellAccount()
         let known = classHalves.union(places.values).union(unused.keys)
         for place in header.indices where !known.contains(place) && !header[place].isEmpty {

@@ -19,6 +19,13 @@ public struct RunningSum: Sendable {
         atLastPart = whole
     }
 
+    /// Returns what was added after an earlier state, as a sum without parts.
+    func since(_ start: RunningSum?) -> RunningSum {
+        var rest: RunningSum = RunningSum()
+        rest.add(whole - (start?.whole ?? 0))
+        return rest
+    }
+
     /// Returns the stated number if some part comes to it; else the last part or the whole, whichever is nearer.
     public func read(for stated: Decimal) -> Decimal {
         if earlier.contains(whole - stated) { return stated }

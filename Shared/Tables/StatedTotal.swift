@@ -22,30 +22,25 @@ public struct StatedTotal: Sendable, Equatable {
         self.label = label
         let text: String = cells.dropFirst(label).first ?? ""
         let beside: [String] = Array(cells.dropFirst(label + 1))
-        let found: Decimal? = beside.lazy.compactMap(Totals.number).first ?? Self.number(within: text)
+        let found: Decimal? = beside.lazy.compactMap(Totals.number).first ?? TotalFigures.figures(in: text).first?.number
         number = Totals.isPart(text) ? nil : found
     }
 
     /// The number as a count of lessons or rows; nil for a fraction.
     public var count: Int? { number.flatMap { Int("\($0)") } }
 
-    /// The first number of a label that is not the name of what is summed up, as in «за 1 четверть» or «по 7Б классу».
-    private static func number(within label: String) -> Decimal? {
-        let names: [String] = [
-            "четверт", "полугод", "триместр", "класс", "кл", "смен", "недел", "день", "раздел", "год", "учебн", "модул",
-        ]
-        let text: String = String(label.prefix(300)).folded
-        for match in text.matches(of: /\d+(?:[ \u{a0}]\d{3})*(?:[.,\/]\d+)*/) {
-            let before: Substring = text[..<match.range.lowerBound]
-            let after: Substring = text[match.range.upperBound...]
-            let next: String = after.split { !$0.isLetter }.first.map(String.init) ?? ""
-            let last: String = before.split(separator: " ").last.map(String.init) ?? ""
-            let isName: Bool =
-                names.contains(where: next.hasPrefix) || next.count == 1 && !["ч", "р"].contains(next)
-                || ["за", "по", "разделу", "теме", "главе", "модулю", "№"].contains(last) || after.first == ":"
-            if !isName, let number = Totals.number(in: String(match.output)) { return number }
-        }
-        return nil
+    /// Returns how many people a row says that its list has: «Всего учащихся: 25», «7Б класс (25 чел.)».
+    ///
+    /// It is nil for a row that counts only some of them, as «Количество учащихся на 4 и 5» does.
+    public static func headcount(in cells: [String]) -> Decimal? {
+        let text: String = cells.lazy.filter { !$0.isEmpty }.prefix(8).map { $0.prefix(200) }.joined(separator: " ").folded
+        guard Totals.countsPeople(text) else { return nil }
+        let words: [String] = text.foldedWords
+        let plain: Set<String> = ["всего", "итого", "общее", "количество", "кол", "во", "число", "в", "по", "классе", "классу", "списку"]
+        let others: [String] = words.filter { !plain.contains($0) && !Totals.countsPeople($0) }
+        if let total = StatedTotal(cells) { return others.count == 1 && Int(others[0]) != nil ? total.number : nil }
+        let match = text.firstMatch(of: /[(,:–—-] ?([0-9]{1,4}) ?(?:чел|человека?|учащихся|обучающихся|ученика|учеников)\.?\)?$/)
+        return match.flatMap { Totals.number(in: String($0.output.1)) }
     }
 }
 
@@ -72,6 +67,12 @@ extension CellAccount {
             return skip(row: row, of: sheet, cells: cells, why: compared.isEmpty ? Sentence("It is a total.") : agrees)
         }
         skip(row: row, of: sheet, cells: cells, why: Sentence("It is a total. It differs from what was read."))
+        compareTotal(row: row, of: sheet, stated: stated, read: read)
+    }
+
+    /// Notes a difference between a number that a row states and what was read, and nothing else about that row.
+    public mutating func compareTotal(row: Int, of sheet: String = "", stated: Decimal, read: Decimal) {
+        guard stated != read else { return }
         guess(
             Sentence(
                 Self.differingTotal,

@@ -5,10 +5,8 @@ import Kernel
 /// The words with which lists sum up their rows.
 public enum Totals {
     /// The beginnings of the words for people and records.
-    private static let records: [String] = [
-        "чел", "учащ", "учени", "обуч", "воспитан", "дет", "сотрудн", "работник", "платеж", "операц", "запис", "строк",
-        "наимен", "позиц",
-    ]
+    private static let records: [String] = people + ["платеж", "операц", "запис", "строк", "наимен", "позиц"]
+    private static let people: [String] = ["чел", "учащ", "учени", "обуч", "воспитан", "дет", "сотрудн", "работник"]
     /// The beginnings of the words for what a column adds up to.
     static let amounts: [String] = ["экз", "шт", "руб", "коп", "сумм", "стоим", "балл", "час", "оплат"]
     /// The beginnings of the words that may follow «Всего» in a total.
@@ -75,6 +73,10 @@ public enum Totals {
     /// Whether a label counts people or records: «Всего учащихся».
     static func countsRecords(_ label: String) -> Bool {
         label.foldedWords.contains { word in records.contains(where: word.hasPrefix) }
+    }
+
+    static func countsPeople(_ label: String) -> Bool {
+        label.foldedWords.contains { word in people.contains(where: word.hasPrefix) }
     }
 
     private static func isCounted(_ word: String) -> Bool { counted.contains(where: word.hasPrefix) }
