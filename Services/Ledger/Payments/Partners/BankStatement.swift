@@ -19,12 +19,13 @@ struct BankStatement {
 
     private static let read: Set = [
         "Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "Плательщик", "Плательщик1",
-        "РасчСчет", "Получатель", "ПолучательИНН", "ПолучательСчет", "ПолучательРасчСчет", totalKey,
+        "РасчСчет", "Получатель", "ПолучательИНН", "ПолучательСчет", "ПолучательРасчСчет", incomeKey, outgoKey,
         "ПлательщикИНН", "ДатаНачала", "ДатаКонца", "НачальныйОстаток", "КонечныйОстаток",
     ]
     /// Enough for a section a day for ten years.
     private static let mostSections: Int = 4_000
-    private static let totalKey = "ВсегоПоступило"
+    private static let incomeKey: String = "ВсегоПоступило"
+    private static let outgoKey: String = "ВсегоСписано"
 
     private(set) var documents: [Document] = []
     /// The sections that give an account's days and balances.
@@ -35,8 +36,8 @@ struct BankStatement {
     private(set) var accountLines: [Document] = []
     /// The bank accounts that the statement is for.
     private(set) var own: Set<String> = []
-    /// The bank's own totals of incoming money, one for each day or account.
-    private var totals: [String] = []
+    /// The bank's own totals of incoming and of outgoing money by their key, one for each day or account.
+    private var totals: [String: [String]] = [:]
     /// The fields of the incoming payments so far.
     private var seen: Set<[String: String]> = []
     private var otherKeys: Set<String> = []
@@ -101,7 +102,7 @@ struct BankStatement {
                 }
                 if open == nil, isInSection { sections[sections.count - 1].fields[key] = value }
                 if open == nil, !isInSection { head.fields[key] = value }
-                if open == nil, key == Self.totalKey { totals.append(value) }
+                if open == nil, [Self.incomeKey, Self.outgoKey].contains(key) { totals[key, default: []].append(value) }
                 open?.fields[key] = value
                 if !Self.read.contains(key), !key.hasPrefix("НазначениеПлатежа") { otherKeys.insert(String(key.prefix(40))) }
             default: continue
@@ -110,7 +111,7 @@ struct BankStatement {
         guard open == nil, isEnded else { throw cutOff }
     }
 
-    /// Notes in the import report if the bank's total differs; not an error, as a bank may leave some documents out.
+    /// Notes in the import report if a total of the bank's differs; not an error, as a bank may leave some documents out.
     private mutating func compareTotals(with rows: [Sheet.Row]) {
         func sum(_ written: [String]) -> Int64? {
             written.reduce(Int64?.some(0)) { sum, text in
@@ -119,9 +120,16 @@ struct BankStatement {
                 return isOver ? nil : total
             }
         }
-        guard !totals.isEmpty, let said = sum(totals), let found = sum(rows.map { $0[3] }), said != found else { return }
-        let shown = [said, found].map { CellValue.decimal.shown("\(Money(kopecks: $0))") }
-        account.guess(Sentence("The statement says that %@ ₽ came in, and its incoming payments make %@ ₽.", all: shown))
+        func difference(_ stated: [String]?, _ read: [String]) -> [String]? {
+            guard let said = stated.flatMap(sum), let found = sum(read), said != found else { return nil }
+            return [said, found].map { CellValue.decimal.shown("\(Money(kopecks: $0))") }
+        }
+        if let shown = difference(totals[Self.incomeKey], rows.map { $0[3] }) {
+            account.guess(Sentence("The statement says that %@ ₽ came in, and its incoming payments make %@ ₽.", all: shown))
+        }
+        if let shown = difference(totals[Self.outgoKey], documents.filter({ isOutgoing($0) }).map { $0["Сумма"] }) {
+            account.guess(Sentence("The statement says that %@ ₽ went out, and its outgoing payments make %@ ₽.", all: shown))
+        }
     }
 
     /// Some banks write into an incoming payment when the payer's own bank has debited it.

@@ -46,12 +46,20 @@ struct PartnerRegister: Equatable, Sendable {
         }
     }
 
-    /// Reads a register whose columns were recognised; its total has to be that of its lines.
+    /// Reads a register whose columns were recognised; a total has to be that of all its lines, or of those since the total above.
     init(_ table: Table) {
         let register = PartnerRegister(NamedRows(table))
         let sum = register.lines.map(\.amount).total
-        let wrong = table.totals.filter { row in Money(row["sum"]).map { $0 != sum } ?? false }
-        let faults = wrong.map { Fault(line: $0.line, why: Sentence("The total says %@, and the rows make %@.", $0["sum"], "\(sum)")) }
+        var faults: [Fault] = []
+        var rest: ArraySlice<Table.Row> = table.rows[...]
+        for total in table.totals {
+            let part: ArraySlice<Table.Row> = rest.prefix { $0.line < total.line }
+            rest = rest.dropFirst(part.count)
+            guard let stated = Money(total["sum"]), stated != sum,
+                part.isEmpty || stated != part.compactMap({ PartnerWords.amount($0["sum"]) }).total
+            else { continue }
+            faults.append(Fault(line: total.line, why: Sentence("The total says %@, and the rows make %@.", total["sum"], "\(sum)")))
+        }
         self.init(lines: register.lines, faults: register.faults + faults)
         (isStatement, account) = (register.isStatement, register.account)
         periods = register.periods
@@ -149,6 +157,17 @@ struct PartnerRegister: Equatable, Sendable {
         }
         self.lines = lines
         self.faults = faults
+        for period in periods { compareBalances(of: period) }
+    }
+
+    /// Notes a period whose payments do not lead from its opening balance to its closing one.
+    private mutating func compareBalances(of period: BankPeriod) {
+        guard let opening = period.opening, let closing = period.closing, opening + period.turnover != closing else { return }
+        let sums: [String] = [closing, opening + period.turnover].map { CellValue.decimal.shown("\($0)") }
+        account.guess(
+            Sentence(
+                "The statement gives account %@ on %@ a balance of %@ ₽, and its payments lead to %@ ₽.",
+                all: [period.owner.account, period.last.dotted] + sums))
     }
 
     /// `2026-11-20`, `20.11.2026`, `20261120124700`, `20.11.2026_12:47:00`, or a day as in any other list; a time is left out.

@@ -82,6 +82,30 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         #expect(doubled.contains("300,00 ₽ came in, and its incoming payments make 600,00 ₽") && doubled.contains("more than once"))
     }
 
+    @Test("What went out and the closing balance are compared with the payments") func turnover() throws {
+        func said(_ documents: String) throws -> String {
+            let section: String = """
+                СекцияРасчСчет
+                ДатаНачала=20.11.2026
+                РасчСчет=\(ours)
+                НачальныйОстаток=1000.00
+                ВсегоСписано=100.00
+                КонечныйОстаток=1200.00
+                КонецРасчСчет
+
+                """
+            let register: PartnerRegister = try PartnerRegister.read(statement(section, documents), name: "")
+            expect(register.faults.isEmpty)
+            return register.account.lines.joined(separator: "\n")
+        }
+        let paid: String = document(1, "300.00", "л/с 0270000001")
+        let sound: String = try said(paid + document(2, "100.00", "за питание", isOutgoing: true))
+        expect(!sound.contains("went out") && !sound.contains("a balance of"), "\(sound)")
+        let short: String = try said(paid)
+        expect(short.contains("100,00 ₽ went out, and its outgoing payments make 0,00 ₽"), "\(short)")
+        expect(short.contains("a balance of 1200,00 ₽, and its payments lead to 1300,00 ₽"), "\(short)")
+    }
+
     @Test("EX-9: documents that are numbered from 1 keep their numbers, also in what is kept for the preview")
     func numberedFromOne() throws {
         let file = try TableFile(statement(document(1, "3.00", "л/с 0270000001"), document(2, "4.00", "л/с 0270000001")), name: "")

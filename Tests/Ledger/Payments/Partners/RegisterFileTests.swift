@@ -25,6 +25,14 @@ import Testing
         }
     }
 
+    @Test("A day's total is compared with its own lines, and a count that differs does not refuse the register") func totals() {
+        let rows: String = "txn_id;date;account;sum\n7;20.11.2026;0270000001;100\nИтого;;;100\n8;21.11.2026;0270000001;50\n"
+        expect(PartnerRegister(rows + "Итого;;;50\nВсего;;;150\n").faults.isEmpty)
+        expectEqual(PartnerRegister(rows + "Итого;;;60\n").faults.map(\.line), [5])
+        let counted: PartnerRegister = PartnerRegister(rows + "Всего платежей: 3;;;150\n")
+        expect(counted.faults.isEmpty && counted.account.guesses.map(\.values) == [["5", "3", "2"]])
+    }
+
     @Test("A pasted register is read like a file: with Russian headings, tabs and a total")
     func pasted() {
         let register = PartnerRegister("Номер платежа\tДата\tЛицевой счёт\tСумма\n7\t20.11.2026\t0270000001\t1 250,00\nИтого\t\t\t1250\n")
