@@ -122,7 +122,7 @@ struct FederalSheet {
     // MARK: The dishes
 
     private mutating func readRows() {
-        var prices = RunningSum()
+        var sums: MenuSums = MenuSums()
         var blanks: [String] = []
         // The meals above a repeated header: in a day's menu one of them again begins another menu.
         var seen: Set<MealKind> = []
@@ -141,8 +141,8 @@ struct FederalSheet {
                 continue
             }
             let labels = dish.isEmpty ? ["week", "day_no", "meal", "section"].map { cell($0, row) } : [dish]
-            if skipsAsNoDish(row, labels: labels, prices: &prices) { continue }
-            if !meal.isEmpty { prices.beginPart() }
+            if skipsAsNoDish(row, labels: labels, sums: &sums) { continue }
+            if !meal.isEmpty { sums.beginPart() }
             if !isCycle {
                 let named = places["date"] == nil ? Self.date(in: row)?.day : try? WrittenDay(order.read(cell("date", row))).day
                 if named != nil && date != nil && named != date || WrittenMeal(meal).map({ finished.contains($0.kind) }) == true {
@@ -161,7 +161,7 @@ struct FederalSheet {
             } else if !dish.isEmpty {
                 do {
                     seen.insert(try readDish(row))
-                    prices.add(Totals.number(in: cell("price_rub", row)) ?? 0)
+                    sums.add { cell($0, row) }
                 } catch { bad.append((error, dish)) }
                 use(places.filter { $0.key != "date" }.values, of: row)
             } else if let column = places["section"], FoodSection.usual.contains(row[column]) {
@@ -188,18 +188,17 @@ struct FederalSheet {
         return closing
     }
 
-    /// Names a total, a signature, a footer or the numbers of the columns; a total's price is compared with the dishes'.
+    /// Names a total, a signature, a footer or the numbers of the columns; a total is compared with the dishes.
     ///
     /// - Parameter labels: the cells in which a total may have its words.
     /// - Returns: whether the row is one of these.
-    private mutating func skipsAsNoDish(_ row: Sheet.Row, labels: [String], prices: inout RunningSum) -> Bool {
+    private mutating func skipsAsNoDish(_ row: Sheet.Row, labels: [String], sums: inout MenuSums) -> Bool {
         let price: Decimal? = Totals.number(in: cell("price_rub", row))
         let side: SideRow? = SideRow(row.cells) ?? SideRow(section: row.cells)
         if let label = labels.first(where: Totals.isLabel) {
-            let stated: Decimal? = Totals.isPart(label) ? nil : price
-            let read: [Decimal] = stated.map { [prices.read(for: $0)] } ?? []
-            account.skipTotal(row: row.number, of: name, cells: row.cells, stated: stated, read: read)
-            prices.beginPart()
+            let compared: [(stated: Decimal, read: Decimal)] = Totals.isPart(label) ? [] : sums.compare { cell($0, row) }
+            account.skipTotal(row: row.number, of: name, cells: row.cells, compared: compared)
+            sums.beginPart()
         } else if let side, side == .numbering || price == nil {
             account.skip(row: row.number, of: name, cells: row.cells, why: side.why)
         } else {

@@ -102,6 +102,14 @@ import Testing
         #expect(Self.account(file).contains("A meal that names no shift is served in: 2 смена."))
     }
 
+    @Test("A total's calories are compared beside its price, with room for rounding") func federalCalories() throws {
+        func said(_ total: String) throws -> String {
+            Self.account(try Self.read(SampleBook(Self.cycle + "1;1;Обед;;Щи;250;90;24\n;;;;Плов;200;310;60\n;;;;Итого;450;\(total);84")))
+        }
+        try expect(said("401").contains("It agrees with what was read."))
+        try expect(said("520").contains("says 520, but what was read comes to 400"))
+    }
+
     @Test("Days counted through the cycle fall into weeks of five or six days") func countedDays() throws {
         func last(of count: Int) throws -> String? {
             Self.meals(try Self.read(text: "День;Приём пищи;Блюдо\n" + (1...count).map { "\($0);Обед;Суп \($0)\n" }.joined())).last
