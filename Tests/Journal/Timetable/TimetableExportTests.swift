@@ -18,6 +18,25 @@ import Testing
             """)
     }
 
+    @Test("A lesson with fewer places than its stated hours is named") func statedHours() throws {
+        for (hours, differs) in [("1.0", false), ("3.0", true)] {
+            let file: FileTimetable = try read(
+                """
+                <timetable><subject id="x" name="Химия"/><class id="k" name="9А"/>
+                <lesson id="a" subjectid="x" classids="k" periodsperweek="\(hours)"/>
+                <card lessonid="a" period="1" days="10000"/></timetable>
+                """)
+            expect(file.lessons.count == 1 && file.said.contains("«9А Химия» 3 h, and its timetable has 1") == differs, "\(file.said)")
+        }
+        let archive: String = """
+            <HighSchoolTimetableArchive><Times><TimeGroups><Day Id="d"/></TimeGroups><Time Id="t"><Day Reference="d"/></Time></Times>
+            <Events><Event Id="e"><Duration>2</Duration></Event><Event Id="f"><Duration>1</Duration></Event></Events>
+            <Solution><Event Reference="e"><Duration>1</Duration><Time Reference="t"/></Event>
+            <Event Reference="f"><Time Reference="t"/></Event></Solution></HighSchoolTimetableArchive>
+            """
+        try expectEqual(XHSTTTimetable(Data(archive.utf8)).differences.map(\.values), [["e", "2", "1"]])
+    }
+
     @Test("«№» that counts the rows is not the lesson's number") func counter() throws {
         let numbered = try read("№;Класс;День;Урок;Предмет\n1;9А;Ср;4;Химия\n2;9А;Чт;4;Право")
         expect(numbered.told == ["9А 3/4 Химия", "9А 4/4 Право"] && numbered.said.contains("Column «№»"))

@@ -84,6 +84,7 @@ package struct ImportTimetable {
                 report.account.skip(row: row.line, cells: row.cells, why: Sentence("Its kind is none of class, teacher, room and course."))
             }
         }
+        for difference in archive.differences { report.account.guess(difference) }
         report.account.skip(Sentence("Events: %@", "\(archive.unplaced.count)"), cells: archive.unplaced, why: Sentence("They have no time."))
         if archive.weeks > 1 { report.account.guess(FileTimetable.numberedWeeks(archive.weeks)) }
         // In an archive there are no lines: a placement's place is counted.

@@ -78,7 +78,13 @@ extension QuestionList {
             .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             .enumerated().map { QuestionLine(number: $0.offset + 1, text: $0.element.trimmed) }
         var list = QuestionList()
-        if GiftText.isOne(lines) { GiftText.read(lines, files: files, into: &list) } else { WrittenQuestions.read(lines, into: &list) }
+        let totals: QuestionTotals = QuestionTotals(lines)
+        if GiftText.isOne(lines) {
+            GiftText.read(totals.lines, files: files, into: &list)
+        } else {
+            WrittenQuestions.read(totals.lines, into: &list)
+        }
+        totals.compare(with: &list)
         return list
     }
 

@@ -64,7 +64,7 @@ enum AscFile {
             let lessons = Dictionary((elements["lesson"] ?? []).compactMap { one in one["id"].map { ($0, one) } }, uniquingKeysWith: { $1 })
             func list(_ text: String?) -> [String] { (text ?? "").split(separator: ",").map(String.init) }
             var found = FileTimetable()
-            var placed: Set<String> = []
+            var placed: [String: Int] = [:]
             var bytes = 0
             func spend(_ names: [String]) throws(FileTimetable.Refused) {
                 bytes += FileTimetable.bytes(of: names)
@@ -82,7 +82,7 @@ enum AscFile {
                     found.left.append(.init(place: index + 1, reason: .damaged, what: card["lessonid"] ?? ""))
                     continue
                 }
-                placed.insert(card["lessonid"] ?? "")
+                placed[card["lessonid"] ?? "", default: 0] += max(1, list(card["days"]).first?.count { $0 == "1" } ?? 1)
                 let subject = subjects[lesson["subjectid"] ?? ""] ?? ""
                 let learners = Self.learners(lesson, groups, classes)
                 try spend(learners.flatMap { [$0.schoolClass, $0.group ?? ""] })
@@ -126,11 +126,20 @@ enum AscFile {
                     }
                 }
             }
-            for lesson in elements["lesson"] ?? [] where !placed.contains(lesson["id"] ?? "") {
+            for lesson in elements["lesson"] ?? [] {
+                let cards: Int = placed[lesson["id"] ?? ""] ?? 0
+                // A cycle of several weeks has more cards than a week has hours, so only fewer cards are a difference.
+                let stated: Decimal = Totals.number(in: lesson["periodsperweek"] ?? "") ?? 0
+                guard cards == 0 || Decimal(cards) < stated else { continue }
                 let names = list(lesson["classids"]).map { classes[$0] ?? $0 }
                 let subject = subjects[lesson["subjectid"] ?? ""] ?? ""
                 try spend(names + [subject])
-                found.left.append(.init(place: 0, reason: .notPlaced, what: "\(names.joined(separator: ", ")) \(subject)"))
+                let what: String = "\(names.joined(separator: ", ")) \(subject)"
+                if cards == 0 {
+                    found.left.append(.init(place: 0, reason: .notPlaced, what: what))
+                } else {
+                    found.account.guess(FileTimetable.differingHours(of: what, stated: "\(stated)", placed: cards))
+                }
             }
             found.spreadGrades()
             found.joinWeeks()

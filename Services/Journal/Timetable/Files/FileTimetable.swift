@@ -208,6 +208,10 @@ struct FileTimetable: Codable, Sendable, Equatable {
         }
     }
 
+    static func differingHours(of lesson: String, stated: String, placed: Int) -> Sentence {
+        Sentence("The file gives «%@» %@ h, and its timetable has %@.", String(lesson.prefix(100)), stated, "\(placed)")
+    }
+
     private typealias Grid = (lessons: [FoundLesson], left: [Left], account: CellAccount)
 
     private static func grid(of sheet: Sheet) throws(Refused) -> Grid? {
@@ -302,6 +306,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
                     subject: placement.course, teachers: resources("Teacher"), rooms: resources("Room"), weeks: placement.weeks.text))
         }
         left += archive.unplaced.map { Left(place: 0, reason: .notPlaced, what: $0) }
+        for difference in archive.differences { account.guess(difference) }
         if archive.weeks > 1 { account.guess(Self.numberedWeeks(archive.weeks)) }
     }
 }

@@ -21,6 +21,8 @@ package struct XHSTTTimetable: Sendable, Equatable {
     let placements: [Placement]
     /// The events to which the solution gives no time.
     let unplaced: [String]
+    /// Names each other event whose lessons do not add up to its duration.
+    let differences: [Sentence]
     /// How many weeks its days make.
     let weeks: Int
     /// The type of every resource: `Class`, `Teacher`, `Room` …
@@ -75,6 +77,11 @@ package struct XHSTTTimetable: Sendable, Equatable {
         }
         (self.placements, self.unplaced, weeks) = (placements, unplaced, cycle?.weeks ?? 1)
         resourceTypes = reader.resourceTypes
+        let counts: [String: Int] = Dictionary(placements.map { ($0.event, 1) }, uniquingKeysWith: +)
+        differences = Set(reader.events.keys).subtracting(unplaced).sorted().compactMap { id -> Sentence? in
+            guard let stated = reader.events[id]?.duration, stated != counts[id] ?? 0 else { return nil }
+            return FileTimetable.differingHours(of: id, stated: "\(stated)", placed: counts[id] ?? 0)
+        }
     }
 }
 

@@ -31,6 +31,16 @@ import Testing
         return lines
     }
 
+    @Test("A stated number of pupils is compared with the table's") func headcount() throws {
+        let rows: String = "ФИО;01.12.2026\nАгеев Иван;5\nБелов Олег;4\n"
+        func differences(_ text: String) throws -> [[String]] {
+            try read(text).account.guesses.filter { $0.text.hasPrefix("The total in row") }.map { Array($0.values.dropFirst()) }
+        }
+        try expectEqual(differences(rows + "Всего учащихся: 2\nКоличество учащихся на 4 и 5;7"), [])
+        try expectEqual(differences(rows + "Всего учащихся: 3"), [["3", "2"]])
+        try expectEqual(differences("7Б класс (4 чел.)\n" + rows), [["4", "2"]])
+    }
+
     @Test("Months stand above their days; totals, signatures and other columns are named") func months() throws {
         let file: MarkFile = try read(
             """

@@ -80,6 +80,38 @@ import Testing
         try expectEqual(read("Тема;Часов\nДроби;2\nДоли;1\nУглы;1\nИтого;4").lines.count, 4)
     }
 
+    @Test("three hours above rows of one and two are three lessons, unless the file shows that they are six") func unmarkedSum() throws {
+        let rows: String = "Тема;Часов\nДроби;3\nДоли;1\nСравнение;2"
+        let plan: PlanFile = try read(rows)
+        expect(topics(plan) == ["Доли", "Сравнение", "Сравнение"] && says(plan, "Row 2 is taken as a section"))
+        try expectEqual(read(rows + "\nИтого;6").lines.count, 6)
+        try expectEqual(read("№;Тема;Часов\n1;Дроби;3\n2;Доли;1\n3;Сравнение;2").lines.count, 6)
+        let byChance: PlanFile = try read(rows + "\nУглы;2\nЛучи;2\nКруг;2")
+        expect(byChance.lines.count == 12 && says(byChance, "only a sum: 2."))
+    }
+
+    @Test("the further rows of one topic divide the hours of its first row") func ownRows() throws {
+        let head: String = "Тема;Часов;Домашнее задание\n"
+        let rest: String = "\nУглы;2;§ 3\nЛучи;2;§ 4"
+        let books: [SampleBook] = [
+            SampleBook(head + "Дроби;3\n;1;§ 1\n;2;§ 2" + rest, merges: ["A2:A4"]), SampleBook(head + "Дроби;3\n;1;§ 1\n;2;§ 2" + rest),
+            SampleBook(head + "Дроби;3\nДроби;1;§ 1\nДроби;2;§ 2" + rest),
+        ]
+        for book in books {
+            let plan: PlanFile = try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)
+            expectEqual(topics(plan), ["Дроби", "Дроби", "Дроби", "Углы", "Углы", "Лучи", "Лучи"])
+            expectEqual(plan.lines.prefix(3).map(\.homework), ["§ 1", "§ 2", "§ 2"])
+            expect(says(plan, "count once"))
+        }
+        try expectEqual(read("№;Тема;Часов\n1;Дроби;3\n4;Дроби;1\n5;Дроби;2").lines.count, 6)
+    }
+
+    @Test("the hours above the head are the plan's total, but not those of a week") func hoursAbove() throws {
+        let plan: PlanFile = try read("Всего часов: 4;\nКоличество часов в неделю: 2;\nТема;Часов\nДроби;2\nУглы;1")
+        expectEqual(plan.totals.whole, 4)
+        expectEqual(plan.account.guesses.map(\.values), [["1", "4", "3"]])
+    }
+
     @Test("hours that are merged over several topics are shared by them") func mergedHours() throws {
         let book = SampleBook("Тема;Часов\nДроби;2\nДоли\nУглы;1", merges: ["B2:B3"])
         expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Доли", "Углы"])
@@ -126,7 +158,7 @@ import Testing
     @Test("lesson numbers divide merged hours, and hours that may be a sum are pointed out") func dividedHours() throws {
         let book: SampleBook = SampleBook("№;Тема;Часов\n1-2;Дроби;3\n3;Доли", merges: ["C2:C3"])
         expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Дроби", "Доли"])
-        try expect(says(read("Тема;Часов\nДроби;3\nДоли;1\nСравнение;2"), "only a sum: 2."))
+        try expect(says(read("№;Тема;Часов\n1;Дроби;3\n2;Доли;1\n3;Сравнение;2"), "only a sum: 2."))
     }
 
     @Test("what we fill in is said: a lesson for empty hours, a section's name for its topic") func filled() throws {

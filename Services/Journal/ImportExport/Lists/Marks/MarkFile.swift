@@ -1,3 +1,4 @@
+import Foundation
 import Kernel
 import Tables
 
@@ -44,6 +45,7 @@ struct MarkFile: Sendable {
         var titles: [Int] = Array(0..<first.rows.lowerBound)
         // Rows of kinds and weights stand above every header of a sheet if they stand above its first.
         let raised: Int = titles.suffix(2).reversed().prefix { WorkRow(sheet.rows[$0], under: first.columns) != nil }.count
+        var closingAbove: Int = 0
         for (place, header) in headers.enumerated() {
             if let guess = header.dayOrder { account.guess(guess) }
             var body: Range<Int> = header.rows.upperBound + 1..<spread.count
@@ -80,12 +82,28 @@ struct MarkFile: Sendable {
                     account.skip(row: row.number, of: sheet.name, cells: row.cells, why: Self.above)
                 }
             }
+            // A total directly below a table is that table's, although it has no marks.
+            let closing: [Int] = next.prefix { StatedTotal(sheet.rows[$0].cells) != nil }
+            compareHeadcounts(in: (titles.dropFirst(closingAbove) + Array(body) + closing).map { sheet.rows[$0] }, with: grid)
+            closingAbove = closing.count
             grids.append(grid)
             titles = next
         }
         for (row, why) in sheet.damage { account.skip(row: row, of: sheet.name, cells: ["…"], why: why) }
         if sheet.rows.contains(where: \.isHidden) || !sheet.hiddenColumns.isEmpty {
             account.guess(Sentence("The sheet «%@» has hidden rows or columns. They are read too.", sheet.name))
+        }
+    }
+
+    /// Notes where a title or a total names another number of pupils than the table has.
+    private mutating func compareHeadcounts(in rows: [Sheet.Row], with grid: MarkGrid) {
+        guard grid.hasPupils else { return }
+        let own: Set<Int> = Set(grid.rows.map(\.number))
+        // A pupil has a row for each subject, and namesakes have a row each.
+        let count: Int = grid.side == .both ? Set(grid.rows.map(\.pupil)).count : grid.rows.count
+        for row in rows where !own.contains(row.number) {
+            guard let stated = StatedTotal.headcount(in: row.cells) else { continue }
+            account.compareTotal(row: row.number, of: grid.sheet, stated: stated, read: Decimal(count))
         }
     }
 

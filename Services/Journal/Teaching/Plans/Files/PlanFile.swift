@@ -10,8 +10,10 @@ struct PlanFile: Sendable {
     var beginning: [Sheet.Row] = []
     var chosen: PlanColumns.Chosen = [:]
     var totals = PlanTotals()
-    /// Whether any topic may be the sum of the rows under it. That is tried where the lessons exceed the file's total.
-    private(set) var hasUnmarkedSums = false
+    /// Which topics are taken as the sum of the rows under them.
+    private(set) var sums: PlanSums = .marked
+    /// How many lessons stand under such topics.
+    var summedLessons: Int = 0
 
     private static let maximumRows = 3000
     /// The maximum number of characters read from a cell.
@@ -48,15 +50,35 @@ extension PlanFile {
         } else {
             sources = try self.sources(in: file, grade: grade)
         }
-        let plain: PlanFile = try reading(sources)
-        hasUnmarkedSums = plain.totals.whole.map { $0 < plain.lines.count } ?? false
-        let summed: PlanFile? = hasUnmarkedSums ? try reading(sources) : nil
-        self = summed.flatMap { $0.lines.count == $0.totals.whole ? $0 : nil } ?? plain
+        self = try likeliestReading(sources)
         guard !lines.isEmpty else { throw FileRefused(Sentence("There is no topic below the head of the table.")) }
     }
 
-    private func reading(_ sources: [Source]) throws(FileRefused) -> PlanFile {
-        var table = PlanTable(into: self)
+    /// Decides whether topics are the sums of the rows under them.
+    ///
+    /// The file's total decides, and then the hours of its sections. Without either, hours may add up by chance, so rows with
+    /// topics of their own are taken as parts only where most of the plan is written so.
+    private func likeliestReading(_ sources: [Source]) throws(FileRefused) -> PlanFile {
+        let plain: PlanFile = try reading(sources, sums: .marked)
+        if let whole = plain.totals.whole {
+            for sums in [PlanSums.any, .likely, .ownRows] where whole < plain.lines.count {
+                let summed: PlanFile = try reading(sources, sums: sums)
+                if summed.lines.count == summed.totals.whole { return summed }
+            }
+            return plain
+        }
+        let likely: PlanFile = try reading(sources, sums: .likely)
+        guard likely.summedLessons > plain.summedLessons else { return plain }
+        let isUsual: Bool = likely.summedLessons * 2 > likely.lines.count
+        if likely.totals.differing < plain.totals.differing + (isUsual ? 1 : 0) { return likely }
+        let own: PlanFile = try reading(sources, sums: .ownRows)
+        return own.totals.differing <= plain.totals.differing ? own : plain
+    }
+
+    private func reading(_ sources: [Source], sums: PlanSums) throws(FileRefused) -> PlanFile {
+        var file: PlanFile = self
+        file.sums = sums
+        var table = PlanTable(into: file)
         for source in sources { try table.read(source.sheet, name: source.name, columns: source.columns) }
         try table.finish()
         return table.file

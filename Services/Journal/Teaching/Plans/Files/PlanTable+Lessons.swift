@@ -25,6 +25,7 @@ extension PlanTable {
         line.work = text(.work, of: row, longest: PlanLine.longestWork) ?? (isFromAbove(.work) ? above?.work : nil)
         line.homework = text(.homework, of: row) ?? (isFromAbove(.homework) ? above?.homework : nil)
         line.minutes = minutes(of: row) ?? (isFromAbove(.minutes) ? above?.minutes : nil) ?? line.homework.flatMap(PlanWords.closingMinutes)
+        if row.number <= lastOwnRow { return fillOpenLessons(with: line, of: row) }
         if own == nil, open > 0, isSharing || cell(.hours, of: row).isEmpty {
             let taken: Int = min(open, number?.count ?? 1)
             for index in file.lines.indices.suffix(open).prefix(taken) { file.lines[index] = line }

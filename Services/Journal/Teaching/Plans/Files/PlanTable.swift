@@ -21,7 +21,11 @@ struct PlanTable {
     /// Sample values of the columns that are not read, by column index.
     var unread: [Int: [String]] = [:]
     /// The last of the rows whose hours the open section's topic sums up.
-    private var lastSummed: Int?
+    var lastSummed: Int?
+    /// The last of the rows that divide the hours of the latest topic, and have no other topic.
+    var lastOwnRow: Int = 0
+    /// The totals above the heads of the sheets, each with the indices of its sheet's lessons.
+    private var announced: [(row: Sheet.Row, sheet: String, hours: Int, lessons: Range<Int>)] = []
     /// The rows whose empty hours were taken as one lesson.
     var withoutHours: [String] = []
     /// The last row that the merged hours of the latest lesson cover.
@@ -62,6 +66,9 @@ struct PlanTable {
         self.name = name
         lastSummed = nil
         lastSharing = 0
+        lastOwnRow = 0
+        let began: Int = file.lines.count
+        var above: [(row: Sheet.Row, hours: Int)] = []
         columns = given ?? columns
         // The last row that a merged title of the head covers.
         var headEnd = -1
@@ -94,12 +101,27 @@ struct PlanTable {
                 skip(row, ClosingRows.why)
             } else if hasHead {
                 try read(row, merges: merges[index] ?? [], before: rows[(index + 1)...])
+            } else if let hours = Self.announcedHours(in: row) {
+                above.append((row, hours))
             } else {
                 skip(row, Sentence("It stands above the head of the table."))
             }
             index += 1
         }
+        announced += above.map { ($0.row, name, $0.hours, began..<max(began, file.lines.count)) }
         nameUnread()
+    }
+
+    /// Returns the hours of «Всего часов: 68» above the head; nil for those of a week, a term or a kind of work.
+    private static func announcedHours(in row: Sheet.Row) -> Int? {
+        guard let total = StatedTotal(row.cells) else { return nil }
+        let label: String = row[total.label]
+        let words: [String] = String(label.prefix { !$0.isNumber }).foldedWords
+        let unit: String = row.cells.joined(separator: " ").folded
+        guard unit.contains("час") || unit.contains("урок"), !words.contains(where: { $0.hasPrefix("недел") }),
+            !unit.contains(/^\D*\d+ ?[а-я.]* в неделю/), !PlanWords.namesPart(label), !PlanWords.countsWorks(label)
+        else { return nil }
+        return total.count
     }
 
     /// Notes the last topic of the table whose lessons begin at an index, and returns the indices of its closing rows.
@@ -128,6 +150,15 @@ struct PlanTable {
     /// Ends the open sections, after the last sheet.
     mutating func finish() throws(FileRefused) {
         try endSections(keepingOuter: false)
+        for total in announced {
+            let read: [Int] = announced.count == 1 ? [file.lines.count, total.lessons.count] : [total.lessons.count, file.lines.count]
+            file.account.skipTotal(
+                row: total.row.number, of: total.sheet, cells: total.row.cells, stated: Decimal(total.hours), read: read.map { Decimal($0) }
+            )
+        }
+        if announced.count == 1, let total = announced.first, [total.hours, total.lessons.count].contains(file.lines.count) {
+            file.totals.whole = file.totals.whole ?? total.hours
+        }
         if !possibleSums.isEmpty, file.totals.whole != file.lines.count, file.totals.parts == 0 || file.totals.differing > 0 {
             let rows: String = possibleSums.prefix(12).joined(separator: ", ") + (possibleSums.count > 12 ? "…" : "")
             file.account.guess(
@@ -185,12 +216,15 @@ struct PlanTable {
         if let label, number == nil, isHolidays(row, label: label, before: following) {
             return skip(row, Sentence("Lessons get their days from the timetable."))
         }
-        if row.number <= lastSharing { return try lesson(row, number: number, merges: merges) }
+        if row.number <= max(lastSharing, lastOwnRow) { return try lesson(row, number: number, merges: merges) }
         let isShared: Bool = sharedHours(of: row, among: merges) != nil
         let isSummed: Bool = lastSummed.map { row.number <= $0 } ?? false
         if lastSummed != nil, !isSummed {
             lastSummed = nil
             try endSections(keepingOuter: sections.outer != nil)
+        }
+        if !isShared, let last = endOfOwnRows(of: row, number: number, among: following) {
+            return try lessons(of: row, number: number, merges: merges, dividedUntil: last)
         }
         if let label, !isSummed,
             isSection(row, label: label, number: number, merges: merges, next: following.first)
@@ -215,38 +249,12 @@ struct PlanTable {
     }
 
     /// Returns what a row is if it numbers the columns, or is a signature or a footer. A topic may read like either.
-    private func side(_ row: Sheet.Row) -> SideRow? {
+    func side(_ row: Sheet.Row) -> SideRow? {
         let topic: String = cell(.topic, of: row)
         if topic == "2", row.cells.filter({ !$0.isEmpty }) == ["1", "2"] { return .numbering }
         guard let side = SideRow(row.cells) else { return nil }
         if side == .numbering { return topic.isEmpty ? nil : side }
         return numbers(of: row) == nil && PlanWords.hours(cell(.hours, of: row)) == nil ? side : nil
-    }
-
-    /// Whether a topic's hours are those of the rows under it, which is then said.
-    ///
-    /// The rows must look subordinate, unless the file's total has shown that it is written so.
-    private mutating func takeAsSum(_ row: Sheet.Row, number: PlanWords.Numbers?, of following: ArraySlice<Sheet.Row>)
-        -> Bool
-    {
-        guard let hours = PlanWords.hours(cell(.hours, of: row)), hours > 1 else { return false }
-        let isHeading: Bool = PlanWords.looksLikeSection(cell(.topic, of: row))
-        var below: [Int] = []
-        var last: Int = row.number
-        for next in following.lazy.filter({ !$0.isEmpty }).prefix(hours + 1) {
-            let topic: String = cell(.topic, of: next)
-            guard !topic.isEmpty, !PlanWords.isTotal(topic), !PlanWords.looksLikeSection(topic), side(next) == nil
-            else { break }
-            let isSubordinate: Bool = isHeading || number != nil && numbers(of: next) == nil
-            guard isSubordinate || file.hasUnmarkedSums && below.reduce(0, +) < hours else { break }
-            below.append(PlanWords.hours(cell(.hours, of: next)) ?? 1)
-            last = next.number
-        }
-        guard below.count > 1, below.reduce(0, +) == hours else { return false }
-        lastSummed = last
-        file.account.guess(
-            Sentence("Row %@ is taken as a section: its hours are those of the rows under it.", place(row)))
-        return true
     }
 
     /// Whether a row without a number marks a break between lessons. Holidays are also a topic, in languages above all.
