@@ -6,10 +6,12 @@ import JournalCore
 struct ComposeWeek: AsyncParsableCommand {
     @Option var seed: UInt64
     @Option var seconds: Int
+    @Flag var teachersFirst: Bool = false
 
     func run() async throws {
         let week: Data = Data(AnyIterator { readLine() }.joined().utf8)
-        let measurement: ComposerMeasurement = try await ComposerMeasurement(composing: week, seed: seed, processorSeconds: seconds)
+        let measurement: ComposerMeasurement = try await ComposerMeasurement(
+            composing: week, seed: seed, processorSeconds: seconds, putsTeachersFirst: teachersFirst)
         print(String(decoding: try JSONEncoder().encode(measurement), as: UTF8.self))
     }
 }

@@ -40,6 +40,8 @@ struct FilePage: Page {
     let displaced: DisplacementView?
     /// What the check finds in the weeks of the file's classes.
     let topics: [CheckReport.Topic]
+    /// The check's figures for the whole school, before and after.
+    let figures: [CheckReport.Change]
     let newGroups: [String]
     let hasNewGroups: Bool
     let parts: [ClassPart]
@@ -107,7 +109,7 @@ extension FilePage {
         self.displaced = displaced
         handovers = words.handovers(handed)
         busySubstitutes = changes.busySubstitutes(after: difference, homes: matched.homes).map(words.clash)
-        topics = checked.topics(of: matched, difference, visit)
+        (topics, figures) = checked.preview(of: matched, difference, visit)
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in
             Dictionary(grouping: groups, by: \.subject).map { subject, groups in
                 "\(words.className(schoolClass)) \(subject): \(groups.map(\.title).sorted().joined(separator: ", "))"

@@ -14,6 +14,38 @@ import Web
 @Suite("Warnings about a timetable", .serialized, .database(JournalService.migrations)) struct TimetableCheckTests {
     private let divided: DividedClass = DividedClass()
 
+    @Test("TT-1: the preview shows pupils' drawbacks before and after, the check names their days, and the school says who comes first")
+    func drawbacks() async throws {
+        struct Preview: Decodable {
+            let figures: [[String: String?]]
+        }
+        try await DraftSchool.story { own in
+            /// Takes a week of 7 «Б», and returns one column of the preview's three figures.
+            func take(_ lessons: [String], column: String) async throws -> [String?] {
+                let list: String = (["класс;день;урок;предмет"] + lessons.map { "7Б;\($0)" }).joined(separator: "\n")
+                let sent: Browser.Seen = try await own.deputy.post(
+                    own.root + "/timetable-files", ["from": DraftSchool.monday.iso], file: "file", named: "a.csv", Data(list.utf8))
+                let address: String = try #require(sent.location)
+                let preview: Preview = try JSONDecoder().decode(Preview.self, from: try await own.deputy.bytes(address + ".json"))
+                try await expect(own.deputy.get(address).body.contains("Математика последним уроком"))
+                try await own.send(address, ["from": DraftSchool.monday.iso, "take": "yes"])
+                return preview.figures.suffix(3).map { $0[column]??.replacing("\u{A0}", with: " ") }
+            }
+            let poor: [String] = ["пн;1;Физкультура", "пн;2;Алгебра", "вт;1;Алгебра", "вт;2;Биология"]
+            try await expectEqual(take(poor, column: "after"), ["1 из 2", "1 из 1", "1 из 1"])
+            let check: String = try await own.deputy.get(own.root + "/planning/check?day=\(DraftSchool.monday.iso)").body
+            expect(check.contains("математика последним уроком: ") && check.contains("в соседние дни: Алгебра"))
+            try await expectEqual(take(["пн;1;Биология"], column: "before"), ["1 из 2", "1 из 1", "1 из 1"])
+
+            let norms: String = own.root + "/planning/norms"
+            try await expectEqual(own.deputy.post(norms, ["light": "3", "first": "parents"]).status, .unprocessableContent)
+            for (choice, isOfTeachers) in [([:], false), (["first": "teachers"], true), ([:], true), (["first": "pupils"], false)] {
+                try await own.send(norms, choice.merging(["light": "3"]) { $1 })
+                try await expectEqual(own.sheet().problem.norms.putsTeachersFirst, isOfTeachers)
+            }
+        }
+    }
+
     @Test("TT-1: a long day is named in the preview, the editor and the check, is saved all the same, and follows the school's norms")
     func longMonday() async throws {
         try await divided.open()

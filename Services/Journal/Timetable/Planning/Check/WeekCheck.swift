@@ -10,11 +10,19 @@ struct WeekCheck: Sendable {
         /// The broken rules, apart from lessons without a place.
         var brokenRules: Int
         var classesWithoutLightDay: Int
+        var pupilDrawbacks: Int
         var teacherWindows: Int
         var singleLessonDays: Int
         var movedLessons: Int
+        let putsTeachersFirst: Bool
 
-        private var figures: [Int] { [unplaced, brokenRules, classesWithoutLightDay, teacherWindows, singleLessonDays, movedLessons] }
+        /// The figures of convenience, in the order that the school has chosen.
+        var inconveniences: [Int] {
+            let ofTeachers: [Int] = [teacherWindows, singleLessonDays]
+            return [classesWithoutLightDay] + (putsTeachersFirst ? ofTeachers + [pupilDrawbacks] : [pupilDrawbacks] + ofTeachers)
+        }
+
+        private var figures: [Int] { [unplaced, brokenRules] + inconveniences + [movedLessons] }
 
         static func < (one: Score, other: Score) -> Bool { one.figures.lexicographicallyPrecedes(other.figures) }
     }
@@ -23,6 +31,8 @@ struct WeekCheck: Sendable {
     let findings: [WeekFinding]
     /// The classes that have lessons, in the week's order.
     let classes: [ClassMeasures]
+    /// The same classes' drawbacks.
+    let pupils: [PupilMeasures]
     let teachers: [TeacherMeasures]
     let score: Score
 
@@ -41,12 +51,20 @@ struct WeekCheck: Sendable {
         found += CurriculumComparison(index: index, placement: placement).findings
         findings = WeekFinding.merged(found)
         classes = rules.map { ClassMeasures($0, sittings) }
+        pupils = rules.map { PupilMeasures($0, sittings) }
         teachers = resources.byTeacher.map { TeacherMeasures($0.teacher, $0.sittings, index) }
         let unplaced: Int = sittings.count(where: \.isEmpty)
         score = Score(
             unplaced: unplaced, brokenRules: findings.count(where: \.kind.isRule) - unplaced,
-            classesWithoutLightDay: classes.count { !$0.hasLightDay }, teacherWindows: teachers.map(\.windows).reduce(0, +),
-            singleLessonDays: teachers.map(\.singleLessonDays).reduce(0, +), movedLessons: Self.moved(resources.sittings, index))
+            classesWithoutLightDay: classes.count { !$0.hasLightDay }, pupilDrawbacks: pupils.map(\.drawbacks.count).reduce(0, +),
+            teacherWindows: teachers.map(\.windows).reduce(0, +),
+            singleLessonDays: teachers.map(\.singleLessonDays).reduce(0, +), movedLessons: Self.moved(resources.sittings, index),
+            putsTeachersFirst: week.norms.putsTeachersFirst)
+    }
+
+    /// Returns how many drawbacks of a kind the school has, and how many hours or subjects could be one.
+    func share(of kind: PupilDrawback.Kind) -> (found: Int, among: Int) {
+        (pupils.flatMap(\.drawbacks).count { $0.kind == kind }, pupils.compactMap { $0.totals[kind] }.reduce(0, +))
     }
 
     /// Counts the hours of the present timetable that lose their lesson. Two lessons of one subject that swap places have not moved.

@@ -14,12 +14,15 @@ struct CurriculumWeek: Sendable {
     let homes: [UUID: [UUID]]
     /// Whether the school has no curriculum for that year.
     let isEmpty: Bool
+    /// Why the week has none of the curriculum's lessons; nil if it has them.
+    let excess: CurriculumExcess?
     let context: CurriculumContext
 
     init(school: UUID, from day: Day, in tx: borrowing Transaction) throws {
         let context: CurriculumContext = try CurriculumContext(school, on: day, in: tx)
         self.context = context
         let curriculum: SchoolCurriculum = context.curriculum
+        excess = CurriculumExcess(curriculum.items) { id in context.groups.classes.first { $0.id == id }?.name.text ?? "" }
         let today: Day = try Directory.zone(of: school, in: tx).day(of: Date())
         let frame: WeekFrame = try WeekFrame(school: school, classes: context.groups.classes, on: day, today: today, in: tx)
         let conditions: WeekConditions = try WeekConditions(context.timetable, curriculum, context.groups, in: tx)
@@ -33,7 +36,7 @@ struct CurriculumWeek: Sendable {
             return !lesson.counts && named.isEmpty
         }
         for index in kept.indices { kept[index].pinned = kept[index].present }
-        let asked: [SchoolWeek.Lesson] = CurriculumLessons(context, frame, weekdays: weekdays).lessons
+        let asked: [SchoolWeek.Lesson] = excess == nil ? CurriculumLessons(context, frame, weekdays: weekdays).lessons : []
         week = frame.week(of: kept + asked.filter { $0.pinned != nil }, weekdays: weekdays)
         week.lessons = kept + asked
         week.demands = conditions.demands
@@ -42,7 +45,7 @@ struct CurriculumWeek: Sendable {
         homes = Dictionary(week.lessons.map { ($0.group, $0.classes) }) { $1 }
         isEmpty = curriculum.items.isEmpty
         groups = try NeededGroups(school, in: tx)
-        for item in curriculum.items where !item.groupTitle.isEmpty {
+        for item in curriculum.items where excess == nil && !item.groupTitle.isEmpty {
             let lacking: [UUID] = item.groups.filter { context.groups.part($0) == nil }.flatMap { context.groups.homes(of: $0, in: item) }
             for home in lacking { _ = groups.find(item.groupTitle, of: home, learning: item.subject) }
         }

@@ -24,12 +24,20 @@ struct LessonBundle: Sendable {
             return !one.teachers.contains(where: other.teachers.contains) || mayCombine(one.classes, other.classes)
         }
         let alone: [CurriculumItem] = items.filter { $0.block.isEmpty && $0.groupTitle.isEmpty }
-        let linked: [[CurriculumItem]] = items.filter { !$0.block.isEmpty || !$0.groupTitle.isEmpty }.connectedComponents { one, other in
-            guard one.block.isEmpty == other.block.isEmpty else { return false }
-            guard one.block.isEmpty else { return one.block.folded == other.block.folded }
-            return one.classes.contains(where: other.classes.contains) && one.subject == other.subject
+        return (alone.map { [$0] } + linked(items)).flatMap { cut($0, fit) }
+    }
+
+    /// Returns the items of each block, and the subgroups of each subject that have classes in common.
+    static func linked(_ items: [CurriculumItem]) -> [[CurriculumItem]] {
+        let blocks: [[Int]] = items.indices.filter { !items[$0].block.isEmpty }.grouped { items[$0].block.folded }
+        let subjects: [[Int]] = items.indices.filter { items[$0].block.isEmpty && !items[$0].groupTitle.isEmpty }.grouped {
+            items[$0].subject
         }
-        return (alone.map { [$0] } + linked).flatMap { cut($0, fit) }
+        let divisions: [[Int]] = subjects.flatMap { same in
+            same.grouped { items[$0].classes }
+                .connectedComponents { items[$0[0]].classes.contains(where: items[$1[0]].classes.contains) }.map { $0.joined().sorted() }
+        }
+        return (blocks + divisions).sorted { $0[$0.count - 1] < $1[$1.count - 1] }.map { $0.map { items[$0] } }
     }
 
     private static func cut(_ items: [CurriculumItem], _ fit: (CurriculumItem, CurriculumItem) -> Bool) -> [LessonBundle] {

@@ -20,12 +20,14 @@ struct WeekConditions: Sendable {
         let day: Day = curriculum.day
         self.curriculum = curriculum
         roomCapacities = try RoomCapacities.of(school: timetable.school, in: tx)
+        var places: [UUID: [String: Int]] = [:]
         for item in curriculum.items {
             let hours: Double = Double(item.halfHours) / 2
             for group in item.groups {
-                if let known = demands.lastIndex(where: { $0.group == group && $0.subject == item.subject }) {
+                if let known = places[group]?[item.subject] {
                     demands[known].hours += hours
                 } else {
+                    places[group, default: [:]][item.subject] = demands.count
                     demands.append(.init(group: group, classes: groups.homes(of: group, in: item), subject: item.subject, hours: hours))
                 }
             }

@@ -139,7 +139,7 @@ struct DraftForms: Sendable {
         draft.from = from
         draft.namedOn = visit.today
         draft.keepsPresent = keepsPresent
-        let sheet: DraftWeek = try DraftWeek(draft, in: tx)
+        let sheet: DraftWeek = try Self.sheet(of: draft, visit, in: tx)
         guard !sheet.curriculum.isEmpty else {
             throw FieldErrors(DraftInputs.from, visit.tr("There is no curriculum for %@ yet.", PlanningYear(of: from).title))
         }
@@ -155,7 +155,14 @@ struct DraftForms: Sendable {
         guard let draft = current, !draft.places.isEmpty, version == nil || version == draft.version else {
             throw Self.outdated(visit)
         }
-        return try DraftWeek(draft, in: tx)
+        return try Self.sheet(of: draft, visit, in: tx)
+    }
+
+    /// Returns a draft's week, unless the curriculum is too large for one.
+    private static func sheet(of draft: TimetableDraft, _ visit: Visit, in tx: borrowing Transaction) throws -> DraftWeek {
+        let sheet: DraftWeek = try DraftWeek(draft, in: tx)
+        if let excess = sheet.curriculum.excess { throw FieldErrors(["form": excess.sentence(visit)]) }
+        return sheet
     }
 
     private func refuseDuringRun(_ visit: Visit, in tx: borrowing Transaction) throws {

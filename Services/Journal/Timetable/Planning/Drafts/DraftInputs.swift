@@ -15,7 +15,7 @@ enum DraftInputs {
         .explained(.tr("Today or a later day of this school year or the next."))
     static let keepsPresent: Input<Bool> = Input.choice(
         "aim", .tr("What matters more"),
-        among: [("best", false, .tr("Light days and few windows")), ("keep", true, .tr("Moving as few lessons as possible"))]
+        among: [("best", false, .tr("A convenient week")), ("keep", true, .tr("Moving as few lessons as possible"))]
     ).or(false)
     static let seconds: Input<Int> = Input.choice(
         "seconds", .tr("Computing time"),

@@ -75,6 +75,9 @@ struct DraftPage: Page {
         }
     }
 
+    /// The most obstacles, or lessons outside the grid, that a list names.
+    private static let longestList: Int = 200
+
     static let template: String = "planning/draft"
     let title: String
     let section: String = "timetable"
@@ -87,6 +90,9 @@ struct DraftPage: Page {
     private(set) var noCurriculum: String?
     let curriculum: String
     let wishes: String
+    /// Says whether pupils or teachers come first.
+    let priority: String
+    let norms: String
     let progress: RunProgress?
     /// What became of the last run, unless it simply finished.
     private(set) var outcome: String?
@@ -118,6 +124,11 @@ struct DraftPage: Page {
         isInstalled = FETProgram.installed() != nil
         curriculum = Routes.address("/journal/schools/{school}/planning/curriculum", school, query: ["year": year.number])
         wishes = Routes.address("/journal/schools/{school}/planning/wishes", school, query: ["year": year.number])
+        priority =
+            sheet.week.norms.putsTeachersFirst
+            ? visit.tr("Teachers' windows matter more than the order of pupils' lessons.")
+            : visit.tr("The order of pupils' lessons matters more than teachers' windows.")
+        norms = NormsPage.address(school)
         progress = read.run.flatMap { RunProgress($0, visit) }
         mayCopy = sheet.week.lessons.contains { $0.present != nil && $0.pinned == nil }
         fields = [
@@ -127,6 +138,10 @@ struct DraftPage: Page {
         guard progress == nil else { return }
         guard !sheet.curriculum.isEmpty else {
             noCurriculum = visit.tr("There is no curriculum for %@ yet.", year.title)
+            return
+        }
+        if let excess = sheet.curriculum.excess {
+            noCurriculum = excess.sentence(visit)
             return
         }
         let unplanned: String = sheet.curriculum.context.unplannedClasses
@@ -140,7 +155,8 @@ struct DraftPage: Page {
         guard draft?.chosen == nil else { return }
         // A draft that keeps every rule proves that nothing is in the way.
         if draft?.isBroken != false || isOfSettings {
-            let found: [String] = WeekObstacle.all(in: sheet.problem).map { words.sentences.sentence($0) }
+            let found: [String] = Self.listed(
+                WeekObstacle.all(in: sheet.problem), visit, as: { words.sentences.sentence($0) }, rest: { $0 })
             obstacles = found.isEmpty ? nil : Folded(found, shown: 3, visit)
         }
         outcome =
@@ -149,6 +165,14 @@ struct DraftPage: Page {
             case .failed: visit.tr("Composing failed three times. Try again, or ask the server's administrator to read Journal's log.")
             default: nil
             }
+    }
+
+    /// Describes the first of some elements, and ends a long list with the count of the rest.
+    private static func listed<Element, Line>(_ all: [Element], _ visit: Visit, as line: (Element) -> Line, rest: (String) -> Line)
+        -> [Line]
+    {
+        all.prefix(longestList).map(line)
+            + (all.count > longestList ? [rest(visit.tr("Not listed here: %@.", all.count - longestList))] : [])
     }
 
     private static func read(_ school: UUID, _ year: PlanningYear, from typed: Day?, _ visit: Visit, in tx: borrowing Transaction) throws
@@ -179,9 +203,12 @@ struct DraftPage: Page {
         let own: [Int] = sheet.lessons(of: owner)
         let chosen: Int? = sheet.movable(visit.query(DraftInputs.lesson)).flatMap { own.contains($0) ? $0 : nil }
         func list(where belongs: (Int) -> Bool) -> Folded<NamedLesson>? {
-            let lessons: [NamedLesson] = sheet.ids.indices.filter(belongs).map { NamedLesson(name: words.title($0), link: words.link($0)) }
+            let lessons: [NamedLesson] = listed(
+                sheet.ids.indices.filter(belongs), visit, as: { NamedLesson(name: words.title($0), link: words.link($0)) },
+                rest: { NamedLesson(name: $0, link: nil) })
             return lessons.isEmpty ? nil : Folded(lessons, shown: 3, visit)
         }
+        let setAside: Set<UUID> = Set(read.run?.setAside ?? [])
         let changed: Set<UUID> = Set(words.moved.flatMap { sheet.week.lessons[$0].classes })
         let changedClasses: [ChangedClass] = sheet.week.classes.filter { changed.contains($0.id) }.map {
             ChangedClass(name: $0.name, link: address(sheet.draft.school, sheet.draft.year, owner: $0.id) + "#week")
@@ -191,7 +218,7 @@ struct DraftPage: Page {
             isBroken: !words.check.brokenRules.isEmpty, version: sheet.draft.version.text, isInForce: read.isInForce,
             mayPreview: !read.isInForce || read.changesLater, changedClasses: changedClasses,
             mayUndo: sheet.draft.earlierPlaces != nil, unplaced: list { sheet.placement[$0] == nil },
-            setAside: list { read.run?.setAside.contains(sheet.ids[$0]) ?? false }, owner: owner.text, ownerName: entry.title,
+            setAside: list { setAside.contains(sheet.ids[$0]) }, owner: owner.text, ownerName: entry.title,
             owners: FormRenderer(for: visit, typed: nil).field(DraftInputs.owner, owner, among: owners),
             isWeekPinned: own.allSatisfy { sheet.pins.contains($0) || sheet.placement[$0] == sheet.week.lessons[$0].pinned },
             unpinAll: sheet.pins.isEmpty ? nil : visit.tr("Remove all pins (%@)", sheet.pins.count),
@@ -215,6 +242,7 @@ struct DraftPage: Page {
             visit.tr(
                 "Teachers' windows: %@. Classes with a light day: %@ of %@.", score.teacherWindows, classes - score.classesWithoutLightDay,
                 classes),
+            score.pupilDrawbacks == 0 ? nil : visit.tr("Lessons placed inconveniently for pupils: %@.", score.pupilDrawbacks),
             score.movedLessons == 0 ? nil : visit.tr("Lessons moved from the present timetable: %@.", score.movedLessons),
         ]
         return sentences.compactMap(\.self).joined(separator: " ")

@@ -13,6 +13,8 @@ struct DraftWords {
     let moved: Set<Int>
     private let planner: Planner
     private let newTitles: [UUID: String]
+    /// The gravest conflict of each lesson that has one.
+    private let conflicts: [Int: WeekFinding]
 
     init(_ sheet: DraftWeek, _ planner: Planner, _ visit: Visit) {
         self.sheet = sheet
@@ -21,6 +23,9 @@ struct DraftWords {
         newTitles = Dictionary(sheet.curriculum.groups.new.map { ($0.id, $0.title) }) { $1 }
         moved = sheet.draft.keepsPresent ? sheet.moved : []
         check = WeekCheck(sheet.week, sheet.placement)
+        conflicts = Dictionary(check.findings.filter(\.kind.isConflict).flatMap { one in one.lessons.map { ($0, one) } }) { first, _ in
+            first
+        }
         sentences = WeekWords(sheet.week, planner, visit, groupTitles: newTitles)
     }
 
@@ -48,7 +53,7 @@ struct DraftWords {
             id: sheet.ids[index].text, subject: lesson.subject, detail: details.joined(separator: " · "),
             link: link(index, shownFor: owner),
             isPinned: sheet.pins.contains(index), isMoved: moved.contains(index), isChosen: isChosen,
-            clash: check.findings.first { $0.kind.isConflict && $0.lessons.contains(index) }.map(brief))
+            clash: conflicts[index].map(brief))
     }
 
     func target(_ move: WeekMove) -> DraftGrid.Target {

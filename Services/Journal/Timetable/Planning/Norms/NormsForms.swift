@@ -22,6 +22,7 @@ struct NormsForms {
                 let time: TimeOfDay? = reader.read(input, noting: &errors)
                 norms[keyPath: path] = time?.minutes ?? usual[keyPath: path]
             }
+            if reader.has(inputs.teachersFirst) { norms.putsTeachersFirst = reader.read(inputs.teachersFirst, noting: &errors) ?? false }
             norms.lightWeekdays = Set(reader.read(inputs.lightWeekdays, noting: &errors) ?? []).sorted()
             try errors.throwIfAny()
             if norms.lightWeekdays.isEmpty { errors[inputs.lightWeekdays] = visit.tr("Choose a day of the week.") }

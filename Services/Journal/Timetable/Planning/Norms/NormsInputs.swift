@@ -15,6 +15,10 @@ struct CommonNormsInputs: Inputs {
     let fullPost: Input<Int?> = Input.whole("post", .tr("A full post, lessons a week"), in: 1...40).optional
     let travel: Input<Int?> = Input.whole("travel", .tr("Minutes between buildings"), in: 0...180).optional
     let sportGrade: Input<Int?> = Input.whole("sport", .tr("One longer day with sport, up to grade"), in: 0...11).optional
+    let teachersFirst: Input<Bool> = Input.choice(
+        "first", .tr("Whose convenience comes first"),
+        among: [("pupils", false, .tr("Pupils: the order of lessons")), ("teachers", true, .tr("Teachers: few windows"))]
+    ).or(false)
 
     /// The fields that hold whole numbers, each with its figure.
     var figures: [(input: Input<Int?>, path: WritableKeyPath<WeekNorms, Int>)] {

@@ -18,6 +18,8 @@ struct NormsPage: Page {
     /// The common figures, or the grade's limits.
     let fields: [Field]
     let points: [Field]
+    /// The choice between pupils and teachers.
+    let priority: Field
     let weekdays: [ClassHoursPage.Box]
     let wrongWeekdays: String?
 }
@@ -59,6 +61,7 @@ extension NormsPage {
             fields = times + common.figures.map { input, path in field(input) { $0[keyPath: path] } }
             points = []
         }
+        priority = form.field(common.teachersFirst, norms.putsTeachersFirst)
         let ticked: [Int] = form.reader?[common.lightWeekdays] ?? norms.lightWeekdays
         weekdays = (1...6).map {
             ClassHoursPage.Box(

@@ -7,7 +7,7 @@ extension WeekNorms {
         let stored: [WeekNorms] = try tx.records(
             """
             select limits, points, last_grade_with_sport_day, earliest_start, latest_end, light_weekdays, light_day_percent, hard_points,
-                first_hard_lesson, last_hard_lesson, full_post, travel_minutes
+                first_hard_lesson, last_hard_lesson, full_post, travel_minutes, puts_teachers_first
             from timetable_norms where school_id = \(school)
             """
         ) { row in
@@ -17,7 +17,7 @@ extension WeekNorms {
                 lastGradeWithSportDay: row["last_grade_with_sport_day"], earliestStart: row["earliest_start"], latestEnd: row["latest_end"],
                 lightWeekdays: row["light_weekdays"], lightDayPercent: row["light_day_percent"], hardPoints: row["hard_points"],
                 firstHardLesson: row["first_hard_lesson"], lastHardLesson: row["last_hard_lesson"], fullPost: row["full_post"],
-                travelMinutes: row["travel_minutes"])
+                travelMinutes: row["travel_minutes"], putsTeachersFirst: row["puts_teachers_first"])
         }
         return stored.first ?? WeekNorms()
     }
@@ -29,10 +29,10 @@ extension WeekNorms {
         try tx.execute(
             """
             insert into timetable_norms (school_id, limits, points, last_grade_with_sport_day, earliest_start, latest_end, light_weekdays,
-                light_day_percent, hard_points, first_hard_lesson, last_hard_lesson, full_post, travel_minutes)
+                light_day_percent, hard_points, first_hard_lesson, last_hard_lesson, full_post, travel_minutes, puts_teachers_first)
             values (\(school), \(JSON(ownLimits)), \(JSON(ownPoints)), \(lastGradeWithSportDay), \(earliestStart), \(latestEnd),
                 \(lightWeekdays)::integer[], \(lightDayPercent), \(hardPoints), \(firstHardLesson), \(lastHardLesson), \(fullPost),
-                \(travelMinutes))
+                \(travelMinutes), \(putsTeachersFirst))
             """)
     }
 }

@@ -5,6 +5,8 @@ struct CapacityCounts {
     private typealias Bundle = WeekSupply.Bundle
 
     let supply: WeekSupply
+    /// Once it is spent, a teacher's load is counted only as a whole, and a choice of rooms only with the lessons that have just that choice.
+    let steps: StepBudget
 
     private var index: WeekIndex { supply.index }
 
@@ -102,7 +104,10 @@ struct CapacityCounts {
         }
         loads[[]] = nil
         return loads.keys.map { $0.sorted() }.sorted { $0.lexicographicallyPrecedes($1) }.compactMap { rooms in
-            let load: [(bundle: Bundle, hours: Int)] = loads.filter { $0.key.allSatisfy(rooms.contains) }.flatMap(\.value)
+            let choice: Set<String> = Set(rooms)
+            let load: [(bundle: Bundle, hours: Int)] =
+                steps.isSpent ? loads[choice] ?? [] : loads.filter { $0.key.isSubset(of: choice) }.flatMap(\.value)
+            steps.spend(loads.count)
             return shortage(WeekObstacle(kind: .roomsOverfull, rooms: rooms), of: load, seats: seats(rooms))
         }
     }
@@ -113,6 +118,8 @@ struct CapacityCounts {
         guard !movable.isEmpty else { return nil }
         var tried: Set<Set<SchoolWeek.Span>> = []
         for spans in [Set(load.flatMap(\.bundle.spans))] + movable.map(\.spans) where tried.insert(spans).inserted {
+            if tried.count > 1, steps.isSpent { break }
+            steps.spend(load.count * spans.count)
             let confined: [(bundle: Bundle, hours: Int)] = load.filter { $0.bundle.spans.isSubset(of: spans) }
             var found: WeekObstacle = obstacle
             found.needed = confined.map(\.hours).reduce(0, +)

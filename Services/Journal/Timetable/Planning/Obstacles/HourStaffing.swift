@@ -14,6 +14,7 @@ struct HourStaffing {
     }
 
     let supply: WeekSupply
+    let steps: StepBudget
 
     /// One obstacle for all hours of a day that fail in the same way.
     var obstacles: [WeekObstacle] {
@@ -26,7 +27,7 @@ struct HourStaffing {
         for moment in moments.sorted(by: { ($0.weekday, $0.starts) < ($1.weekday, $1.starts) }) {
             let running: [Need] = needs.filter { $0.span.overlaps(moment) }
             let teams: [Set<Set<UUID>>] = running.map(\.teams)
-            let shortage: TeamMatching.Shortage? = solved[teams] ?? TeamMatching(teams).shortage
+            let shortage: TeamMatching.Shortage? = solved[teams] ?? TeamMatching(teams, steps: steps).shortage
             solved.updateValue(shortage, forKey: teams)
             guard let shortage else { continue }
             let short: [Need] = shortage.classes.map { running[$0] }

@@ -21,9 +21,12 @@ struct TeamMatching {
 
     private let choices: [[Team]]
     private let teacherCount: Int
+    /// Once it is spent, no search branches, and a shortage may name more classes than compete.
+    private let steps: StepBudget
 
     /// Takes the teams of each class, of which none may be empty.
-    init(_ teams: [Set<Set<UUID>>]) {
+    init(_ teams: [Set<Set<UUID>>], steps: StepBudget = StepBudget()) {
+        self.steps = steps
         let numbers: [UUID: Int] = Dictionary(zip(Set(teams.joined().joined()).sorted(), 0...)) { first, _ in first }
         teacherCount = numbers.count
         choices = teams.map { own in
@@ -37,7 +40,7 @@ struct TeamMatching {
         var classes: [Int] = Array(choices.indices)
         let missing: Int = unserved(among: classes)
         guard missing > 0 else { return nil }
-        for left in choices.indices {
+        for left in choices.indices where !steps.isSpent {
             let rest: [Int] = classes.filter { $0 != left }
             if unserved(among: rest) >= missing { classes = rest }
         }
@@ -48,11 +51,12 @@ struct TeamMatching {
         var budget: Int = Self.branchings
         var best: Int = 0
         func search(_ choices: [[Team]]) {
+            steps.spend(choices.reduce(teacherCount) { $0 + $1.count })
             let chosen: [Team] = matching(choices)
             guard chosen.count > best else { return }
             var uses: [Int] = Array(repeating: 0, count: teacherCount)
             for teacher in chosen.joined() { uses[teacher] += 1 }
-            guard budget > 0, let contested = chosen.first(where: { $0.count > 1 && $0.contains { uses[$0] > 1 } }) else {
+            guard budget > 0, !steps.isSpent, let contested = chosen.first(where: { $0.count > 1 && $0.contains { uses[$0] > 1 } }) else {
                 best = chosen.count
                 return
             }
@@ -69,6 +73,7 @@ struct TeamMatching {
         var taken: [(schoolClass: Int, team: Team)?] = Array(repeating: nil, count: teacherCount)
         var visitor: [Int?] = Array(repeating: nil, count: teacherCount)
         func seat(_ schoolClass: Int, for newcomer: Int) -> Bool {
+            if schoolClass != newcomer { steps.spend(choices[schoolClass].count) }
             if let free = choices[schoolClass].first(where: { taken[$0[0]] == nil }) {
                 taken[free[0]] = (schoolClass, free)
                 return true

@@ -48,9 +48,11 @@ struct WeekObstacle: Codable, Sendable, Hashable {
     static func all(in week: SchoolWeek) -> [WeekObstacle] {
         let index: WeekIndex = WeekIndex(week)
         var found: [WeekObstacle] = pins(in: week)
+        let (matching, counting): (StepBudget, StepBudget) = (StepBudget(), StepBudget())
         for cycleWeek in index.cycle {
             let supply: WeekSupply = WeekSupply(index, in: cycleWeek)
-            let counted: [WeekObstacle] = HourStaffing(supply: supply).obstacles + CapacityCounts(supply: supply).obstacles
+            let counted: [WeekObstacle] =
+                HourStaffing(supply: supply, steps: matching).obstacles + CapacityCounts(supply: supply, steps: counting).obstacles
             var known: Set<WeekObstacle> = Set(found.map { $0.site(index) })
             found += counted.filter { known.insert($0.site(index)).inserted }
         }

@@ -9,6 +9,14 @@ struct CheckReport: Encodable, Sendable, Equatable {
         let value: String
     }
 
+    /// A figure of the present timetable beside that of a new one.
+    struct Change: Encodable, Sendable, Equatable {
+        let title: String
+        /// Nil if the school has no lessons yet.
+        let before: String?
+        let after: String
+    }
+
     /// The findings under one heading.
     struct Topic: Encodable, Sendable, Equatable {
         /// The most sentences that a topic lists.
@@ -38,6 +46,8 @@ struct CheckReport: Encodable, Sendable, Equatable {
     let figures: [Figure]
     let charts: [DifficultyChart]
     let legend: String
+    /// The classes that have drawbacks, with their days.
+    let pupils: [Figure]
     /// The teachers who have windows or days with a single lesson, those with most windows first.
     let teachers: [Figure]
 
@@ -47,10 +57,28 @@ struct CheckReport: Encodable, Sendable, Equatable {
     init(_ check: WeekCheck, _ words: WeekWords, address: (UUID) -> String? = { _ in nil }) {
         let visit: Visit = words.visit
         let norms: WeekNorms = words.week.norms
-        func share(_ part: Int, of whole: Int) -> String { visit.tr("%@ of %@", part, whole) }
-        let hard: Int = check.classes.map(\.hardLessons).reduce(0, +)
         topics = Topic.all(check.findings, words)
-        figures = [
+        figures = Self.figures(of: check, norms, visit)
+        pupils = check.pupils.filter { !$0.drawbacks.isEmpty }.map {
+            Figure(title: words.classes([$0.id]), value: Self.troubles(of: $0, words))
+        }
+        charts = check.classes.map { DifficultyChart($0, words, address: address($0.id)) }
+        legend = visit.tr(
+            "A bar shows a day's points. A hollow bar is a light day (%@), with at most %@ percent of the mean.",
+            norms.lightWeekdays.map(visit.format.weekday(number:)).joined(separator: ", "), norms.lightDayPercent)
+        teachers = check.teachers.sorted { (-$0.windows, words.planner.name($0.id)) < (-$1.windows, words.planner.name($1.id)) }
+            .map { Figure(title: words.planner.name($0.id), value: Self.troubles(of: $0, visit)) }.filter { !$0.value.isEmpty }
+    }
+
+    /// Returns the main figures of a check, always with the same titles in the same order.
+    static func figures(of check: WeekCheck, _ norms: WeekNorms, _ visit: Visit) -> [Figure] {
+        func share(_ part: Int, of whole: Int) -> String { visit.tr("%@ of %@", part, whole) }
+        func figure(_ kind: PupilDrawback.Kind, _ title: String) -> Figure {
+            let (found, among): (Int, Int) = check.share(of: kind)
+            return Figure(title: title, value: share(found, of: among))
+        }
+        let hard: Int = check.classes.map(\.hardLessons).reduce(0, +)
+        return [
             Figure(
                 title: visit.tr("Classes that have a light day"),
                 value: share(check.classes.count(where: \.hasLightDay), of: check.classes.count)),
@@ -59,13 +87,23 @@ struct CheckReport: Encodable, Sendable, Equatable {
             Figure(
                 title: visit.tr("Hard subjects in lessons %@–%@", norms.firstHardLesson, norms.lastHardLesson),
                 value: share(hard - check.classes.map(\.misplacedHardLessons).reduce(0, +), of: hard)),
+            figure(.mathematicsLast, visit.tr("Mathematics as the day's last lesson")),
+            figure(.sportBeforeCore, visit.tr("Sport directly before mathematics or Russian")),
+            figure(.adjacentDays, visit.tr("Two-hour subjects on adjacent days")),
         ]
-        charts = check.classes.map { DifficultyChart($0, words, address: address($0.id)) }
-        legend = visit.tr(
-            "A bar shows a day's points. A hollow bar is a light day (%@), with at most %@ percent of the mean.",
-            norms.lightWeekdays.map(visit.format.weekday(number:)).joined(separator: ", "), norms.lightDayPercent)
-        teachers = check.teachers.sorted { (-$0.windows, words.planner.name($0.id)) < (-$1.windows, words.planner.name($1.id)) }
-            .map { Figure(title: words.planner.name($0.id), value: Self.troubles(of: $0, visit)) }.filter { !$0.value.isEmpty }
+    }
+
+    private static func troubles(of pupils: PupilMeasures, _ words: WeekWords) -> String {
+        let visit: Visit = words.visit
+        return pupils.drawbacks.grouped(by: \.kind).map { same -> String in
+            let days: String = same.flatMap(\.weekdays).withoutRepeats.map(visit.format.shortWeekday).joined(separator: ", ")
+            return switch same[0].kind {
+            case .mathematicsLast: visit.tr("mathematics last: %@", days)
+            case .sportBeforeCore: visit.tr("sport before mathematics or Russian: %@", days)
+            case .adjacentDays:
+                visit.tr("on adjacent days: %@", same.map { words.week.lessons[$0.lessons[0]].subject }.joined(separator: ", "))
+            }
+        }.joined(separator: "; ")
     }
 
     private static func troubles(of teacher: TeacherMeasures, _ visit: Visit) -> String {

@@ -67,17 +67,27 @@ struct CheckedTimetable: Sendable {
     }
 
     /// Returns what the classes of a file would break once it is taken, beside the lessons that the other classes keep.
-    func topics(of matched: MatchedTimetable, _ difference: ReplaceLines.Difference, _ visit: Visit) -> [CheckReport.Topic] {
+    ///
+    /// - Returns: also the whole school's figures before and after; none if no lesson would hold.
+    func preview(
+        of matched: MatchedTimetable, _ difference: ReplaceLines.Difference, _ visit: Visit
+    ) -> (topics: [CheckReport.Topic], figures: [CheckReport.Change]) {
+        let present: SchoolWeek = self.week(of: frame.lines, on: frame.day)
         let gone: Set<UUID> = Set((difference.ended + difference.outgoing).map(\.line.id))
         let added: [TimetableLine] = difference.addedLines
         let week: SchoolWeek = week(of: frame.lines.filter { !gone.contains($0.id) } + added, on: frame.day, homes: matched.homes)
         let listed: Set<UUID> = Set(matched.homes.values.joined())
-        let findings: [WeekFinding] = WeekCheck(week, week.presentPlacement).findings.filter { finding in
+        let check: WeekCheck = WeekCheck(week, week.presentPlacement)
+        let findings: [WeekFinding] = check.findings.filter { finding in
             // The preview has a list of its own for the teachers and ordinary rooms that a file takes twice.
             let isTakenTwice: Bool = finding.kind == .teacherClash || finding.room.map(sharedRooms.contains) == false
             return finding.classes.contains(where: listed.contains) && !(isTakenTwice && finding.classes.allSatisfy(listed.contains))
         }
         let titles: [UUID: String] = Dictionary(matched.groups.new.map { ($0.id, $0.title) }) { first, _ in first }
-        return CheckReport.Topic.all(findings, WeekWords(week, planner, visit, groupTitles: titles))
+        let before: [CheckReport.Figure] = CheckReport.figures(of: WeekCheck(present, present.presentPlacement), frame.norms, visit)
+        let figures: [CheckReport.Change] = zip(before, CheckReport.figures(of: check, frame.norms, visit)).map {
+            CheckReport.Change(title: $1.title, before: present.lessons.isEmpty ? nil : $0.value, after: $1.value)
+        }
+        return (CheckReport.Topic.all(findings, WeekWords(week, planner, visit, groupTitles: titles)), week.lessons.isEmpty ? [] : figures)
     }
 }

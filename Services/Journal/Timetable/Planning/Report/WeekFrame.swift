@@ -68,7 +68,8 @@ struct WeekFrame: Sendable {
         let isExtracurricular: Bool = subjects.kind(of: subject, grade: grade, on: day).isExtracurricular
         return SchoolWeek.Lesson(
             group: group, classes: classes, division: isWhole ? nil : subject, subject: subject,
-            points: norms.points(of: subject, grade: grade ?? 1), counts: !isExtracurricular, isSport: SubjectHabits.isSport(subject))
+            points: norms.points(of: subject, grade: grade ?? 1), counts: !isExtracurricular, isSport: SubjectHabits.isSport(subject),
+            core: CoreSubject(named: subject))
     }
 
     /// Returns the lessons of some lines at their present places, in their order. Lines of classes that have ended are left out.

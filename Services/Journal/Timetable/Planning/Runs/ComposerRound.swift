@@ -55,6 +55,8 @@ package struct ComposerRound: ScheduledJob {
                 try TimetableDraft.of(school: run.school, run.year, in: tx).map { try DraftWeek($0, in: tx) }
             })
         else { return try await database.transaction { try run.end(as: .failed, in: $0) } }
+        // The curriculum may have grown since the request. The draft's page says what is too large.
+        guard sheet.curriculum.excess == nil else { return try await database.transaction { try run.end(as: .stopped, in: $0) } }
         let composer: TimetableComposer = TimetableComposer(
             program: program, seed: UInt64(truncatingIfNeeded: run.seed), processorSeconds: max(1, run.allowedSeconds - run.usedSeconds),
             keepsPresent: sheet.draft.keepsPresent)

@@ -7,8 +7,8 @@ extension AttemptWriter {
         let counted: [Int]
         let uncounted: [Int]
         let days: [[Int]]
-        /// The fewest lessons of a day in an even week.
-        let shortest: Int
+        /// The fewest lessons of each day in an even week.
+        let floors: [Int]
     }
 
     /// Chooses how long each day of a class may be, and narrows the starts of its activities to that.
@@ -21,7 +21,10 @@ extension AttemptWriter {
         let hasSportDay: Bool = norms.hasSportDay(grade: own.schoolClass.grade)
         let sport: [Int] = own.members.filter { hasSportDay && activities[$0].lessons.contains { activities.index[$0].isSport } }
         let week: [[Int]] = daysToLengthen(grid.days(of: rung.filter { weekdays.contains($0.key.weekday) }.values), sport: sport)
-        let tracks: [OpenTrack] = own.tracks.map { open($0, in: week, of: own.schoolClass, ordinary: ordinary) }
+        // A day that may become shorter leaves fewer hours to mathematics, so each attempt lets other classes change their days.
+        let isSpared: Bool = attempt.sparedClasses.contains(own.schoolClass.id)
+        let slack: Int? = isSpared ? (attempt.keepsDayLengths ? 0 : Int.random(in: 0...1, using: &random)) : nil
+        let tracks: [OpenTrack] = own.tracks.map { open($0, in: week, of: own.schoolClass, ordinary: ordinary, slack: slack) }
         if !attempt.concessions.contains(.dailyLimit), let long = tracks.flatMap(\.days).first(where: { $0.count > limit }) {
             let there: Int? = sport.first { !acceptedSlots(of: [$0]).isDisjoint(with: long) }
             let movable: Int? = sport.first { attempt.free.contains($0) && !starts[$0].isDisjoint(with: long) }
@@ -49,8 +52,8 @@ extension AttemptWriter {
         guard isEven else { return }
         // The first hours of every day are filled if the later ones take no more than the rest.
         let weekly: Int = hours(of: counted)
-        let later: [Int] = track.days.flatMap { $0.dropFirst(track.shortest) }
-        if open.count - weekly > track.days.map(\.count).reduce(.max, min) - track.shortest {
+        let later: [Int] = zip(track.days, track.floors).flatMap { $0.dropFirst($1) }
+        if open.count - weekly > zip(track.days, track.floors).map({ $0.count - $1 }).reduce(.max, min) {
             limit(counted, in: later, to: weekly - (open.count - later.count))
         }
     }
@@ -83,9 +86,12 @@ extension AttemptWriter {
         return shuffled.sorted { rank($0) < rank($1) }
     }
 
-    private mutating func open(_ track: WeekResources.Track, in week: [[Int]], of schoolClass: SchoolWeek.SchoolClass, ordinary: Set<Int>)
-        -> OpenTrack
-    {
+    /// Chooses the slots of some pupils.
+    ///
+    /// - Parameter slack: how many lessons a day of a spared class may lose; nil for another class.
+    private mutating func open(
+        _ track: WeekResources.Track, in week: [[Int]], of schoolClass: SchoolWeek.SchoolClass, ordinary: Set<Int>, slack: Int?
+    ) -> OpenTrack {
         let limit: Int = norms.dailyLimit(grade: schoolClass.grade)
         let counted: [Int] = included(track.counted)
         let taken: Set<Int> = acceptedSlots(of: counted)
@@ -110,6 +116,14 @@ extension AttemptWriter {
             guard let day = longer.min(by: { lengths[$0] < lengths[$1] }) else { break }
             lengths[day] += 1
         }
+        let shortest: Int = max(0, mean.quotient - 1)
+        let kept: [Int]? = slack.flatMap { floors(of: days, with: counted, shortest: shortest, slack: $0) }
+        if let kept, kept.reduce(0, +) == weekly { lengths = kept }
+        if slack != nil {
+            // A week that is placed anew has no lengths of days yet, so the likely ones stand in.
+            let ends: [Int] = kept ?? lengths.map { min($0, mean.quotient + (mean.remainder > 1 ? 1 : 0)) }
+            barMathematics(among: counted, from: Set(zip(days, ends).flatMap { $0.dropFirst(max(0, $1 - 1)) }))
+        }
         let strict: [[Int]] = zip(days, lengths).map { Array($0.prefix($1)) }
         let open: [[Int]] = attempt.concessions.contains(.dailyLimit) ? days : strict
         let slots: Set<Int> = Set(open.joined())
@@ -118,6 +132,6 @@ extension AttemptWriter {
             starts[member] = starts[member].filter { slots.contains($0) && slots.contains($0 + last) }
             if open != strict { strictStarts[member].formIntersection(strict.joined()) }
         }
-        return OpenTrack(counted: counted, uncounted: track.uncounted, days: open, shortest: max(0, mean.quotient - 1))
+        return OpenTrack(counted: counted, uncounted: track.uncounted, days: open, floors: kept ?? days.map { _ in shortest })
     }
 }

@@ -7,11 +7,15 @@ import Foundation
 struct AttemptWriter {
     /// The weight of what FET should give up only after many tries.
     static let reluctance: Double = 99
+    /// The weight of what FET should give up after a few tries.
+    static let preference: Double = 95
 
     let activities: WeekActivities
     let resources: WeekResources
     /// The slots of the days that the file has.
     let shown: Set<Int>
+    /// The weekday of each activity's accepted slot, whether or not the file has that day.
+    let acceptedWeekdays: [Int?]
     var attempt: ComposerAttempt
     var random: ComposerRandom
     var file: FETFile
@@ -19,6 +23,8 @@ struct AttemptWriter {
     var starts: [Set<Int>]
     /// Those of them that need no concession.
     var strictStarts: [Set<Int>]
+    /// The starts that would give pupils a drawback. They stay open to the teachers, so that FET counts them as windows.
+    var barred: [Int: Set<Int>] = [:]
     /// The slots that the teachers and pupils of each activity leave open in the file.
     private var implied: [Int: Set<Int>] = [:]
 
@@ -33,6 +39,7 @@ struct AttemptWriter {
         let grid: SlotGrid = activities.grid
         let days: [Int] = grid.weekdays.indices.filter { asked.weekdays?.contains(grid.weekdays[$0]) ?? true }
         shown = Set(days.flatMap { $0 * grid.width..<($0 + 1) * grid.width })
+        acceptedWeekdays = zip(activities.all, asked.accepted).map { ($0.pinned ?? $1).map(grid.weekday) }
         file = FETFile(days: days, width: grid.width)
         strictStarts = activities.all.map(\.wishedStarts)
         starts = asked.concessions.contains(.wishes) ? activities.all.map(\.starts) : strictStarts
@@ -49,6 +56,7 @@ struct AttemptWriter {
         for member in members { file.addActivity(member, length: activities[member].length) }
         for track in tracks { write(track) }
         for own in resources.classes { spreadSubjects(of: own) }
+        for own in resources.classes where asked.sparedClasses.contains(own.schoolClass.id) { writeOrder(of: own) }
         for day in attempt.lightDays where days.count > 1 && asked.weekdays?.contains(day.weekday) != false {
             for (members, most) in day.limits {
                 let slots: [Int] = usableSlots(of: included(members)).filter { grid.weekday(of: $0) == day.weekday }.sorted()
@@ -116,14 +124,18 @@ struct AttemptWriter {
             if let slot = attempt.accepted[member] { file.start(member, in: [slot]) }
             return
         }
-        let own: Set<Int> = starts[member]
+        var own: Set<Int> = starts[member]
+        let good: Set<Int> = own.subtracting(barred[member] ?? [])
+        if !good.isEmpty, good != own {
+            if attempt.accepted[member] == nil { file.start(member, in: good.sorted(), weight: Self.preference) } else { own = good }
+        }
         let strict: Set<Int> = own.intersection(strictStarts[member])
         if implied[member] != own { file.start(member, in: own.sorted()) }
         if !strict.isEmpty, strict != own, attempt.accepted[member] == nil {
             file.start(member, in: strict.sorted(), weight: Self.reluctance)
         }
         if member < attempt.preferred.count, let slot = attempt.preferred[member], own.contains(slot), own.count > 1 {
-            file.start(member, in: [slot], weight: 95)
+            file.start(member, in: [slot], weight: Self.preference)
         }
     }
 }

@@ -21,6 +21,10 @@ struct ComposerAttempt: Sendable {
     var keepsDayLengths: Bool = false
     var concessions: Set<Concession> = []
     var lightDays: [LightDay] = []
+    /// The classes that must gain no drawback. Activities without an accepted slot avoid most drawbacks only where that is easy.
+    var sparedClasses: Set<UUID> = []
+    /// The accepted drawbacks of those classes that must go.
+    var mended: [PupilDrawback] = []
     /// The most windows of any teacher.
     var mostWindows: Int?
     /// How many windows some teachers may gain over the accepted slots, or must lose if the number is negative.

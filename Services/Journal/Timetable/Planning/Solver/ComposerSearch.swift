@@ -13,6 +13,10 @@ struct ComposerSearch {
     private var blank: ComposerAttempt { ComposerAttempt(accepted: activities.all.map(\.pinned), free: Set(movable)) }
     private var budget: Double { Double(trials.composer.processorSeconds) }
     private var isEarly: Bool { trials.used < budget / 6 }
+    /// Whether there is time to win back what an attempt gives up for something weightier.
+    private var hasTime: Bool { trials.used < budget / 3 }
+    private var putsPupilsFirst: Bool { !activities.index.week.norms.putsTeachersFirst }
+    private var allClasses: Set<UUID> { Set(activities.index.classes.keys) }
     private var keepsPresent: Bool { trials.composer.keepsPresent && movable.contains { trials.present[$0] != nil } }
 
     init(_ trials: ComposerTrials) {
@@ -58,7 +62,10 @@ struct ComposerSearch {
             add(1, if: score.movedLessons > 0) { try mend(faults(of: present), of: present, reach: number(1...3)) }
             return found
         }
-        add(isEarly ? 16 : 1, if: score.classesWithoutLightDay > 0, lightenDays)
+        let lacksLightDays: Bool = score.classesWithoutLightDay > 0
+        let isPupilsTurn: Bool = hasTime && !(isEarly && lacksLightDays)
+        add(isEarly ? 16 : hasTime && putsPupilsFirst ? 8 : 1, if: lacksLightDays, lightenDays)
+        add(putsPupilsFirst ? (isPupilsTurn ? 72 : 8) : 4, if: !drawbacks.isEmpty, removeDrawbacks)
         add(24, if: score.teacherWindows > 0, closeWindows)
         add(1, if: score.singleLessonDays > 0, joinSingleLessons)
         add(2, if: best.check.teachers.contains { $0.hoursBetweenShifts > 0 }, shortenWaits)
@@ -87,13 +94,19 @@ struct ComposerSearch {
     }
 
     /// Asks for light days in most classes and for few windows, or failing that for one of the two.
+    ///
+    /// Where pupils come first, it begins by asking for few drawbacks as well.
     private func tightenAll() throws {
         let score: WeekCheck.Score = best.check.score
         guard score.classesWithoutLightDay > best.check.classes.count / 5 || score.teacherWindows > 2 * best.check.teachers.count else {
             return
         }
-        for (hasLightDays, mostWindows) in [(true, 2), (true, 3), (true, nil), (false, 2)] {
+        let aims: [(sparesPupils: Bool, hasLightDays: Bool, mostWindows: Int?)] = [
+            (true, true, 3), (false, true, 2), (false, true, 3), (false, true, nil), (false, false, 2),
+        ]
+        for (sparesPupils, hasLightDays, mostWindows) in aims where putsPupilsFirst || !sparesPupils {
             var attempt: ComposerAttempt = blank
+            if sparesPupils { attempt.sparedClasses = allClasses }
             let turn: Int = number(0...59)
             if hasLightDays {
                 attempt.lightDays = best.check.classes.enumerated().compactMap { lightDay(of: $1, turn: turn + $0, .likely) }
@@ -141,9 +154,46 @@ struct ComposerSearch {
         let chosen: Set<Int> = Set(some(moved, count: number(1...3)))
         let free: Set<Int> = number(0...2) == 0 ? Set(moved) : neighbours(of: chosen, reach: 1)
         var attempt: ComposerAttempt = keepingMerits(on: Set(activities.grid.weekdays), freeing: free.contains)
+        attempt.sparedClasses = allClasses
         if keepsPresent { attempt = ComposerAttempt(accepted: best.starts, free: attempt.free, concessions: [.evenDays]) }
         attempt.preferred = trials.present
         try trials.run(attempt, seconds: 0.5)
+    }
+
+    // MARK: Pupils' drawbacks
+
+    /// The drawbacks of the best timetable that have a movable lesson.
+    private var drawbacks: [PupilDrawback] {
+        let lessons: Set<Int> = Set(movable.flatMap { activities[$0].lessons })
+        return best.check.pupils.flatMap(\.drawbacks).filter { !lessons.isDisjoint(with: $0.lessons) }
+    }
+
+    /// Places some days anew without one drawback, and without a random share of the others that these days can lose.
+    private func removeDrawbacks() throws {
+        let all: [PupilDrawback] = drawbacks
+        guard let first = some(all, count: 1).first else { return }
+        let own: [Int] = some(first.weekdays, count: 2)
+        let days: [Int] = activities.index.classes[first.schoolClass]?.days.map(\.weekday) ?? []
+        var weekdays: Set<Int> = [own[0]]
+        if own.count > 1 { weekdays.formUnion(some(days.filter { abs($0 - own[1]) > 1 }, count: 1)) }
+        if number(0...2) == 0 { weekdays.formUnion(some(days.filter { !weekdays.contains($0) }, count: 1)) }
+        let others: [PupilDrawback] = all.filter { other in
+            let choices: [Set<Int>] = other.weekdays.map { weekdays.contains($0) ? weekdays : [$0] }
+            guard other != first, choices.contains(weekdays) else { return false }
+            return choices.count == 1 || choices[0].contains { one in choices[1].contains { abs($0 - one) > 1 } }
+        }
+        var attempt: ComposerAttempt = keepingMerits(on: weekdays)
+        attempt.sparedClasses = allClasses
+        attempt.mended = [first] + some(others, count: others.count >> (number(0...4) + weekdays.count - 1))
+        if putsPupilsFirst, number(0...2) > 0 {
+            // FET uses every window that it is allowed, so late in the search only one drawback's own teachers may gain one.
+            let classes: [UUID] = hasTime ? attempt.mended.map(\.schoolClass) : []
+            for lesson in first.lessons + classes.flatMap({ activities.index.lessonsOfClass[$0] ?? [] }) {
+                for teacher in activities.index[lesson].teachers { attempt.windowChanges[teacher] = 1 }
+            }
+            attempt.withoutSingleLessons.subtract(attempt.windowChanges.filter { $0.value > 0 }.keys)
+        }
+        try trials.run(attempt, seconds: weekdays.count == 1 ? 0.4 : 1)
     }
 
     // MARK: Light days, windows and single lessons
@@ -153,6 +203,9 @@ struct ComposerSearch {
         guard let day = some(heavy.compactMap { lightDay(of: $0, turn: number(0...59), .certain) }, count: 1).first else { return }
         var attempt: ComposerAttempt = keepingMerits(around: day.weekday, otherDays: number(1...2))
         attempt.lightDays.append(day)
+        // A light day weighs more than drawbacks. One that has resisted so far may cost those of other classes too.
+        attempt.sparedClasses.remove(day.schoolClass)
+        if !isEarly, hasTime, number(0...1) == 0 { attempt.sparedClasses = [] }
         attempt.withoutSingleLessons = []
         // A light day is worth new windows, but only while there is time to close them again.
         for lesson in activities.index.lessonsOfClass[day.schoolClass] ?? [] where isEarly {
@@ -184,6 +237,7 @@ struct ComposerSearch {
     private func shortenWaits() throws {
         var attempt: ComposerAttempt = keepingMerits(on: Set(some(activities.grid.weekdays, count: 2)))
         let waiting: [TeacherMeasures] = best.check.teachers.filter { $0.hoursBetweenShifts > 0 }
+        attempt.sparedClasses = allClasses
         attempt.waitChanges = attempt.windowChanges
         for teacher in some(waiting, count: number(1...6)) { attempt.waitChanges[teacher.id] = -number(1...3) }
         try trials.run(attempt, seconds: 1)
@@ -203,9 +257,12 @@ struct ComposerSearch {
     }
 
     /// Returns an attempt at a part of the best timetable that loses no light day and adds no window or single lesson.
+    ///
+    /// Where pupils come first, it adds no drawback either.
     private func keepingMerits(on weekdays: Set<Int>, freeing isFree: (Int) -> Bool) -> ComposerAttempt {
         var attempt: ComposerAttempt = ComposerAttempt(
             accepted: best.starts, free: Set(movable.filter { best.starts[$0] != nil && isFree($0) }))
+        if putsPupilsFirst { attempt.sparedClasses = allClasses }
         let atRisk: [ClassMeasures] = best.check.classes.filter { !$0.days.contains { $0.isLight && !weekdays.contains($0.weekday) } }
         attempt.lightDays = atRisk.compactMap { lightDay(of: $0, turn: number(0...59), .kept(best.starts, weekdays: weekdays)) }
         for teacher in best.check.teachers {

@@ -95,10 +95,8 @@ final class ComposerTrials {
         let score: WeekCheck.Score = judged.check.score
         // A lesson that cannot be held at its hour is no better than one without a place.
         let clashes: Int = judged.check.findings.count { $0.kind.isConflict && $0.kind != .blockedHour }
-        return [
-            score.unplaced + clashes, score.brokenRules, composer.keepsPresent ? score.movedLessons : 0, score.classesWithoutLightDay,
-            score.teacherWindows, score.singleLessonDays, judged.check.teachers.map(\.hoursBetweenShifts).reduce(0, +), score.movedLessons,
-        ]
+        let rules: [Int] = [score.unplaced + clashes, score.brokenRules, composer.keepsPresent ? score.movedLessons : 0]
+        return rules + score.inconveniences + [judged.check.teachers.map(\.hoursBetweenShifts).reduce(0, +), score.movedLessons]
     }
 
     /// Undoes swaps of equal lessons, so that a lesson whose hour is kept also keeps its room and does not look moved.

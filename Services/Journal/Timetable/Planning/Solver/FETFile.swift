@@ -12,6 +12,7 @@ struct FETFile: Sendable {
     private var activities: [Int: String] = [:]
     private var teachers: Int = 0
     private var pupilSets: Int = 0
+    private var tags: Int = 0
     private var options: String = ""
     private var constraints: String = ""
 
@@ -31,6 +32,7 @@ struct FETFile: Sendable {
             <Days_List><Number_of_Days>\(days.count)</Number_of_Days>\(names("Day", days))</Days_List>
             <Hours_List><Number_of_Hours>\(width)</Number_of_Hours>\(names("Hour", 0..<width))</Hours_List>
             <Subjects_List>\(names("Subject", [0]))</Subjects_List>
+            <Activity_Tags_List>\(names("Activity_Tag", 0..<tags))</Activity_Tags_List>
             <Teachers_List>\(names("Teacher", 0..<teachers))</Teachers_List>
             <Students_List>\(names("Year", 0..<pupilSets))</Students_List>
             <Activities_List>\(activities.sorted { $0.key < $1.key }.map { "<Activity>\($0.value)</Activity>\n" }.joined())</Activities_List>
@@ -112,9 +114,22 @@ struct FETFile: Sendable {
 
     mutating func keepApart(_ members: [Int], weight: Double) { constrain("ActivitiesNotOverlapping", list(members), weight: weight) }
 
-    mutating func spreadOverDays(_ members: [Int], weight: Double) {
-        let rule: String = "<Consecutive_If_Same_Day>false</Consecutive_If_Same_Day>\(list(members))<MinDays>1</MinDays>"
+    mutating func spreadOverDays(_ members: [Int], weight: Double, distance: Int = 1) {
+        let rule: String = "<Consecutive_If_Same_Day>false</Consecutive_If_Same_Day>\(list(members))<MinDays>\(distance)</MinDays>"
         constrain("MinDaysBetweenActivities", rule, weight: weight)
+    }
+
+    /// Keeps some activities out of the hour that follows one of some others. No two of them all may overlap.
+    ///
+    /// FET orders tags only within the day of a teacher or of some pupils, so the activities get a teacher of their own.
+    mutating func keep(_ later: [Int], fromFollowing earlier: [Int]) {
+        for (tag, members) in zip(tags..., [earlier, later]) {
+            for member in members { activities[member]?.append("<Teacher>\(teachers)</Teacher><Activity_Tag>\(tag)</Activity_Tag>") }
+        }
+        let pair: String = "<First_Activity_Tag>\(tags)</First_Activity_Tag><Second_Activity_Tag>\(tags + 1)</Second_Activity_Tag>"
+        constrain("TeacherMinGapsBetweenOrderedPairOfActivityTags", "<Teacher>\(teachers)</Teacher>\(pair)<MinGaps>1</MinGaps>")
+        teachers += 1
+        tags += 2
     }
 
     mutating func separate(_ members: [Int], byHours hours: Int) {

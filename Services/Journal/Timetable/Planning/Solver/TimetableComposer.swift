@@ -26,7 +26,7 @@ struct TimetableComposer: Sendable {
     let program: FETProgram
     var seed: UInt64
     var processorSeconds: Int = 60
-    /// Whether moving few lessons matters more than light days and windows, as it does in mid-year.
+    /// Whether moving few lessons matters more than the convenience of pupils and teachers, as it does in mid-year.
     var keepsPresent: Bool = false
 
     /// Composes until nothing improves or the time is used up. If the task is cancelled, FET is killed and the best so far is returned.

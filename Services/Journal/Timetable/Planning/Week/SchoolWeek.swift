@@ -88,6 +88,8 @@ struct SchoolWeek: Codable, Sendable, Equatable {
         /// Whether it counts toward its classes' limits. «Внеурочная деятельность» does not.
         var counts: Bool = true
         var isSport: Bool = false
+        /// Nil unless it is mathematics or Russian.
+        var core: CoreSubject?
         /// Whether it may stand right beside another lesson of its subject, and so form a double.
         var mayDouble: Bool = false
         /// Lessons with one value begin at one hour: the groups of a division, or lessons that alternate by weeks.

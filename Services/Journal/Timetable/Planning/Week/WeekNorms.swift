@@ -32,6 +32,8 @@ struct WeekNorms: Codable, Sendable, Equatable {
     var fullPost: Int = 18
     /// The minutes that a teacher needs between lessons in different buildings.
     var travelMinutes: Int = 30
+    /// Whether teachers' windows and single lessons weigh more than the drawbacks of pupils' weeks.
+    var putsTeachersFirst: Bool = false
 
     /// Returns the limits of table 6.6. The first grade has no week of six days, so a sixth day adds nothing to its limit.
     static func usualLimits(grade: Int) -> Limits {
