@@ -38,11 +38,11 @@ import Testing
             let (home, teacher): (UUID, UUID) = (own.school.schoolClass, own.school.biologist)
             try await own.plan(home, "Алгебра", "5", teacher)
             try await own.compose()
-            for number in 1...14 { try await own.plan(home, "Курс \(number)", "20", teacher) }
+            for number in 1...14 { try await own.plan(home, "Алгебра", "20", teacher, ["block": "\(number)"]) }
             try await expect(own.deputy.get(own.address).body.contains("Не показано: 80."))
             let places: DraftPlaces = try await own.sheet().draft.places
             try await own.request(["anyway": "yes"])
-            try await own.plan(home, "Курс 15", "20", teacher)
+            try await own.plan(home, "Алгебра", "20", teacher, ["block": "15"])
             try await expectEqual(own.round.round(), 1)
             let cause: String = "слишком много уроков в неделю: 305, а можно не больше 300"
             try await expect(own.deputy.get(own.address).body.contains(cause))

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The reason why a curriculum is too large to become a week. The bounds lie far above a real school's, and limit the time of a draft's page.
+/// The reason why a curriculum is too large to become a week. The bounds limit the time that a draft's page takes.
 enum CurriculumExcess: Sendable, Equatable {
     case school(lessons: Int)
     case schoolClass(name: String, lessons: Int)

@@ -5,7 +5,7 @@ struct CapacityCounts {
     private typealias Bundle = WeekSupply.Bundle
 
     let supply: WeekSupply
-    /// Once it is spent, a teacher's load is counted only as a whole, and a choice of rooms only with the lessons that have just that choice.
+    /// Once it is spent, a load is counted only as a whole, and a choice of rooms only with the lessons that have just that choice.
     let steps: StepBudget
 
     private var index: WeekIndex { supply.index }
