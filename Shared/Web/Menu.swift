@@ -27,6 +27,8 @@ struct Menu: Decodable, Sendable {
         let isCounted: Bool?
         /// Whether it is for emergencies, and so is not counted among somebody's daily work.
         let isRare: Bool?
+        /// Whether it stands only in the list of all sections, and in no row of the menu.
+        let isOnlyListed: Bool?
         /// The section whose presence grants this one in a token from an older Identity that does not know it.
         let formerlyWith: String?
         /// The section whose readers all have this one too; no token names such a section.

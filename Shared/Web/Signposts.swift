@@ -83,7 +83,10 @@ struct Signposts: Sendable {
         }
         let outside: [Link] = Self.outsideLinks(among: entries, visit)
         func linksOfSection(_ key: String) -> [Link] { key == Menu.outsideSection ? outside : [link(key)].compactMap(\.self) }
-        let filled = plan.map { (area: $0, links: $0.sections.flatMap(linksOfSection)) }.filter { !$0.links.isEmpty }
+        let listed = plan.map { (area: $0, links: $0.sections.flatMap(linksOfSection)) }.filter { !$0.links.isEmpty }
+        let filled = listed.map { (area: $0.area, links: $0.links.filter { open[$0.key]?.isOnlyListed != true }) }.filter {
+            !$0.links.isEmpty
+        }
         let ofTopRow = filled.filter { $0.area.place == nil }
         let current = filled.first { $0.links.contains(where: \.isCurrent) }
         let starts = visit.starts ?? []
@@ -130,7 +133,7 @@ struct Signposts: Sendable {
         start = link(first)?.address ?? "/"
         otherSide = Self.hasBothSides(visit) ? Self.link(awayFrom: side, visit) : nil
         counted = filled.flatMap(\.links).filter { $0.unread != nil }
-        areas = filled.map { Area(key: $0.area.key, title: visit.tr($0.area.title), icon: "icons/\($0.area.icon)", links: $0.links) }
+        areas = listed.map { Area(key: $0.area.key, title: visit.tr($0.area.title), icon: "icons/\($0.area.icon)", links: $0.links) }
         isAllCurrent = section == "sections"
         isOwnCurrent = current?.area.place == .name
     }

@@ -14,7 +14,7 @@ def test_a_moved_lesson_stays_pinned_through_a_stopped_run(visitor, demo, size):
     page = visitor("director", size).go(f"/journal/schools/{school}/planning/draft?year={year}")
     submit(page, "Начать с действующего расписания")
     with page.expect_navigation():
-        page.locator(".draft-grid a[href]").first.click()
+        page.locator(".draft-grid td a[href]").first.click()
     fits(page)
     # An empty hour always changes the week. It may leave a window: a move without any drawback need not exist.
     with page.expect_navigation():

@@ -105,6 +105,14 @@ import Testing
         expectEqual(words(head.within), "[Питание за месяц], Ошибочные списания, Льготное питание, Платные услуги")
     }
 
+    @Test("Quarantine, bells and the composer stand in the list of all sections, and in no row") func onlyListed() throws {
+        let head: Signposts = try menu(opening(Self.worker, sections: ["timetable", "substitutions"]), at: "timetable")
+        let lessons: String = "[Расписание], Замены, Карантин и дни дома, Периоды и звонки, Составить расписание"
+        expectEqual(head.areas.first.map { words($0.links) }, lessons)
+        expectEqual(words(head.top + head.within), "[Расписание], Замены")
+        try expectEqual(menu(opening(Self.worker, sections: ["timetable"]), at: "timetable").areas.first?.links.count, 1)
+    }
+
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
         let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
         expectEqual(words(try menu(both, at: "subsidies").top), "Сегодня, [Месяц], Лицевой счёт")

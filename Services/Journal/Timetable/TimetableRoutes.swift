@@ -14,9 +14,15 @@ package enum TimetableRoutes {
     package static func add(
         to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages, closedPeriods: @escaping FindClosed
     ) {
-        book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
+        book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs.and(TimetablePage.gridInputs)) {
             try await TimetablePage(for: $0, database)
         }
+        book.file(
+            "/journal/schools/{school}/timetable.xlsx", .manageTimetable, about: .school(parameter: "school"),
+            holding: .names(.teachersLoad),
+            inputs: GridInputs.origin.and(GridInputs.day)
+        ) { try await GridSheet.file($0, database) }
+        addMenuEntries(to: &book, database)
         TimetableImporter(database: database, outbox: outbox).addRoutes(to: &book)
         DraftForms(database: database, outbox: outbox).addRoutes(to: &book, pages)
         addLines(to: &book, database, outbox)
@@ -26,6 +32,18 @@ package enum TimetableRoutes {
         SchoolCurriculumRoutes.add(to: &book, database)
         CurriculumForms(database: database, outbox: outbox, closedPeriods: closedPeriods).addRoutes(to: &book)
         HomePeriodForms(database: database, outbox: outbox).addRoutes(to: &book)
+    }
+
+    /// Adds the addresses of «All sections», which name no school, and lead to the pages of the chosen one.
+    private static func addMenuEntries(to book: inout RouteBook, _ database: Database) {
+        func lead(_ path: String, to address: @escaping @Sendable (UUID) -> String) {
+            book.get(path, .manageTimetable, about: .anySchool) { visit in
+                .seeOther(address(try await database.read { try visit.school(.manageTimetable, in: $0) }.id))
+            }
+        }
+        lead("/journal/home-periods") { HomePeriodsPage.address($0) }
+        lead("/journal/school-year") { Routes.address("/journal/schools/{school}/school-year", $0) }
+        lead("/journal/planning") { PlanningStep.curriculum.address($0) }
     }
 
     private static func addHandovers(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
@@ -119,8 +137,10 @@ package enum TimetableRoutes {
             inputs: LineForms.added.and(edit, WeekLessonsPage.schoolClass.inQuery, LineFields.offeredTeacher.inQuery),
             again: { visit, errors in try await WeekLessonsPage(for: visit, database, errors: errors) }
         ) { try await forms.add($0) }
-        book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }
-        book.form(line, .manageTimetable, about: school, inputs: edit, again: lineAgain) { try await forms.change($0) }
+        book.page(line, .manageTimetable, about: school, inputs: hour.and(GridInputs.origin)) { try await LinePage(for: $0, database) }
+        book.form(line, .manageTimetable, about: school, inputs: edit.and(GridInputs.origin.inQuery), again: lineAgain) {
+            try await forms.change($0)
+        }
         book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last.and(LinePreview.shown), again: lineAgain) {
             try await forms.end($0)
         }

@@ -153,6 +153,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         add(grids.flatMap { $0.grid?.lessons ?? [] }, bells: bells)
         joinWeeks()
         nameParts()
+        for index in lessons.indices where lessons[index].group == HallCell.wholeClass { lessons[index].group = nil }
     }
 
     /// Reads a file whose lessons all lack a class as the week of one class; nil where it cannot be that.

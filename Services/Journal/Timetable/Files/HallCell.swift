@@ -3,7 +3,7 @@ import Tables
 
 /// What stands in a cell of the grid: one lesson, or those of several groups or weeks.
 struct HallCell: Sendable, Equatable {
-    struct Part: Sendable, Equatable {
+    struct Part: Sendable, Hashable {
         var subject = ""
         var teachers: [String] = []
         var rooms: [String] = []
@@ -17,16 +17,18 @@ struct HallCell: Sendable, Equatable {
     /// Whether nothing stands on one side of a slash, as in «Химия/»: the lesson may be one group's or every other
     /// week's.
     private(set) var hasEmptyHalf = false
+    /// Whether its lines are labelled, so that nothing was guessed.
+    private var isLabelled: Bool = false
 
     /// The subjects in whose names a room, a group or a week may have stayed.
     var doubtfulSubjects: [String] {
-        parts.map(\.subject).filter { subject in
+        (isLabelled ? [] : parts).map(\.subject).filter { subject in
             subject.contains("ч/н") || subject.contains("н/ч") || !subject.contains("3D") && subject.contains(where: \.isNumber)
         }
     }
 
     /// Whether every part has a word for its subject.
-    var hasSubjects: Bool { parts.allSatisfy { $0.subject.contains(where: \.isLetter) } }
+    var hasSubjects: Bool { isLabelled || parts.allSatisfy { $0.subject.contains(where: \.isLetter) } }
 
     /// The parts as read in a column that belongs to one group: there a subject in several rooms is one lesson.
     var undivided: [Part] {
@@ -46,6 +48,13 @@ struct HallCell: Sendable, Equatable {
     ///   - rooms: the rooms named in neighbouring cells; if there are none, rooms are looked for after the subject.
     ///   - teachers: the teachers named in neighbouring cells.
     init?(_ text: String, rooms: [String] = [], teachers: [String] = []) {
+        if var part = Self.labelled(text) {
+            part.rooms += rooms
+            part.teachers += teachers
+            parts = [part]
+            isLabelled = true
+            return
+        }
         let tokens = Self.tokens(text)
         var pieces = [Part()]
         var separator = ""

@@ -67,6 +67,7 @@ struct HallWords {
         let front = cell.prefix { $0 != "(" && !$0.isNewline }
         for end in [front.endIndex] + (front.contains(" гр") ? front.indices.filter { front[$0] == " " }.prefix(1) : []) {
             let text = cell[..<end].split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            if end == cell.endIndex, let name = ClassName(text), text == name.compact + " класс" { return (text, "") }
             guard let name = ClassName(text), name.letter.count <= 2, !["ГР", "ПГ", "СМ", "УР", "Й"].contains(name.letter),
                 name.letter.first?.isLetter == true || text.lowercased().contains("кл") || name.letter.count == 1 && text.contains(".")
             else { continue }
@@ -176,7 +177,7 @@ final class HallSheet {
         if cell.hasGuessedRoom { account.guess(Sentence("The last number of «%@» is read as the room.", text)) }
         if Set(cell.parts.map(\.subject)).count > 1 { account.guess(Sentence("«%@» is read as several subjects.", text)) }
         let rooms = cell.parts.flatMap(\.rooms)
-        if rooms.count > 1, rooms.last?.count == 1, Set(cell.parts.map(\.subject)).count == 1 {
+        if cell.parts.count > 1, rooms.count > 1, rooms.last?.count == 1, Set(cell.parts.map(\.subject)).count == 1 {
             let written = rooms.joined(separator: "/")
             account.guess(Sentence("«%@» is read as the rooms of several groups. If it is one room, write it without a slash.", written))
         }

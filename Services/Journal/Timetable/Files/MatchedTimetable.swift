@@ -115,6 +115,8 @@ struct MatchedTimetable: Sendable {
         if let meaning = names.said[name] {
             explained.insert(name)
             if let id = UUID(uuidString: meaning), own.contains(where: { $0.id == id }) { return id }
+        } else if let id = groups.existing(title, of: schoolClass, learning: subject) {
+            return id
         } else if !own.isEmpty, !own.contains(where: { $0.title.lowercased() == title.lowercased() }) {
             // Two divisions of one subject would put everybody into two groups: somebody has to say which it is, or that it is a new one.
             unknown[name, default: 0] += 1

@@ -24,6 +24,8 @@ struct NameIndex: Sendable {
     /// The subjects that the school's timetable already has.
     let subjects: Set<String>
     private let people: [String: Set<UUID>]
+    /// The staff's numbers in the school's lists.
+    private let numbers: [UUID: String]
 
     /// - Parameter others: queries of the same page, which are sent with its own.
     init(_ school: UUID, prefetching others: [SQL] = [], in transaction: borrowing Transaction) throws {
@@ -47,11 +49,13 @@ struct NameIndex: Sendable {
             let name = person.name
             let letters = [name.given, name.patronymic].compactMap { $0?.first.map(String.init) }.joined()
             let surnameLast: [String] = [letters, name.given, name.short].map { $0 + name.surname }
-            for text in [name.full, name.listed, name.surname, name.surname + letters, numbers[person.id] ?? ""] + surnameLast {
+            let numbered: [String] = numbers[person.id].map { [$0, "\(name.full) \($0)"] } ?? [""]
+            for text in [name.full, name.listed, name.surname, name.surname + letters] + numbered + surnameLast {
                 people[Self.plain(text), default: []].insert(person.id)
             }
         }
         self.people = people
+        self.numbers = numbers
     }
 
     /// Whether `meaning` is valid for a name: a class or a teacher must belong to the school.
@@ -102,12 +106,18 @@ struct NameIndex: Sendable {
         }
     }
 
+    /// Returns the shortest usual spelling that ``teacher(_:)`` resolves to a teacher; the full name if none does.
+    func spelling(ofTeacher id: UUID, _ name: PersonName) -> String {
+        let spellings: [String?] = [PlacedLessons.surnameFirst(name), name.full, numbers[id].map { "\(name.full) (\($0))" }]
+        return spellings.compactMap(\.self).first { teacher($0) == .one(id) } ?? name.full
+    }
+
     /// A known subject, whatever its case. A school without subjects accepts any.
     func subject(_ text: String) -> Found<String> {
         found(Name(kind: .subject, text: text)) {
             $0
         } else: {
-            subjects.isEmpty ? text : subjects.first { $0.lowercased() == text.lowercased() }
+            subjects.isEmpty || subjects.contains(text) ? text : subjects.first { $0.lowercased() == text.lowercased() }
         }
     }
 

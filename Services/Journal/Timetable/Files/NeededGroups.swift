@@ -15,10 +15,19 @@ struct NeededGroups: Sendable {
     }
 
     private let known: [GroupRecord]
+    private let merged: [GroupRecord]
     private(set) var new: [New] = []
 
     init(_ school: UUID, in transaction: borrowing Transaction) throws {
-        known = try Directory.groups(ofSchool: school, in: transaction).filter { $0.kind == .subgroup }
+        let all: [GroupRecord] = try Directory.groups(ofSchool: school, in: transaction)
+        known = all.filter { $0.kind == .subgroup }
+        merged = all.filter { $0.kind == .merged }
+    }
+
+    /// Returns the group of this title in which a class learns a subject: a subgroup, or else a group of several whole classes.
+    func existing(_ title: String, of schoolClass: UUID, learning subject: String) -> UUID? {
+        let own: [GroupRecord] = (known + merged).filter { $0.classIDs.contains(schoolClass) && $0.title == title }
+        return (own.first { $0.subject == subject } ?? own.first { ($0.subject ?? subject).lowercased() == subject.lowercased() })?.id
     }
 
     /// The groups into which a class is divided for a subject.

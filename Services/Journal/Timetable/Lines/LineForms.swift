@@ -18,26 +18,28 @@ struct LineForms {
     ///
     /// - Parameters:
     ///   - teacher: the teacher who is being given hours, and stays chosen afterwards.
-    ///   - body: makes the change, and returns the group whose lesson it is and the class to show afterwards.
+    ///   - body: makes the change, and returns the group whose lesson it is, the class to show afterwards, and the address of the
+    ///     whole school's grid if that is to be shown instead.
     private func save(
         _ reader: FormReader, offering teacher: UUID? = nil,
-        _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> (group: UUID, shown: UUID?)
+        _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> (group: UUID, shown: UUID?, grid: String?)
     ) async throws -> Answer {
         let visit: Visit = reader.visit
         let school = try visit.uuid("school")
-        let shown = try await database.transaction { [outbox] tx -> UUID? in
+        let (shown, grid) = try await database.transaction { [outbox] tx -> (UUID?, String?) in
             let following: FollowLessons = try FollowLessons(school: school, in: tx)
             try TimetableLine.lock(school: school, in: tx)
             let planner: Planner = try Planner(school, in: tx)
-            let (group, shown) = try body(planner, tx)
+            let (group, shown, grid) = try body(planner, tx)
             try OutdatedChanges(school: school, today: visit.today, in: tx).withdraw(in: tx)
             try LinePreview.require(after: planner.timetable, for: [group], reader, in: tx)
             try FollowTimetable(school: school).run(at: visit.now, in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
             try following.run(at: visit.now, in: tx, outbox: outbox)
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
-            return shown
+            return (shown, grid)
         }
+        if let grid { return .seeOther(grid) }
         return .seeOther(
             Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": shown, "saved": 1, "for": teacher]))
     }
@@ -87,7 +89,7 @@ struct LineForms {
             try Self.check(line, learning: part, reader, planner, in: tx)
             try ReviseLine.save(line, school: planner.school, in: tx)
             try FormTokens.note(reader.form, made: line.id, as: "line", visit, in: tx)
-            return (group, shown ?? record.classIDs.first)
+            return (group, shown ?? record.classIDs.first, nil)
         }
     }
 
@@ -107,7 +109,11 @@ struct LineForms {
             }
             try Self.check(revised, learning: planner.timetable.part(line.group), insteadOf: line.id, reader, planner, in: tx)
             try ReviseLine.change(line, to: revised, school: planner.school, in: tx)
-            return (line.group, planner.timetable.classes(of: line.group).first)
+            let grid: String? = visit.query(GridInputs.axis).map {
+                TimetableOverview.address(
+                    planner.school, by: $0, asOf: edit.from, at: revised.says(line) ? line.id : revised.id, isSaved: true)
+            }
+            return (line.group, planner.timetable.classes(of: line.group).first, grid)
         }
     }
 
@@ -123,7 +129,7 @@ struct LineForms {
             } else {
                 try ReviseLine.end(line, after: last, in: tx)
             }
-            return (line.group, planner.timetable.classes(of: line.group).first)
+            return (line.group, planner.timetable.classes(of: line.group).first, nil)
         }
     }
 }

@@ -15,6 +15,8 @@ struct LinePage: Page {
     let subjects: [String]
     let clash: String?
     let address: String
+    /// Where the change is sent. It names the whole school's grid, if the user came from there.
+    let action: String
     /// The other hours at which the lesson would clash with nothing.
     let free: [FreeHours]
     let hasFree: Bool
@@ -54,6 +56,10 @@ extension LinePage {
         fields = LineFields(planner, clashes, line, of: classes, from: first, isEnding ? blank : form).all
         clash = errors?["clash"]
         address = Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, id)
+        let axis: GridAxis? = visit.query(GridInputs.axis)
+        let asOf: Day? = visit.query(GridInputs.asOf)
+        action = Routes.address(
+            "/journal/schools/{school}/timetable-lines/{line}", school, id, query: ["by": axis?.rawValue, "as-of": asOf])
         subjects = planner.subjects(inYearWith: today)
         free = clashes.weekdays.compactMap { weekday in
             let numbers = clashes.free(line, learning: planner.timetable.part(line.group), on: weekday)
@@ -62,20 +68,23 @@ extension LinePage {
                 LinkRow.Link(
                     visit.tr("lesson %@", number),
                     Routes.address(
-                        "/journal/schools/{school}/timetable-lines/{line}", school, id, query: ["weekday": weekday, "number": number],
-                        fragment: "line"))
+                        "/journal/schools/{school}/timetable-lines/{line}", school, id,
+                        query: ["weekday": weekday, "number": number, "by": axis?.rawValue, "as-of": asOf], fragment: "line"))
             }
             return links.isEmpty ? nil : FreeHours(title: day, hours: LinkRow(day, links))
         }
         hasFree = !free.isEmpty
         last = (isEnding ? form : blank).field(LineForms.last, line.until)
-        back = Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": classes.first])
+        back =
+            axis.map { TimetableOverview.address(school, by: $0, asOf: asOf, at: id) }
+            ?? Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": classes.first])
     }
 
     /// Returns the first day that the form offers, which is one of the line's own.
     private static func offeredDay(for line: TimetableLine, _ planner: Planner, _ visit: Visit) -> Day {
         let untouched: Day = planner.timetable.firstUntouchedDay(at: visit.now, in: visit.zone)
         let isEnding: Bool = line.until == visit.today
-        return max(isEnding ? visit.today : untouched, line.from ?? visit.today)
+        let shown: Day? = visit.query(GridInputs.asOf).flatMap { line.holds(on: $0) ? $0 : nil }
+        return max(isEnding ? visit.today : untouched, line.from ?? visit.today, shown ?? visit.today)
     }
 }

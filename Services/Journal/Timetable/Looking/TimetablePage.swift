@@ -89,6 +89,8 @@ struct TimetablePage: Page {
     let unstaffed: [UnstaffedLoad]
     /// The child whose timetable it is.
     let shownChild: UUID?
+    /// The whole school's grid, which stands in place of one week; nil for a user who may not edit the timetable.
+    let overview: TimetableOverview?
 }
 
 extension TimetablePage {
@@ -101,6 +103,15 @@ extension TimetablePage {
     }
 
     static let inputs = Query()
+    /// The parameters of the whole school's grid.
+    static var gridInputs: any Inputs { GridInputs.origin.and(GridInputs.day, GridInputs.paper, GridInputs.line, Input.saved) }
+
+    /// Whether the whole school is shown: when asked for, and on the page that a head opens at work. A program must ask for it.
+    private static func showsWholeSchool(_ read: TimetableReading, _ visit: Visit) -> Bool {
+        guard read.mayManage, visit.query(inputs.of) == nil else { return false }
+        let isUsual: Bool = !visit.wantsJSON && visit.query(inputs.week) == nil && (visit.isAtWork || read.child(read.choice) == nil)
+        return isUsual || visit.query(GridInputs.axis) != nil
+    }
 
     init(for visit: Visit, _ database: Database) async throws {
         let today = visit.today
@@ -109,11 +120,14 @@ extension TimetablePage {
         let asked = TimetableChoice(visit.query(Self.inputs.of) ?? "")
         let school = visit.query(Self.inputs.school)
         let usual: TimetableChoice = visit.isAtWork ? .teacher(viewer.personID) : visit.chosenChild.map { .child($0) } ?? .nobody
-        let (read, links) = try await database.read { tx -> (TimetableReading, StaffLinks?) in
+        let (read, links, overview) = try await database.read { tx -> (TimetableReading, StaffLinks?, TimetableOverview?) in
             let read = try TimetableReading(
                 viewer, asked, or: usual, school: school, last: visit.chosenSchool, week: monday, at: visit.now, today: today, in: tx)
-            return (read, read.isForStaff ? try StaffLinks(visit, in: tx) : nil)
+            let whole: SchoolTimetable? = Self.showsWholeSchool(read, visit) ? read.timetable : nil
+            let overview = try whole.map { try TimetableOverview($0, read.classes, visit.inZone(ofSchool: $0.school), in: tx) }
+            return (read, read.isForStaff ? try StaffLinks(visit, in: tx) : nil, overview)
         }
+        self.overview = overview
         if let shown: UUID = read.school { visit.shows(school: shown) }
         let format = visit.format
         func address(_ choice: TimetableChoice, _ week: Day, _ school: UUID?) -> String {
@@ -122,10 +136,11 @@ extension TimetablePage {
         let choice = read.choice
         title = visit.tr("Timetable")
         name = read.name(of: choice, visit)
-        accent = read.child(choice)?.accent.rawValue
-        shownChild = read.child(choice)?.id
+        accent = overview == nil ? read.child(choice)?.accent.rawValue : nil
+        shownChild = overview == nil ? read.child(choice)?.id : nil
+        let current: TimetableChoice? = overview == nil ? choice : nil
         own =
-            read.own.isEmpty || read.own == [choice]
+            read.own.allSatisfy { $0 == current }
             ? nil
             : LinkRow(
                 visit.tr("My timetables"),
@@ -134,7 +149,7 @@ extension TimetablePage {
                     return LinkRow.Link(
                         child.map { $0.name?.given ?? $0.pupilCode }
                             ?? (one == .teacher(viewer.personID) ? visit.tr("My lessons") : read.name(of: one, visit)),
-                        address(one, monday, nil), isCurrent: one == choice, note: child?.className?.description, accent: child?.accent)
+                        address(one, monday, nil), isCurrent: one == current, note: child?.className?.description, accent: child?.accent)
                 })
         self.school = read.school?.text ?? ""
         shelves = Self.shelves(read, visit)
@@ -263,6 +278,7 @@ extension TimetablePage {
         return LinkRow(
             visit.tr("For whoever makes the timetable"),
             [
+                .init(visit.tr("The whole school"), TimetableOverview.address(school, by: .schoolClass)),
                 .init(
                     visit.tr("Change the timetable"),
                     Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass])),

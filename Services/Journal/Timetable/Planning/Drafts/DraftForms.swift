@@ -19,17 +19,21 @@ struct DraftForms: Sendable {
                 again: { try await DraftPage(for: $0, database, errors: $1) }
             ) { try await handle($0) }
         }
-        book.page(path, .manageTimetable, about: school, inputs: DraftInputs.owner.and(DraftInputs.lesson).and(PlanningYear.input)) {
-            try await DraftPage(for: $0, database)
+        let query: any Inputs = DraftInputs.owner.and(DraftInputs.lesson, PlanningYear.input, GridInputs.axis, GridInputs.paper)
+        book.page(path, .manageTimetable, about: school, inputs: query) { try await DraftPage(for: $0, database) }
+        book.file(
+            path + ".xlsx", .manageTimetable, about: school, holding: .names(.teachersLoad), inputs: GridInputs.axis.and(PlanningYear.input)
+        ) {
+            try await DraftOverview.file($0, database)
         }
         book.live(path + "/progress", .manageTimetable, about: school) { try RunProgress.live($0, database, pages) }
         let settings: any Inputs = DraftInputs.from.and(DraftInputs.keepsPresent, DraftInputs.owner, PlanningYear.input)
         form("", settings.and(DraftInputs.seconds, DraftInputs.seed, Input.anyway), compose)
         form("/present", settings, copyPresent)
         let draft: any Inputs = DraftInputs.version.and(DraftInputs.ofYear)
-        form("/move", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.hour), move)
-        form("/pins", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.pinned), pin)
-        form("/undo", draft.and(DraftInputs.owner), undo)
+        form("/move", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.hour, GridInputs.axis), move)
+        form("/pins", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.pinned, GridInputs.axis), pin)
+        form("/undo", draft.and(DraftInputs.owner, GridInputs.axis), undo)
         form("/preview", draft, preview)
         book.post(path + "/stop", .manageTimetable, about: school, inputs: PlanningYear.input.inQuery) { try await stop($0) }
     }
@@ -106,7 +110,7 @@ struct DraftForms: Sendable {
     }
 
     private func undo(_ visit: Visit) async throws -> Answer {
-        try await change(visit) { sheet, _ in sheet.draft.earlierPlaces ?? sheet.draft.places }
+        try await change(visit, namesLesson: false) { sheet, _ in sheet.draft.earlierPlaces ?? sheet.draft.places }
     }
 
     private func preview(_ visit: Visit) async throws -> Answer {
@@ -118,8 +122,10 @@ struct DraftForms: Sendable {
         return .seeOther(address)
     }
 
-    private func change(_ visit: Visit, _ places: @escaping @Sendable (DraftWeek, FormReader) throws -> DraftPlaces) async throws -> Answer
-    {
+    /// - Parameter namesLesson: whether the form may name a lesson, to which the whole school's grid then scrolls.
+    private func change(
+        _ visit: Visit, namesLesson: Bool = true, _ places: @escaping @Sendable (DraftWeek, FormReader) throws -> DraftPlaces
+    ) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
         try await database.transaction { tx in
             let sheet: DraftWeek = try shown(reader, visit, in: tx)
@@ -127,7 +133,10 @@ struct DraftForms: Sendable {
             draft.change(to: try places(sheet, reader))
             try draft.save(in: tx)
         }
-        return .seeOther(try Self.back(reader, visit) + "#week")
+        guard let axis: GridAxis = reader[GridInputs.axis] else { return .seeOther(try Self.back(reader, visit) + "#week") }
+        let lesson: UUID? = namesLesson ? reader[DraftInputs.lesson] : nil
+        let address: String = DraftPage.address(try visit.uuid("school"), DraftInputs.year(reader, visit), by: axis)
+        return .seeOther(address + "#" + (lesson.map(SchoolGrid.anchor) ?? "week"))
     }
 
     /// Locks the draft and returns it with the form's day and aim; a new one if the school has none.

@@ -29,7 +29,7 @@ struct DraftPage: Page {
         let back: String
     }
 
-    /// The draft, with the week of one class or teacher.
+    /// The draft, with the whole school's grid or the week of one class or teacher.
     struct Shown: Encodable, Sendable {
         let heading: String
         let summary: String
@@ -52,6 +52,10 @@ struct DraftPage: Page {
         let unpinAll: String?
         let chosen: Chosen?
         let grid: DraftGrid
+        /// The whole school, which the page shows in place of ``grid`` unless a class or a teacher is asked for.
+        let whole: SchoolGrid?
+        /// The address of the whole school's grid.
+        let wholeAddress: String
         let report: CheckReport
     }
 
@@ -96,8 +100,12 @@ struct DraftPage: Page {
     /// Whether there is a timetable from which a draft can begin.
     let mayCopy: Bool
 
-    static func address(_ school: UUID, _ year: PlanningYear, owner: UUID? = nil, lesson: UUID? = nil) -> String {
-        Routes.address("/journal/schools/{school}/planning/draft", school, query: ["year": year.number, "of": owner, "lesson": lesson])
+    static func address(
+        _ school: UUID, _ year: PlanningYear, owner: UUID? = nil, lesson: UUID? = nil, by axis: GridAxis? = nil, paper: GridPaper? = nil
+    ) -> String {
+        Routes.address(
+            "/journal/schools/{school}/planning/draft", school,
+            query: ["year": year.number, "of": owner, "lesson": lesson, "by": axis?.rawValue, "paper": paper?.rawValue])
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -135,7 +143,8 @@ struct DraftPage: Page {
         }
         let words: DraftWords = DraftWords(sheet, read.planner, visit)
         if !sheet.draft.places.isEmpty {
-            draft = Self.shown(read, owner: sent?[DraftInputs.owner] ?? visit.query(DraftInputs.owner), words)
+            let axis: GridAxis = sent?[GridInputs.axis] ?? visit.query(GridInputs.axis) ?? .schoolClass
+            draft = Self.shown(read, owner: sent?[DraftInputs.owner] ?? visit.query(DraftInputs.owner), by: axis, words)
         }
         guard draft?.chosen == nil else { return }
         // A draft that keeps every rule proves that nothing is in the way.
@@ -168,7 +177,7 @@ struct DraftPage: Page {
             run: ComposerRun.latest(at: school, in: tx), lines: context.lines.filter { $0.holds(on: draft.from) })
     }
 
-    private static func shown(_ read: Reading, owner asked: UUID?, _ words: DraftWords) -> Shown? {
+    private static func shown(_ read: Reading, owner asked: UUID?, by axis: GridAxis, _ words: DraftWords) -> Shown? {
         let visit: Visit = words.visit
         let sheet: DraftWeek = read.sheet
         let named: Set<UUID> = Set(sheet.week.lessons.flatMap { $0.classes + $0.teachers })
@@ -177,7 +186,9 @@ struct DraftPage: Page {
         let owners: [(value: UUID?, title: String)] = all.filter { $0.value.map(named.contains) ?? false }
         guard let entry = owners.first(where: { $0.value == asked }) ?? owners.first, let owner = entry.value else { return nil }
         let own: [Int] = sheet.lessons(of: owner)
-        let chosen: Int? = sheet.movable(visit.query(DraftInputs.lesson)).flatMap { own.contains($0) ? $0 : nil }
+        let isWhole: Bool = owner != asked
+        let wholeAddress: String = address(sheet.draft.school, sheet.draft.year, by: axis)
+        let chosen: Int? = sheet.movable(visit.query(DraftInputs.lesson)).flatMap { isWhole || own.contains($0) ? $0 : nil }
         func list(where belongs: (Int) -> Bool) -> Folded<NamedLesson>? {
             let lessons: [NamedLesson] = sheet.ids.indices.filter(belongs).map { NamedLesson(name: words.title($0), link: words.link($0)) }
             return lessons.isEmpty ? nil : Folded(lessons, shown: 3, visit)
@@ -198,8 +209,13 @@ struct DraftPage: Page {
             chosen: chosen.map { lesson in
                 Chosen(
                     id: sheet.ids[lesson].text, name: words.title(lesson), place: sheet.placement[lesson].map { words.name($0.hour) },
-                    isPinned: sheet.pins.contains(lesson), back: address(sheet.draft.school, sheet.draft.year, owner: owner) + "#week")
-            }, grid: DraftGrid(of: owner, chosen: chosen, words), report: CheckReport(words.check, words.sentences))
+                    isPinned: sheet.pins.contains(lesson),
+                    back: isWhole
+                        ? wholeAddress + "#" + SchoolGrid.anchor(sheet.ids[lesson])
+                        : address(sheet.draft.school, sheet.draft.year, owner: owner) + "#week")
+            }, grid: DraftGrid(of: owner, chosen: chosen.flatMap { own.contains($0) ? $0 : nil }, words),
+            whole: isWhole ? DraftOverview.grid(by: axis, chosen: chosen, words) : nil, wholeAddress: wholeAddress + "#week",
+            report: CheckReport(words.check, words.sentences))
     }
 
     private static func summary(_ words: DraftWords) -> String {

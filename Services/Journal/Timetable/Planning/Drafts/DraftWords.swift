@@ -66,7 +66,8 @@ struct DraftWords {
         return [group, LineWords.weeks(lesson.weeks, visit)].compactMap(\.self)
     }
 
-    private func brief(_ finding: WeekFinding) -> String {
+    /// Returns a finding in the few words that fit a cell.
+    func brief(_ finding: WeekFinding) -> String {
         let teacher: String = finding.teacher.map(planner.name) ?? ""
         return switch finding.kind {
         case .teacherClash, .teacherBusy: visit.tr("%@ has another lesson", teacher)
