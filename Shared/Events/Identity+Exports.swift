@@ -8,7 +8,7 @@ public enum NamedPaper: String, CaseIterable, Sendable {
     case mealSheet, compensation, payoutOrder
     case refusedRows
     case tripPapers
-    case teachersLoad
+    case teachersLoad, timetable
 }
 
 /// Asks Identity to write into a school's log that somebody has taken a file of the school's data away (EX-3).

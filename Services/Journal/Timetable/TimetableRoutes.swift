@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Lists
@@ -19,7 +20,7 @@ package enum TimetableRoutes {
         }
         book.file(
             "/journal/schools/{school}/timetable.xlsx", .manageTimetable, about: .school(parameter: "school"),
-            holding: .names(.teachersLoad),
+            holding: .names(.timetable),
             inputs: GridInputs.origin.and(GridInputs.day)
         ) { try await GridSheet.file($0, database) }
         addMenuEntries(to: &book, database)

@@ -41,6 +41,7 @@ extension NamedPaper {
         case .certificateRegister: "register of certificates"
         case .tripPapers: "consents or list of a trip"
         case .teachersLoad: "teachers' load"
+        case .timetable: "timetable of the whole school"
         case .refusedRows: "rows of a list that were not loaded"
         }
     }

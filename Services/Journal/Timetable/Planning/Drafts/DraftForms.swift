@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -22,7 +23,7 @@ struct DraftForms: Sendable {
         let query: any Inputs = DraftInputs.owner.and(DraftInputs.lesson, PlanningYear.input, GridInputs.axis, GridInputs.paper)
         book.page(path, .manageTimetable, about: school, inputs: query) { try await DraftPage(for: $0, database) }
         book.file(
-            path + ".xlsx", .manageTimetable, about: school, holding: .names(.teachersLoad), inputs: GridInputs.axis.and(PlanningYear.input)
+            path + ".xlsx", .manageTimetable, about: school, holding: .names(.timetable), inputs: GridInputs.axis.and(PlanningYear.input)
         ) {
             try await DraftOverview.file($0, database)
         }
