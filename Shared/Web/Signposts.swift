@@ -84,9 +84,7 @@ struct Signposts: Sendable {
         let outside: [Link] = Self.outsideLinks(among: entries, visit)
         func linksOfSection(_ key: String) -> [Link] { key == Menu.outsideSection ? outside : [link(key)].compactMap(\.self) }
         let listed = plan.map { (area: $0, links: $0.sections.flatMap(linksOfSection)) }.filter { !$0.links.isEmpty }
-        let filled = listed.map { (area: $0.area, links: $0.links.filter { open[$0.key]?.isOnlyListed != true }) }.filter {
-            !$0.links.isEmpty
-        }
+        let filled = Self.inRows(listed, open)
         let ofTopRow = filled.filter { $0.area.place == nil }
         let current = filled.first { $0.links.contains(where: \.isCurrent) }
         let starts = visit.starts ?? []
@@ -136,6 +134,13 @@ struct Signposts: Sendable {
         areas = listed.map { Area(key: $0.area.key, title: visit.tr($0.area.title), icon: "icons/\($0.area.icon)", links: $0.links) }
         isAllCurrent = section == "sections"
         isOwnCurrent = current?.area.place == .name
+    }
+
+    /// Returns the areas without the sections that stand only in the list of all sections.
+    private static func inRows(_ areas: [(area: Menu.Area, links: [Link])], _ entries: [String: Menu.Entry])
+        -> [(area: Menu.Area, links: [Link])]
+    {
+        areas.map { (area: $0.area, links: $0.links.filter { entries[$0.key]?.isOnlyListed != true }) }.filter { !$0.links.isEmpty }
     }
 
     /// Returns the links to the systems in which the family's schools keep their marks.

@@ -66,7 +66,8 @@ import Testing
     private static func fill(_ own: DraftSchool) async throws {
         let school: School = own.school
         let home: UUID = school.schoolClass
-        let (joint, half): (UUID, UUID) = (.v7(), .v7())
+        let joint: UUID = .v7()
+        let half: UUID = .v7()
         let odd: WeekMask = try #require(WeekMask("10"))
         let lines: [ReplaceLines.NewLine] = [
             .init(group: home, weekday: 1, number: 1, subject: "Алгебра", rooms: ["21"], teachers: [school.biologist]),

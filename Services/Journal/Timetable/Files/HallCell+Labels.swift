@@ -1,7 +1,8 @@
 import Foundation
 import Kernel
 
-// A cell whose lines are labelled, as in «Предмет: 3D/VR», is read without guessing. The export writes it where a plain one would be misread.
+// A cell whose lines are labelled, as in «Предмет: 3D/VR», is read without guessing.
+// The export writes it where a plain one would be misread.
 
 extension HallCell {
     /// The group of a whole class's lesson that shares its hour with another lesson.
