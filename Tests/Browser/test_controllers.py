@@ -1,4 +1,4 @@
-"""Gates of all five kinds at the demo school, played by the simulators of Tests/Gates (AX-02, AX-04, BY-09)."""
+"""Gates of the five kinds that call Zvonok, at the demo school, played by the simulators of Tests/Gates (AX-02, AX-04, BY-09)."""
 import re
 import sys
 from concurrent.futures import ThreadPoolExecutor

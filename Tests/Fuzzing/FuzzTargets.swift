@@ -75,7 +75,7 @@ enum FuzzTargets {
         precondition(log.marks.allSatisfy { (0...60).contains($0.second) }, "a mark at an impossible second")
     }
 
-    /// A call of IronLogic, Sigur or ZKTeco. The bridge acknowledges what it has translated, so Access must be able to read all of that.
+    /// A call of IronLogic, Sigur or ZKTeco, or a page of PERCo-Web. Access must be able to read all that the bridge has translated.
     static func controller(_ input: Data) async {
         let now = Date(timeIntervalSince1970: 1_795_000_000)
         let body = Array(input)
@@ -88,7 +88,8 @@ enum FuzzTargets {
         if let passages = Lenient<SigurServer.Passages>.read(body) {
             translations += SigurServer(device: device, points: []).translate(passages).translations.values
         }
-        for sent in translations.map(\.readings) where !sent.isEmpty {
+        let events = (Lenient<PercoPage>.read(body)?.rows ?? []).compactMap { PercoEvent($0, passages: [17], zone: .moscow) }
+        for sent in translations.map(\.readings) + [events.compactMap { $0.reading(with: device.settings) }] where !sent.isEmpty {
             let read = try? ReadingMessage(["readings": sent].edgeJSON(), from: device.name)
             precondition(read?.readings.count == sent.count, "a reading that is acknowledged and cannot be read")
         }

@@ -1,9 +1,11 @@
 """Brings simulated gates into service at a school of a running installation, as an installer does."""
 
+import functools
 import json
 import re
 import secrets
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -12,6 +14,7 @@ from simulators.gate import Gate
 from simulators.ironlogic import IronLogic
 from simulators.lines import AMQPLine, MQTTLine
 from simulators.own import OwnGate
+from simulators.perco import PercoController, PercoServer
 from simulators.sigur import SigurPoint, SigurServer
 from simulators.zkteco import ZKTeco
 
@@ -68,6 +71,11 @@ class Entrance:
         serial = f"SIM{secrets.token_hex(5).upper()}"
         name, _ = self._register("zkteco", make="zkteco", list=True, serial=serial, addresses="127.0.0.1", poll=POLL_SECONDS)
         return self._add(ZKTeco(name, self.zone, Caller(self.bridge), serial, firmware))
+
+    def perco(self, server: PercoServer, device: int, bits: int, position: Callable[[str], int]) -> PercoController:
+        """A series and a number at 24 bits, and otherwise a decimal number. Only a bridge that runs alone polls the server."""
+        name, _ = self._register("perco", make="perco", serial=str(device), bits=bits)
+        return self._add(PercoController(name, self.zone, bits, server, device, functools.partial(position, name)))
 
     def close(self) -> None:
         for gate in self.gates:

@@ -1,4 +1,4 @@
-"""`deploy/test Gates`: forty gates of five kinds tell three days of backlog while everything on their way is killed."""
+"""`deploy/test Gates`: 44 gates of six kinds tell three days of backlog while everything on their way is killed."""
 
 import argparse
 import datetime
@@ -21,6 +21,7 @@ from large_school import LargeSchool
 from lone_bridge import LoneBridge
 from simulators.gate import Away, Gate, each
 from simulators.ironlogic import IronLogic
+from simulators.perco import HOLDER, PercoController
 from simulators.sigur import SigurPoint
 from simulators.zkteco import ZKTeco
 
@@ -49,8 +50,13 @@ def say(text: str) -> None:
     print(f"{minutes}:{seconds:02d} {text}", flush=True)
 
 
-def install(entrance: Entrance, beside: Entrance, chance: random.Random) -> list[Gate]:
-    """Eight of each kind. Half of the controllers call the bridge inside Access, and half the one that runs alone."""
+def install(entrance: Entrance, bridge: LoneBridge, chance: random.Random) -> list[Gate]:
+    """Eight of each kind that calls: half of the controllers call the bridge inside Access, and half the one that runs alone.
+
+    That one also polls a PERCo-Web server with four turnstiles.
+    """
+    beside = bridge.entrance
+    bridge.perco([24, 24, 32, 32])
     for make in (entrance.mqtt, entrance.amqp):
         gates = [make(asks_online=number % 2 == 1) for number in range(8)]
         gates[0].knows_direction = False
@@ -69,7 +75,7 @@ def install(entrance: Entrance, beside: Entrance, chance: random.Random) -> list
 
 def load_lists(gates: list[Gate], school: LargeSchool) -> None:
     for gate in gates:
-        if isinstance(gate, SigurPoint):
+        if isinstance(gate, SigurPoint | PercoController):
             gate.server.cards = {pupil.card for pupil in school.pupils}
     each(gates, lambda gate: gate.until(lambda: gate.cards_kept == len(school.pupils), "the list is loaded", 300))
 
@@ -156,7 +162,7 @@ def trial(demo: Demo, readings: int, chance: random.Random) -> bool:
     entrance, bridge = Entrance(demo, school.name, school.zone), LoneBridge(demo, school.name, school.zone)
     given_up = demo.queued()[1]
     try:
-        gates = install(entrance, bridge.entrance, chance)
+        gates = install(entrance, bridge, chance)
         bridge.start()
         say(f"{len(gates)} gates are registered")
         load_lists(gates, school)
@@ -169,10 +175,12 @@ def trial(demo: Demo, readings: int, chance: random.Random) -> bool:
         say("all readings are acknowledged")
         verdict.wait_until_settled(demo)
         say("no queue holds anything")
+        assert HOLDER not in bridge.log.read_text(errors="replace"), "the bridge has logged a name from PERCo-Web"
         return verdict.is_right(demo, school, crowd, demo.queued()[1] - given_up)
     finally:
         bridge.kill()
         entrance.close()
+        bridge.entrance.close()
 
 
 def main() -> None:

@@ -42,7 +42,7 @@ TRIALS = [
     Trial("Browser", "all browser tests, each journey at both widths"),
     Trial("Engines", "the main journeys of the gradebook, the till and the home page in Debian's Firefox and WebKitGTK",
           "[FILE [TEST]]", installed=parts.engines),
-    Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
+    Trial("Gates", "100,000 readings, or N, of 44 simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),
     # A quarter past nine at the demo school.
     Trial("Outage", "each service stopped in turn on a school morning: every role works on, and nothing false is said",

@@ -19,11 +19,11 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @OptionGroup var school: SchoolOption
     @Option(help: "The name of its building; the main one if left out.") var building: String?
     @Option(help: "entered or left, if there is only one way through it.") var direction: String?
-    @Option(help: "own (our JSON over MQTT or AMQP), ironlogic, sigur or zkteco.") var make = DeviceMake.own
+    @Option(help: "own (our JSON over MQTT or AMQP), ironlogic, sigur, zkteco or perco.") var make = DeviceMake.own
     @Flag(help: "It keeps a list of the cards that open.") var list = false
     @Flag(help: "It asks at every card.") var online = false
     @Flag(help: "It sends its status at least every five minutes (own).") var signsOfLife = false
-    @Option(help: "The serial number (zkteco), or the number of the access point (sigur).") var serial: String?
+    @Option(help: "The serial number (zkteco), the number of the access point (sigur), or the device_id (perco).") var serial: String?
     @Option(help: "The device with whose name and password the server signs in (sigur).") var server: String?
     @Option(help: "An IP address or network from which it may call the bridge; may be repeated.") var address: [String] = []
     @OptionGroup var cards: CardFormatOptions

@@ -1,1 +1,1 @@
-"""Gates of five kinds, written from their protocols and not from our bridge."""
+"""Gates of six kinds, written from their protocols and not from our bridge."""

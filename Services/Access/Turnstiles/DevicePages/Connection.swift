@@ -107,7 +107,7 @@ struct Connection: Encodable, Sendable, Equatable {
     private mutating func describeBridge(_ device: Device, _ password: String?, _ bridge: String?, _ visit: Visit) {
         let settings = device.settings
         let base = bridge ?? "http://" + visit.tr("BRIDGE:PORT")
-        if bridge == nil {
+        if bridge == nil, settings.make != .perco {
             notes.append(visit.tr("This server runs no bridge. Write the address of the bridge that runs beside the gates."))
         }
         switch settings.make {
@@ -136,6 +136,11 @@ struct Connection: Encodable, Sendable, Equatable {
             add("HTTPS", parts.map { $0.scheme == "https" ? visit.tr("switched on") : visit.tr("switched off") })
             add(visit.tr("Serial number"), settings.serial)
             notes.append(visit.tr("The terminal has no password: it is known by its serial number and its address."))
+        case .perco:
+            add(visit.tr("Device number in PERCo-Web"), settings.serial)
+            add(visit.tr("Password for a bridge beside the gates"), password)
+            notes.append(visit.tr("A bridge beside the gates reads the passages from PERCo-Web. Copy the lines below into its file."))
+            notes.append(visit.tr("Zvonok writes nothing to PERCo-Web: issue and block cards there too."))
         }
         if settings.make == .zkTeco || settings.server != nil { add(visit.tr("Password for a bridge beside the gates"), password) }
     }

@@ -116,7 +116,8 @@ struct DeviceInputs: Inputs {
                 school.buildings.isEmpty ? [(school.id, school.name)] : school.buildings.map { ($0.id, $0.name) }
             fields.insert(form.field(building, school.buildingID(named: device?.buildingID), among: choices), at: 2)
         }
-        if make.has(.serial) { fields.append(form.field(serial, settings.serial, label: make == .sigur ? visit.tr("Access point") : nil)) }
+        let serialLabels: [DeviceMake: String] = [.sigur: visit.tr("Access point"), .perco: visit.tr("Device number in PERCo-Web")]
+        if make.has(.serial) { fields.append(form.field(serial, settings.serial, label: serialLabels[make])) }
         if make.has(.server) {
             let servers = others.filter { !$0.isEnded && $0.settings.make == .sigur && $0.settings.server == nil && $0.id != device?.id }
             let choices: [(String?, String)] = servers.map { ($0.name, visit.tr("as the device %@", $0.ownName)) }

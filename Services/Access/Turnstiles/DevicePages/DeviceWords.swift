@@ -9,6 +9,7 @@ extension Visit {
         case .ironLogic: "IronLogic"
         case .sigur: "Sigur"
         case .zkTeco: "ZKTeco"
+        case .perco: "PERCo-Web"
         }
     }
 

@@ -44,8 +44,8 @@ struct LearnReader {
     /// has shown. The notation stays too, for the device expects its list in it.
     static func format(reading text: String, asOneOf cards: [CardNumber], at settings: DeviceSettings) throws(Refused) -> CardFormat {
         let present = settings.cards
-        // These two makes have one notation, whatever the setting says.
-        let sent = settings.make == .ironLogic || settings.make == .zkTeco ? settings.make.usualCards.notation : present.notation
+        // These makes have one notation, whatever the setting says.
+        let sent = [.ironLogic, .zkTeco, .perco].contains(settings.make) ? settings.make.usualCards.notation : present.notation
         guard let whole = CardFormat(notation: sent).read(text) else { throw .unknownCard }
         let widths = CardFormat.widths.filter { bits in
             guard let seen = CardFormat(notation: sent, bits: bits).read(text) else { return false }

@@ -48,6 +48,9 @@ extension DeviceSettings {
         if make == .zkTeco {
             try require(serial?.wholeMatch(of: /[A-Za-z0-9_-]{1,40}/) != nil, .serial, "Write the serial number: Latin letters and digits.")
         }
+        if make == .perco {
+            try require(serial?.wholeMatch(of: /0|[1-9][0-9]{0,17}/) != nil, .serial, "Write the number of the device in PERCo-Web.")
+        }
         guard make == .sigur else { return }
         let isPoint = serial.map { $0.wholeMatch(of: /0|[1-9][0-9]{0,8}/) != nil } ?? (server == nil)
         try require(isPoint, .serial, "Write the number of the access point.")

@@ -3,11 +3,13 @@ import Kernel
 
 /// Which protocol a device speaks.
 enum DeviceMake: String, Codable, Sendable, CaseIterable {
-    /// Our JSON, over MQTT or AMQP. The others call the bridge over HTTP.
+    /// Our JSON, over MQTT or AMQP. The others speak HTTP with the bridge.
     case own
     case ironLogic = "ironlogic"
     case sigur
     case zkTeco = "zkteco"
+    /// A turnstile of a PERCo-Web server, which a standalone bridge polls.
+    case perco
 
     /// The make's default card format.
     var usualCards: CardFormat {
@@ -16,6 +18,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
         case .ironLogic: CardFormat(notation: .hex12)
         case .sigur: CardFormat(notation: .hex)
         case .zkTeco: CardFormat(notation: .decimal, bits: 32)
+        case .perco: CardFormat(notation: .decimal)
         }
     }
 
@@ -26,11 +29,12 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
     func has(_ setting: DeviceSettings.Key) -> Bool {
         switch setting {
         case .make, .cards: true
-        case .keepsList: self != .sigur
-        case .asksOnline: self != .zkTeco
-        case .serial: self == .sigur || self == .zkTeco
+        case .keepsList: self != .sigur && self != .perco
+        case .asksOnline: self != .zkTeco && self != .perco
+        case .serial: self == .sigur || self == .zkTeco || self == .perco
         case .server, .sendsLocalTime: self == .sigur
-        case .addresses, .swapsDirections: self != .own
+        case .addresses: self != .own && self != .perco
+        case .swapsDirections: self != .own
         case .hasPassageSensor: self == .ironLogic
         case .pollSeconds: self == .ironLogic || self == .zkTeco
         case .sendsSignsOfLife: self == .own
@@ -55,7 +59,7 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     var keepsList: Bool
     /// Whether the device asks the server at every card.
     var asksOnline: Bool
-    /// ZKTeco's serial number, or the number of a Sigur access point.
+    /// ZKTeco's serial number, the number of a Sigur access point, or PERCo-Web's `device_id`.
     var serial: String?
     /// For Sigur: the device of the same school with whose name and password the server signs in; nil for that device itself.
     var server: String?
@@ -114,8 +118,8 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     /// Returns the real direction for the one that the hardware reports, applying `swapsDirections`.
     func way(_ told: Direction?) -> Direction? { swapsDirections ? told?.opposite : told }
 
-    /// Whether the device polls or sends heartbeats at night and on holidays too.
-    var isAlwaysHeard: Bool { make.has(.pollSeconds) || sendsSignsOfLife }
+    /// Whether the device polls, is polled or sends heartbeats at night and on holidays too.
+    var isAlwaysHeard: Bool { make.has(.pollSeconds) || make == .perco || sendsSignsOfLife }
 
     /// Whether the device is a controller that could be told the school's cards, and neither keeps the list nor asks.
     var getsNoCards: Bool { make != .own && make.has(.keepsList) && !keepsList && !asksOnline }

@@ -17,10 +17,10 @@ import Testing
     let database = TestDatabase.current.database
     let logger = NotedLog().logger
 
-    private func file(_ devices: String, port: Int = 1) async throws -> BridgeFile {
+    private func file(_ devices: String, port: Int = 1, listens: Bool = true) async throws -> BridgeFile {
         let text = """
             bridge:
-              port: 0
+              \(listens ? "port: 0" : "")
               folder: \(folder.path)
               answerMilliseconds: 10000
             rabbitmq:
@@ -72,10 +72,29 @@ import Testing
         #expect(!read.configuration.printed.joined().contains(made[0].password))
     }
 
+    @Test("GA-2: a bridge that only polls PERCo-Web needs no port, and takes the server and its events from the file")
+    func perco() async throws {
+        let settings = DeviceSettings(make: .perco, serial: "7", swapsDirections: true)
+        let server: String = "\nperco:\n  url: http://perco.test/\n  login: zvonok\n  password: only-here\n  events: 17, 529"
+        let read: BridgeFile = try await file(register("hall", settings).lines + server, listens: false)
+        expectEqual(read.devices.map(\.device.settings), [settings])
+        expect(!read.listens && read.perco?.address == "http://perco.test" && read.perco?.passages == [17, 529])
+        #expect(!read.configuration.printed.joined().contains("only-here"))
+        let refused = await #expect(throws: ConfigurationRefused.self) {
+            try await file("  one:\n    password: x\n    make: sigur", listens: false)
+        }
+        expectEqual(refused?.description.contains("bridge.port is missing"), true)
+    }
+
     @Test(
         "a slip in the file stops the start, and is named",
         arguments: [
-            ("make: ironlogic\n    lsit: true", "the nearest is devices.one.list"), ("make: perco", "make is ironlogic"),
+            ("make: ironlogic\n    lsit: true", "the nearest is devices.one.list"), ("make: parsec", "make is ironlogic"),
+            ("make: perco", "number of the device in PERCo-Web"), ("make: perco\n    serial: 7", "perco.url must be"),
+            ("make: perco\n    serial: 7\n    list: true", "no such setting"), ("make: sigur\nperco:\n  url: http://perco.test", "no device has"),
+            ("make: perco\n    serial: 7\nperco:\n  events: 17 pass", "perco.events must be"),
+            ("make: perco\n    serial: 7\nperco:\n  pollSeconds: 0", "from 2 to 60"),
+            ("make: perco\n    serial: 7\n  two:\n    make: perco\n    serial: 7\n    password: x", "another device has the serial"),
             ("make: zkteco", "serial"), ("make: sigur\n    list: true", "no such setting"),
             ("make: ironlogic\n    poll: 1", "From 2 to 60"),
             ("make: sigur\n    serial: 1\n    server: two", "server must name"), ("make: ironlogic\n    direction: up", "in or out"),

@@ -217,6 +217,7 @@ import Testing
                 ("door", terminal, nil), ("door-2", terminal, "serial"), ("door-3", terminal.filter { $0.key != "serial" }, "serial"),
                 ("door-4", ["make": "ironlogic", "addresses": "школа"], "addresses"),
                 ("door-5", ["make": "ironlogic", "poll": "1"], "poll"),
+                ("porch", ["make": "perco"], "serial"), ("porch", ["make": "perco", "serial": "7"], nil),
                 ("hall", ["make": "sigur", "serial": "1"], nil), ("gym", ["make": "sigur", "serial": "2", "server": "hall"], nil),
                 ("yard", ["make": "sigur", "serial": "1", "server": "hall"], "serial"),
                 ("yard", ["make": "sigur", "serial": "3", "server": "gym"], "server"), ("hall", [:], "name"),

@@ -102,6 +102,8 @@ struct ControllerState: Codable, Sendable, Equatable {
     var isInAccessControlMode: Bool?
     /// The last call that brought records of earlier days, or without a time.
     var backlog: Backlog?
+    /// For a turnstile of PERCo-Web: how far the server's log is published.
+    var perco: PercoPosition?
     private var serial: String?
     /// The time of the last call, updated at most hourly, so that an idle call changes nothing.
     private var calledAt: Date?

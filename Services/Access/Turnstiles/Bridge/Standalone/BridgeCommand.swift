@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Logging
 import Service
+import ServiceLifecycle
 
 /// `access bridge`: the bridge alone, on a machine in the school's network.
 struct BridgeCommand: AsyncParsableCommand {
@@ -20,6 +21,14 @@ struct BridgeCommand: AsyncParsableCommand {
         let listener = Bridge(link: link, options: file.options, logger: logger).listener { port in
             logger.info("the bridge listens", metadata: ["port": "\(port)"])
         }
-        try await process.run([link, listener], checks: [link.readiness])
+        var services: [any ServiceLifecycle.Service] = file.listens ? [link, listener] : [link]
+        var checks: [ReadinessCheck] = [link.readiness]
+        if let perco = file.perco {
+            let devices: [BridgedDevice] = file.devices.map(\.device).filter { $0.settings.make == .perco }
+            let poller = PercoPoller(perco, devices: devices, link: link, logger: logger, isConnected: { link.isConnected($0) })
+            services.append(poller)
+            checks.append(poller.readiness)
+        }
+        try await process.run(services, checks: checks)
     }
 }

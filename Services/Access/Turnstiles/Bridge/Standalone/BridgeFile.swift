@@ -15,6 +15,10 @@ struct BridgeFile: Sendable {
 
     let configuration: ServiceConfiguration
     let options: BridgeOptions
+    /// Whether `bridge.port` is set. A bridge that only polls PERCo-Web needs no port.
+    let listens: Bool
+    /// Nil if no device is of the make PERCo-Web.
+    let perco: PercoOptions?
     let folder: URL
     /// The broker's connection settings without a user; each device signs in as its own.
     let broker: BrokerConfiguration
@@ -25,7 +29,7 @@ struct BridgeFile: Sendable {
     private static let missingPassword = "…"
 
     private static let settings =
-        Standalone.settings + BridgeOptions.settings
+        Standalone.settings + BridgeOptions.settings + PercoOptions.settings
         + Setting.common.filter { ["rabbitmq.authority", "rabbitmq.heartbeatSeconds", "messaging.prefix"].contains($0.key) } + [
             Setting("bridge.folder", "folder in which the bridge keeps what each controller holds", isRequired: true),
             Setting("rabbitmq.url", "amqp:// or amqps:// address of the broker, without a user", isRequired: true, isSecret: true),
@@ -46,8 +50,9 @@ struct BridgeFile: Sendable {
         let names = Set(keys.filter { $0.count == 3 && $0[0] == "devices" }.map { String($0[1]) }).sorted()
         configuration = try await .load(file: path, environment: environment, settings: Self.settings + names.flatMap(Self.settings(of:)))
         let reader = configuration.reader
-        guard let options = try BridgeOptions(reader) else { throw ConfigurationRefused(faults: ["bridge.port is missing"]) }
-        self.options = options
+        let options: BridgeOptions? = try BridgeOptions(reader)
+        self.options = options ?? BridgeOptions()
+        listens = options != nil
         folder = URL(fileURLWithPath: try reader.requiredString(forKey: "bridge.folder"), isDirectory: true)
         let zoneName = try reader.requiredString(forKey: "school.timeZone")
         guard let zone = SchoolZone(zoneName) else {
@@ -66,6 +71,10 @@ struct BridgeFile: Sendable {
         self.place = place
         devices = names.map { Self.entry($0, in: reader, zone: zone, place: place, faults: &faults) }
         faults += Self.conflicts(among: devices.map(\.device))
+        let makes: Set<DeviceMake> = Set(devices.map(\.device.settings.make))
+        if options == nil, makes != [.perco] { faults.append("bridge.port is missing") }
+        perco = makes.contains(.perco) ? PercoOptions(reader, faults: &faults) : nil
+        if perco == nil, reader.string(forKey: "perco.url") != nil { faults.append("perco.url is set, but no device has the make perco") }
         guard faults.isEmpty else { throw ConfigurationRefused(faults: faults) }
     }
 
@@ -111,7 +120,7 @@ struct BridgeFile: Sendable {
         func require(_ isRight: Bool, _ fault: String) { if !isRight { faults.append("devices.\(name): \(fault)") } }
         require(RegisterDevice.isFit(name), "a name has small Latin letters, digits and hyphens")
         var settings = DeviceSettings(make: text("make").flatMap(DeviceMake.init(rawValue:)) ?? .own)
-        require(settings.make != .own, "make is ironlogic, sigur or zkteco")
+        require(settings.make != .own, "make is ironlogic, sigur, zkteco or perco")
         for flag in flags { settings[keyPath: flag.value] = text(flag.key)?.lowercased() == "true" }
         (settings.serial, settings.server, settings.addresses) = (text("serial"), text("server"), BridgeOptions.list(text("addresses")))
         if let notation = text("notation") {
@@ -139,7 +148,7 @@ struct BridgeFile: Sendable {
                 return "devices.\(device.name): server must name a Sigur device of this file that has no server itself"
             }
             let scope = device.settings.make == .sigur ? device.settings.server ?? device.name : ""
-            guard let serial = device.settings.serial, !seen.insert([scope, serial]).inserted else { return nil }
+            guard let serial = device.settings.serial, !seen.insert([device.settings.make.rawValue, scope, serial]).inserted else { return nil }
             return "devices.\(device.name): another device has the serial \(serial)"
         }
     }

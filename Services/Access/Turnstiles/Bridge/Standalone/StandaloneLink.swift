@@ -30,6 +30,8 @@ struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
     /// A line with name and reason for each device whose subscription to the broker is down.
     var troubles: [String] { connections.compactMap { name, connection in connection.trouble.map { "\(name): \($0)" } }.sorted() }
 
+    func isConnected(_ device: BridgedDevice) -> Bool { connections[device.name].map { $0.trouble == nil } ?? false }
+
     var readiness: ReadinessCheck {
         ReadinessCheck("broker") {
             let troubles = troubles

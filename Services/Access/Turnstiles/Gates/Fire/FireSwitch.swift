@@ -53,12 +53,13 @@ extension Device {
     ///
     /// A device of our protocol receives nothing unless it keeps a list or asks online.
     /// Sigur's server learns the mode only from the answers to its questions, and a ZKTeco terminal has no such mode.
+    /// Nothing is written to a PERCo-Web server.
     fileprivate var followsFireMode: Bool {
         switch settings.make {
         case .own: settings.keepsList || settings.asksOnline
         case .ironLogic: true
         case .sigur: settings.asksOnline
-        case .zkTeco: false
+        case .zkTeco, .perco: false
         }
     }
 }
