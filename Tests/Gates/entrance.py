@@ -74,7 +74,8 @@ class Entrance:
 
     def perco(self, server: PercoServer, device: int, bits: int, position: Callable[[str], int]) -> PercoController:
         """A series and a number at 24 bits, and otherwise a decimal number. Only a bridge that runs alone polls the server."""
-        name, _ = self._register("perco", make="perco", serial=str(device), bits=bits)
+        first = [gate.name for gate in self.gates if isinstance(gate, PercoController) and gate.server is server][:1]
+        name, _ = self._register("perco", make="perco", serial=str(device), bits=bits, **({"server": first[0]} if first else {}))
         return self._add(PercoController(name, self.zone, bits, server, device, functools.partial(position, name)))
 
     def close(self) -> None:

@@ -24,7 +24,8 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @Flag(help: "It asks at every card.") var online = false
     @Flag(help: "It sends its status at least every five minutes (own).") var signsOfLife = false
     @Option(help: "The serial number (zkteco), the number of the access point (sigur), or the device_id (perco).") var serial: String?
-    @Option(help: "The device with whose name and password the server signs in (sigur).") var server: String?
+    @Option(help: "The device with whose name and password the server signs in (sigur), or the server's first device (perco).")
+    var server: String?
     @Option(help: "An IP address or network from which it may call the bridge; may be repeated.") var address: [String] = []
     @OptionGroup var cards: CardFormatOptions
     @Flag(help: "It tells a passage from a mere opening (ironlogic).") var passageSensor = false

@@ -50,7 +50,8 @@ import Testing
             }
             expectEqual(alarmed, [absent], "only the true absence is told, once the data have come")
             let entered: [UUID] = ([early] + unseen).map { school.pupils[$0] }.sorted()
-            let passages: [UUID] = try await school.portal.six.member("access").database.rows("select person_id from passage", as: UUID.self)
+            let passages: [UUID] = try await school.portal.six.member("access").database.rows(
+                "select person_id from passage", as: UUID.self)
             let notices: [UUID] = try await school.portal.six.member("notifier").database.rows(
                 "select child_id from notice where kind = 'entered'", as: UUID.self)
             expectEqual([passages.sorted(), notices.sorted()], [entered, entered])
@@ -114,7 +115,9 @@ private struct PercoMorning: Sendable {
     }
 
     func isDataMissing() async throws -> Bool {
-        try await school.portal.six.member("access").database.read { try !GateGaps.of(school: school.school, at: school.now, in: $0).isEmpty }
+        try await school.portal.six.member("access").database.read {
+            try !GateGaps.of(school: school.school, at: school.now, in: $0).isEmpty
+        }
     }
 }
 
@@ -138,7 +141,9 @@ private final class CarriedLink: BridgeLink {
         }
     }
 
-    func change<Result: Sendable>(memoryOf device: BridgedDevice, _ change: @escaping @Sendable (inout ControllerMemory) -> Result) -> Result {
+    func change<Result: Sendable>(memoryOf device: BridgedDevice, _ change: @escaping @Sendable (inout ControllerMemory) -> Result)
+        -> Result
+    {
         state.withLock { change(&$0.memory) }
     }
 

@@ -138,10 +138,11 @@ struct Connection: Encodable, Sendable, Equatable {
             notes.append(visit.tr("The terminal has no password: it is known by its serial number and its address."))
         case .perco:
             add(visit.tr("Device number in PERCo-Web"), settings.serial)
-            add(visit.tr("Password for a bridge beside the gates"), password)
             notes.append(visit.tr("A bridge beside the gates reads the passages from PERCo-Web. Copy the lines below into its file."))
             notes.append(visit.tr("Zvonok writes nothing to PERCo-Web: issue and block cards there too."))
         }
-        if settings.make == .zkTeco || settings.server != nil { add(visit.tr("Password for a bridge beside the gates"), password) }
+        if [.zkTeco, .perco].contains(settings.make) || settings.server != nil {
+            add(visit.tr("Password for a bridge beside the gates"), password)
+        }
     }
 }

@@ -25,11 +25,15 @@ extension DeviceSettings {
     func check(for name: String, at school: UUID, in transaction: borrowing Transaction) throws {
         try check()
         guard let server else { return }
-        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == .sigur && $0.name != name }
+        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == make && $0.name != name }
         try require(
             devices.contains { $0.name == server && $0.settings.server == nil }, .server,
-            "Choose a Sigur device of this school that signs in by itself.")
-        try require(!devices.contains { $0.settings.server == name }, .server, "Other access points sign in through this one.")
+            make == .perco
+                ? "Choose the first device of a PERCo-Web server of this school."
+                : "Choose a Sigur device of this school that signs in by itself.")
+        try require(
+            !devices.contains { $0.settings.server == name }, .server,
+            make == .perco ? "Other devices name this one as the first of their server." : "Other access points sign in through this one.")
     }
 
     /// The checks that need no other device.

@@ -32,7 +32,8 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
         case .keepsList: self != .sigur && self != .perco
         case .asksOnline: self != .zkTeco && self != .perco
         case .serial: self == .sigur || self == .zkTeco || self == .perco
-        case .server, .sendsLocalTime: self == .sigur
+        case .server: self == .sigur || self == .perco
+        case .sendsLocalTime: self == .sigur
         case .addresses: self != .own && self != .perco
         case .swapsDirections: self != .own
         case .hasPassageSensor: self == .ironLogic
@@ -62,6 +63,7 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     /// ZKTeco's serial number, the number of a Sigur access point, or PERCo-Web's `device_id`.
     var serial: String?
     /// For Sigur: the device of the same school with whose name and password the server signs in; nil for that device itself.
+    /// For PERCo-Web: the first device of the same server, whose list of cards this one shares.
     var server: String?
     /// The IP addresses and networks from which it may call the bridge.
     var addresses: [String]

@@ -65,7 +65,8 @@ import Testing
     @Test("GA-2, GA-3: only the listed events that cross the border of zone 1 are passages", arguments: [false, true])
     func meanings(counts529: Bool) async {
         server.store(
-            Event(at: now, "1"), Event(at: now, "2", zones: (42, 1)), Event(at: now, "3", zones: (42, 43)), Event(at: now, "4", zones: (1, 1)),
+            Event(at: now, "1"), Event(at: now, "2", zones: (42, 1)), Event(at: now, "3", zones: (42, 43)),
+            Event(at: now, "4", zones: (1, 1)),
             Event(at: now, "5", kind: 112), Event(at: now, "6", kind: 529), Event(at: now, "7", device: 8))
         await start(passages: counts529 ? [17, 529] : [17]).poll()
         let readings: [BridgedReading] = site.readings()
@@ -169,7 +170,8 @@ import Testing
         store(1...1)
         await start().poll()
         expectEqual(cards(), [1])
-        expectEqual(site.statuses.compactMap(\.problem), [BridgeProblem.unreadableRecords(2).text, BridgeProblem.unknownAccessPoint(9).text])
+        expectEqual(
+            site.statuses.compactMap(\.problem), [BridgeProblem.unreadableRecords(2).text, BridgeProblem.unknownAccessPoint(9).text])
     }
 
     private static let unusable: [(status: Int, body: String, failure: PercoClient.Failure)] = [

@@ -91,7 +91,8 @@ import Testing
         arguments: [
             ("make: ironlogic\n    lsit: true", "the nearest is devices.one.list"), ("make: parsec", "make is ironlogic"),
             ("make: perco", "number of the device in PERCo-Web"), ("make: perco\n    serial: 7", "perco.url must be"),
-            ("make: perco\n    serial: 7\n    list: true", "no such setting"), ("make: sigur\nperco:\n  url: http://perco.test", "no device has"),
+            ("make: perco\n    serial: 7\n    list: true", "no such setting"),
+            ("make: sigur\nperco:\n  url: http://perco.test", "no device has"),
             ("make: perco\n    serial: 7\nperco:\n  events: 17 pass", "perco.events must be"),
             ("make: perco\n    serial: 7\nperco:\n  pollSeconds: 0", "from 2 to 60"),
             ("make: perco\n    serial: 7\n  two:\n    make: perco\n    serial: 7\n    password: x", "another device has the serial"),

@@ -221,6 +221,8 @@ import Testing
                 ("hall", ["make": "sigur", "serial": "1"], nil), ("gym", ["make": "sigur", "serial": "2", "server": "hall"], nil),
                 ("yard", ["make": "sigur", "serial": "1", "server": "hall"], "serial"),
                 ("yard", ["make": "sigur", "serial": "3", "server": "gym"], "server"), ("hall", [:], "name"),
+                ("porch-2", ["make": "perco", "serial": "8", "server": "hall"], "server"),
+                ("porch-2", ["make": "perco", "serial": "8", "server": "porch"], nil),
             ]
             for (name, form, wrong) in cases {
                 let answer = try await installer.post(devices, form.merging(["name": name, "place": "Вход"]) { $1 })

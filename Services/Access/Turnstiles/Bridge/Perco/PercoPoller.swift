@@ -150,7 +150,8 @@ actor PercoPoller: ServiceLifecycle.Service {
     /// Returns what the installer should know of some events. Only the first device tells of turnstiles that are not registered.
     private func problems(in events: [PercoEvent], of device: BridgedDevice, isFirst: Bool) -> [BridgeProblem] {
         let unreadable: Int = events.count { $0.meaning == .unreadable && Self.isOf(device, $0) }
-        let strays: [PercoEvent] = events.filter { event in isFirst && event.meaning != .other && !devices.contains { Self.isOf($0, event) } }
+        let strays: [PercoEvent] = events.filter { event in isFirst && event.meaning != .other && !devices.contains { Self.isOf($0, event) }
+        }
         let unknown: [Int64?] = Set(strays.map(\.device)).sorted { $0 ?? .min < $1 ?? .min }
         return (unreadable > 0 ? [.unreadableRecords(unreadable)] : []) + unknown.prefix(5).map { BridgeProblem.unknownAccessPoint($0) }
     }

@@ -144,11 +144,13 @@ struct BridgeFile: Sendable {
         let servers = Set(devices.filter { $0.settings.make == .sigur && $0.settings.server == nil }.map(\.name))
         var seen: Set<[String]> = []
         return devices.compactMap { device in
-            if let server = device.settings.server, !servers.contains(server) {
+            if device.settings.make == .sigur, let server = device.settings.server, !servers.contains(server) {
                 return "devices.\(device.name): server must name a Sigur device of this file that has no server itself"
             }
             let scope = device.settings.make == .sigur ? device.settings.server ?? device.name : ""
-            guard let serial = device.settings.serial, !seen.insert([device.settings.make.rawValue, scope, serial]).inserted else { return nil }
+            guard let serial = device.settings.serial, !seen.insert([device.settings.make.rawValue, scope, serial]).inserted else {
+                return nil
+            }
             return "devices.\(device.name): another device has the serial \(serial)"
         }
     }
