@@ -25,11 +25,15 @@ extension DeviceSettings {
     func check(for name: String, at school: UUID, in transaction: borrowing Transaction) throws {
         try check()
         guard let server else { return }
-        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == .sigur && $0.name != name }
+        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == make && $0.name != name }
         try require(
             devices.contains { $0.name == server && $0.settings.server == nil }, .server,
-            "Choose a Sigur device of this school that signs in by itself.")
-        try require(!devices.contains { $0.settings.server == name }, .server, "Other access points sign in through this one.")
+            make == .perco
+                ? "Choose the first device of a PERCo-Web server of this school."
+                : "Choose a Sigur device of this school that signs in by itself.")
+        try require(
+            !devices.contains { $0.settings.server == name }, .server,
+            make == .perco ? "Other devices name this one as the first of their server." : "Other access points sign in through this one.")
     }
 
     /// The checks that need no other device.
@@ -47,6 +51,9 @@ extension DeviceSettings {
             "Write up to 20 IP addresses or networks, such as 203.0.113.7 or 192.168.1.0/24.")
         if make == .zkTeco {
             try require(serial?.wholeMatch(of: /[A-Za-z0-9_-]{1,40}/) != nil, .serial, "Write the serial number: Latin letters and digits.")
+        }
+        if make == .perco {
+            try require(serial?.wholeMatch(of: /0|[1-9][0-9]{0,17}/) != nil, .serial, "Write the number of the device in PERCo-Web.")
         }
         guard make == .sigur else { return }
         let isPoint = serial.map { $0.wholeMatch(of: /0|[1-9][0-9]{0,8}/) != nil } ?? (server == nil)
