@@ -5,10 +5,10 @@ extension NotifierService {
     static let exportInventory = ExportInventory(
         exported: [:],
         omitted: [
-            .secrets: "push_device push_key access_letter",
+            .secrets: "push_device push_key access_letter phone_code",
             .personal: """
             message message_copy message_hours appeal appeal_entry letter_choice alert_choice alert_reader information_application
-            evening evening_offer evening_meeting evening_released_meeting evening_wait
+            evening evening_offer evening_meeting evening_released_meeting evening_wait confirmed_phone
             """,
             .records: """
             announcement announcement_reading news_story school_event

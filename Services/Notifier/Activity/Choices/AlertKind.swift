@@ -15,6 +15,8 @@ enum AlertKind: String, Sendable, CaseIterable {
     case confirmations
     /// These concern the reader himself and no child of his.
     case messages, announcements
+    /// The code that confirms a telephone number (TX-1). Only a ping has this kind, and nobody can switch it on or off.
+    case code
 
     static let ofChildren: [AlertKind] = [
         .passages, .absences, .lessons, .homework, .marks, .remarks, .meals, .money, .confirmations, .books, .contracts,
@@ -60,6 +62,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     /// An alert older than this is dropped (BY-13); the evening letter still tells of it.
     var lifetime: TimeInterval {
         switch self {
+        case .code: 600
         case .passages, .meals: 3600
         case .absences: 4 * 3600
         case .lessons: 48 * 3600
@@ -74,7 +77,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     }
 
     /// Whether it goes before other pings and wakes a sleeping telephone.
-    var isUrgent: Bool { [.passages, .absences, .lessons].contains(self) }
+    var isUrgent: Bool { [.passages, .absences, .lessons, .code].contains(self) }
 
     /// Whether it goes to telephones without gathering. The others wait (``PlanAlerts``), so that a wrong entry can be taken back.
     var isImmediate: Bool { self == .passages }

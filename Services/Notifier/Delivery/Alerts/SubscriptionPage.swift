@@ -274,6 +274,7 @@ extension Visit {
         case .contracts: tr("Certificate and programmes")
         case .messages: tr("Copies of messages")
         case .announcements: tr("Announcements")
+        case .code: tr("Code from the message")
         }
     }
 

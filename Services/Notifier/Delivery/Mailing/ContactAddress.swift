@@ -26,10 +26,13 @@ enum ContactAddress {
         select a.email, a.school_id from information_application a where a.person_id = c.person_id and \(ownEmail) is null)
         """
 
+    /// Whether the profile's number may receive messages; one that was only typed or listed may not (TX-1).
+    private static let isPhoneOpen: SQL = "exists (select from confirmed_phone p where p.person_id = c.person_id and p.phone = c.phone)"
+
     private static let phones: SQL = """
-        (select c.phone as address, null::uuid as school_id where c.phone is not null
+        (select c.phone as address, null::uuid as school_id where \(isPhoneOpen)
         union all
-        select a.phone, a.school_id from information_application a where a.person_id = c.person_id and c.phone is null)
+        select a.phone, a.school_id from information_application a where a.person_id = c.person_id and not \(isPhoneOpen))
         """
 
     /// An SQL expression for all the person's e-mail addresses, joined by commas; null if there are none.
@@ -56,7 +59,7 @@ enum ContactAddress {
         try found(emails, where: ReturnedAddresses.isOpen, of: people, in: tx)
     }
 
-    /// Returns these people's phone numbers; a person without any is omitted.
+    /// Returns these people's phone numbers that are confirmed or signed for; a person without any is omitted.
     static func phones(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Addresses] {
         try found(phones, where: "true", of: people, in: tx)
     }

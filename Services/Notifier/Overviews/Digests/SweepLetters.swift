@@ -19,6 +19,7 @@ struct SweepLetters: ScheduledJob {
         // Also those that nobody sends, because there is no mail server.
         try await Batches().delete(from: "alert", where: "happened_at < \(now - 14 * 86_400)", orderedBy: "happened_at", in: database)
         try await PingQueue.sweep(at: now, in: database)
+        try await PhoneCodes.sweep(at: now, in: database)
         try await PushDevice.sweep(in: database)
         try await Batches().delete(
             from: "absence_note", where: "until_on < \(SchoolZone.moscow.day(of: now) - 30)", orderedBy: "until_on", in: database)

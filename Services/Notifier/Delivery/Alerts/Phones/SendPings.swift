@@ -81,18 +81,18 @@ struct SendPings: ScheduledJob {
         guard !pings.isEmpty else { return [] }
         let devices = Dictionary(try PushDevice.these(pings.compactMap(\.deviceID), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         let called = pings.filter { $0.channel == .gateway }.map(\.personID)
-        let phones = try ContactAddress.phones(of: called, in: tx)
+        let phones = try PingNumbers.of(pings, at: now, in: tx)
         let languages = try called.isEmpty ? [:] : Language.ofReaders(called, in: tx)
         return pings.map { ping in
             Errand(
-                ping: ping, device: ping.deviceID.flatMap { devices[$0] }, phone: phones[ping.personID]?.of(ping.schoolID),
+                ping: ping, device: ping.deviceID.flatMap { devices[$0] }, phone: phones[ping.id],
                 language: languages[ping.personID] ?? .russian)
         }
     }
 
     private func run(_ errand: Errand, _ key: PushKey?) async {
         let ping = errand.ping
-        let outcome = await send(errand, key)
+        let outcome = ping.withoutCode(await send(errand, key))
         if case .later(let reason, _) = outcome, ping.attempts == 3 {
             logger.warning("a telephone could not be told yet", metadata: ["channel": "\(ping.channel.rawValue)", "reason": "\(reason)"])
         }
@@ -124,7 +124,7 @@ struct SendPings: ScheduledJob {
             return await push.send(errand.ping, to: device, key, pictures, at: now)
         case .gateway:
             guard let gateway else { return .refused("gateway.url or gateway.secret is not given") }
-            guard let phone = errand.phone else { return .refused("there is no number of a telephone") }
+            guard let phone = errand.phone else { return .refused("there is no confirmed number") }
             return await gateway.send(errand.ping, to: phone, in: errand.language, at: now)
         case .cabinet, .email: return .refused("no way to a telephone")
         }
