@@ -19,16 +19,19 @@ struct NotifierRoutes {
         let (letters, unsubscribing) = (LetterForm(database: database, channels: offered.all), Unsubscribing(database: database))
         let outbox: Outbox = parts.outbox
         let isMailOff: Bool = MailSettings(parts.configuration) == nil
+        let sendsTexts: Bool = offered.all.contains(.gateway)
         var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
         book.installedStart(at: "/notifier/installed", leadingTo: "/")
         book.start("/notifier/home", .seeHome, inputs: HomePage.askedDay) {
-            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff)
+            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff, sendsTexts: sendsTexts)
         }
         // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
         book.page("/notifier/children", .seeHome, about: .oneself, inputs: HomePage.askedDay) {
-            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff)
+            try await HomePage(for: $0, database, pages.catalogue, sendsMail: !isMailOff, sendsTexts: sendsTexts)
         }
-        book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
+        book.page("/notifier/waiting", .readMessages, about: .oneself) {
+            try await WaitingPage(for: $0, database, pages.catalogue, sendsTexts: sendsTexts)
+        }
         book.page("/notifier/family-changes", .seeHome, about: .oneself) { try await FamilyChangesPage(for: $0, database, pages.catalogue) }
         // The other parent opens this page after an anonymous answer, and its size depends on the child's name.
         book.omitFromLog(pathsContaining: FamilyChanges.address)
@@ -97,6 +100,13 @@ struct NotifierRoutes {
         book.post("/notifier/subscription/preset", .readMessages, about: .oneself, inputs: ChooseAlerts.preset) {
             try await choosing.choosePreset($0)
         }
+        let numbers: ConfirmPhone = ConfirmPhone(database: database, catalogue: pages.catalogue, offered: offered)
+        book.form(
+            "/notifier/subscription/code", .readMessages, about: .oneself,
+            again: { try await SubscriptionPage(for: $0, database, offered, errors: $1) }, { try await numbers.request($0) })
+        book.form(
+            "/notifier/subscription/number", .readMessages, about: .oneself, inputs: ConfirmPhone.code,
+            again: { try await SubscriptionPage(for: $0, database, offered, errors: $1) }, { try await numbers.enter($0) })
         CopiesOfMessages.add(to: &book, database, pages)
         book.post("/notifier/devices", .readMessages, about: .oneself, inputs: ChooseDevices.inputs) { try await devices.add($0) }
         book.post("/notifier/devices/renewal", .readMessages, about: .oneself, inputs: ChooseDevices.renewalInputs) {

@@ -46,7 +46,12 @@ enum WhatIsKept {
         KeptTable(
             "push_device", about: ["person_id"], hides: ["address", "public_key", "secret", "session_id"],
             owner: "person_id", .deleted),
-        KeptTable("ping", about: ["person_id"], hides: ["grounds"], owner: "person_id", .deleted),
+        // A code may be read only on the telephone that it is to confirm.
+        KeptTable(
+            "ping", about: ["person_id"], hides: ["grounds"], owner: "person_id", where: { "t.person_id = \($0) and t.kind <> 'code'" },
+            .deleted),
+        KeptTable("phone_code", about: ["person_id"], hides: ["digest"], owner: "person_id", .deleted),
+        KeptTable("confirmed_phone", about: ["person_id"], owner: "person_id", .deleted),
         // With everything that was said about it.
         KeptTable("appeal", about: ["written_by"], owner: "written_by", .deleted),
         KeptTable(

@@ -1,6 +1,7 @@
 """A gateway for short texts, for tests: says its port, then what it was asked to send. It is busy the first time.
 
-Its argument is the secret. Who asks is known by standardwebhooks, which knows nothing of ours.
+Its argument is the secret, and then «never-busy» if it is to take the first request too.
+Who asks is known by standardwebhooks, which knows nothing of ours.
 """
 
 import json
@@ -23,7 +24,7 @@ class Handler(BaseHTTPRequestHandler):
             told, status = webhook.verify(body, {name.lower(): value for name, value in self.headers.items()}), 202
         except WebhookVerificationError as error:
             told, status = {"wrong": str(error)}, 401
-        if Handler.count == 1:
+        if Handler.count == 1 and "never-busy" not in sys.argv[2:]:
             status = 503
         print(json.dumps({"id": self.headers["webhook-id"], "status": status, **told}), flush=True)
         self.send_response(status)

@@ -78,6 +78,8 @@ struct SubscriptionPage: Page {
     let addressNote: String?
     /// The explanation shown when the gateway has no phone number for the user.
     let phoneNote: String?
+    /// The profile's number and its confirmation; nil without a gateway or a number.
+    let number: PhoneSection?
     /// The user's push subscriptions; nil if web push is off.
     let devices: Devices?
     let done: String?
@@ -98,7 +100,7 @@ struct OfferedChannels: Sendable {
 }
 
 extension SubscriptionPage {
-    init(for visit: Visit, _ database: Database, _ offered: OfferedChannels) async throws {
+    init(for visit: Visit, _ database: Database, _ offered: OfferedChannels, errors: FieldErrors? = nil) async throws {
         let reader = visit.viewer.personID
         let (children, choices, hours, letter, modules, sharings) = try await database.read { tx in
             let children = try Self.children(of: visit, in: tx)
@@ -115,6 +117,7 @@ extension SubscriptionPage {
                 try ReturnedAddresses.stopped([reader], in: tx)[reader], try MissingConsent.all(for: visit, in: tx)
             )
         }
+        let number: PhoneSection? = try await Self.number(for: visit, database, offered, errors)
         func name(_ channel: AlertChannel) -> String { offered.name(of: channel, visit) }
         func part(_ id: UUID, _ title: String, _ accent: String?, _ kinds: [AlertKind]) -> Part {
             Part(
@@ -155,9 +158,19 @@ extension SubscriptionPage {
             untilField: Self.hour(ChooseAlerts.inputs.until, hours.until, visit), missing: missing,
             addressNote: hasAddress
                 ? nil : stopped?.words(visit) ?? visit.tr("To get e-mails, add your address to your profile and confirm it."),
-            phoneNote: hasPhone || !offered.all.contains(.gateway)
-                ? nil : visit.tr("Add your phone number to your profile to get %@.", offered.gateway),
+            phoneNote: hasPhone || number != nil || !offered.all.contains(.gateway)
+                ? nil : visit.tr("Add your phone number to your profile to get %@.", offered.gateway), number: number,
             devices: offered.all.contains(.push) ? key.map { Devices($0, devices, visit) } : nil, done: Self.done(visit))
+    }
+
+    private static func number(
+        for visit: Visit, _ database: Database, _ offered: OfferedChannels, _ errors: FieldErrors?
+    ) async throws -> PhoneSection? {
+        guard offered.all.contains(.gateway),
+            let standing = try await database.read({ try PhoneStanding.of(visit.viewer.personID, at: visit.now, in: $0) })
+        else { return nil }
+        // A refused code is not shown again.
+        return PhoneSection(standing, channel: offered.gateway, FormRenderer(for: visit, typed: nil, errors: errors))
     }
 
     private static func presets(
@@ -190,6 +203,7 @@ extension SubscriptionPage {
         case choices = "1"
         case deviceOn = "on"
         case deviceOff = "off"
+        case number
     }
 
     static let saved = Input.choice("saved", of: Saved.allCases)
@@ -199,6 +213,7 @@ extension SubscriptionPage {
         case nil: nil
         case .deviceOn: visit.tr("Notifications are on here. The first one comes in a moment.")
         case .deviceOff: visit.tr("Notifications are off on that device.")
+        case .number: visit.tr("The number is confirmed.")
         case .choices: visit.tr("Saved.")
         }
     }

@@ -268,7 +268,7 @@ extension HomePage {
         return family.filter { !gone.contains($0.id) }
     }
 
-    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue, sendsMail: Bool) async throws {
+    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue, sendsMail: Bool, sendsTexts: Bool) async throws {
         let version: String = LiveFeed.changes.version()
         let read = try await database.read(keepingPlans: true) { tx -> Read in
             // This brings a pupil's own record along.
@@ -293,9 +293,10 @@ extension HomePage {
             let places: [ComingPlace] = try ComingPlace.all(of: days, in: tx)
             let unread: UnreadCounts = try UnreadCounts(for: visit, isBesideNews: true, in: tx)
             guard !reader.isPupil else {
+                let number: [WaitsForReader] = try sendsTexts ? PhoneStanding.lines(for: visit, in: tx) : []
                 return Read(
                     days: days, news: news, unread: unread,
-                    work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx), places: places)
+                    work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx) + number, places: places)
             }
             let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
             let unreached: Unreached = try Unreached.of(reader.personID, on: visit.today, in: tx)
@@ -318,7 +319,7 @@ extension HomePage {
             WaitsForReader(text: $0.words(visit), action: words.tr("See what to do"), address: "/notifier/letters")
         }
         let ofChildren: [WaitsForReader] = WaitsForReader.all(of: days, writable: read.writable, visit, catalogue)
-        let waits: [WaitsForReader] = ofChildren + [stopped].compactMap(\.self) + read.unreached.linesOfDevices(visit) + read.work
+        let waits: [WaitsForReader] = ofChildren + [stopped].compactMap(\.self) + read.unreached.linesOfPhones(visit, sendsTexts: sendsTexts) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty, leavers: read.leavers,

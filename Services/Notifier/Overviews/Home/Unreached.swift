@@ -16,6 +16,8 @@ struct Unreached: Sendable {
     var lacksAddress: Bool = false
     /// The address that such a reader has entered and not confirmed.
     var enteredAddress: String?
+    /// The telephone number that the reader is asked to confirm.
+    var unconfirmedPhone: String?
     /// What other adults have changed within the last week.
     var changes: FamilyChanges = FamilyChanges()
 
@@ -34,6 +36,8 @@ struct Unreached: Sendable {
             where not exists (select from contact c cross join lateral \(ContactAddress.emails) e where c.person_id = \(person))
                 and not exists (select from letter_choice where person_id = \(person) and rhythm = \(Rhythm.never.rawValue))
             union all
+            select 'phone', phone, '', 'epoch' from (\(PhoneStanding.awaited(of: person))) as awaited
+            union all
             select 'changes', \(FamilyChanges.json(of: person, on: today, where: isNews)), '', 'epoch'
             order by stopped_at
             """, as: String.self, String.self, String.self, Date.self)
@@ -42,6 +46,7 @@ struct Unreached: Sendable {
             switch kind {
             case "device": found.devices.append(name)
             case "unconfirmed": found.unconfirmedAddress = name
+            case "phone": found.unconfirmedPhone = name
             case "lacking":
                 found.lacksAddress = true
                 found.enteredAddress = name.isEmpty ? nil : name
@@ -78,11 +83,14 @@ struct Unreached: Sendable {
             address: "/identity/profile/confirmation")
     }
 
-    func linesOfDevices(_ visit: Visit) -> [WaitsForReader] {
-        devices.map { name in
+    /// Returns the lines about lost devices and, if the installation sends texts, about an unconfirmed number.
+    func linesOfPhones(_ visit: Visit, sendsTexts: Bool) -> [WaitsForReader] {
+        let lost: [WaitsForReader] = devices.map { name in
             WaitsForReader(
                 text: visit.tr("Notifications no longer reach one of your devices: %@.", name.isEmpty ? visit.tr("A browser") : name),
                 action: visit.tr("See what to do"), address: "/notifier/subscription")
         }
+        guard sendsTexts, let unconfirmedPhone else { return lost }
+        return lost + [PhoneStanding.line(about: unconfirmedPhone, visit)]
     }
 }

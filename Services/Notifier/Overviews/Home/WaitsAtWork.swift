@@ -20,10 +20,12 @@ struct WaitingPage: Page {
     /// The collapsed list, with fewer rows than on the home page so that the work below stays on the first screen.
     let awaited: Awaited?
 
-    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
+    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue, sendsTexts: Bool) async throws {
         let hasHome = visit.viewer.isPupil || !visit.viewer.children.isEmpty
         let (waits, news) = try await database.read(keepingPlans: true) { tx -> ([WaitsForReader], [HomeNews]) in
-            (try WaitsAtWork.all(for: visit, catalogue, in: tx), try hasHome ? [] : HomeNews.all(for: visit, catalogue, in: tx))
+            let work: [WaitsForReader] = try WaitsAtWork.all(for: visit, catalogue, in: tx)
+            let number: [WaitsForReader] = try sendsTexts && !hasHome ? PhoneStanding.lines(for: visit, in: tx) : []
+            return (work + number, try hasHome ? [] : HomeNews.all(for: visit, catalogue, in: tx))
         }
         (title, missing, self.waits, self.news) = (visit.tr("What waits for you"), [], waits, news)
         isAwaited = !(waits.isEmpty && news.isEmpty)

@@ -41,7 +41,10 @@ import Testing
     private func giveContact() async throws {
         let contact = ContactChanged(
             personID: mother, version: 1, email: "olga@example.org", emailConfirmed: true, phone: "+79990000714", language: "ru")
-        try await school.database.transaction { try NotifierHearings.remember(contacts: [Received(contact)], in: $0) }
+        try await school.database.transaction { tx in
+            try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
+            try TextedFamily.confirm(contact.personID, in: tx)
+        }
     }
 
     private func send(_ sender: SendPings, after seconds: TimeInterval = 0) async throws -> Int {

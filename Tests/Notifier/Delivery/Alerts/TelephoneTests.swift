@@ -249,6 +249,7 @@ extension PushServer {
             try await school.database.transaction { tx in
                 let contact = ContactChanged(personID: mother.id, version: 1, emailConfirmed: false, phone: "+79990000714", language: "ru")
                 try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
+                try TextedFamily.confirm(mother.id, in: tx)
             }
             let sender = SendPings(try await school.parts(settings))
             let browser = try await browsers.of(mother)

@@ -3,7 +3,9 @@ import Web
 
 /// The inputs of a parent's paper application to receive alerts.
 struct ApplicationInputs: Inputs {
-    let phone = Input.line("phone", .tr("Telephone"), maximumLength: 40).assisted(type: "tel")
+    let phone = Input.line(
+        "phone", .tr("Telephone"), maximumLength: 40, hint: .tr("Check each digit against the signed application: no code is sent to it.")
+    ).assisted(type: "tel")
         .converted(phoneError, read: { InformationApplication.phone($0) }, written: { $0 }).explained(phoneError)
     let email = Input.line(
         "email", .tr("E-mail"), maximumLength: 254,
