@@ -319,7 +319,8 @@ extension HomePage {
             WaitsForReader(text: $0.words(visit), action: words.tr("See what to do"), address: "/notifier/letters")
         }
         let ofChildren: [WaitsForReader] = WaitsForReader.all(of: days, writable: read.writable, visit, catalogue)
-        let waits: [WaitsForReader] = ofChildren + [stopped].compactMap(\.self) + read.unreached.linesOfPhones(visit, sendsTexts: sendsTexts) + read.work
+        let ofPhones: [WaitsForReader] = read.unreached.linesOfPhones(visit, sendsTexts: sendsTexts)
+        let waits: [WaitsForReader] = ofChildren + [stopped].compactMap(\.self) + ofPhones + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty, leavers: read.leavers,

@@ -91,11 +91,13 @@ import Testing
             let mother: UUID = family.mother
             try await family.enter(Self.own)
             try await family.browser.post("/notifier/subscription/code")
-            let file = try await family.database.read { try WhatIsKept.book.file(.by(mother, of: mother), service: "notifier", in: $0) }
+            let viewer: Viewer = Viewer(personID: mother, sessionID: .v7(), rightsNumber: 1, name: "")
+            let reading: KeptReading = KeptReading(of: mother, by: viewer, on: family.school.today)
+            let file: KeptFile = try await family.database.read { try WhatIsKept.book.file(reading, service: "notifier", in: $0) }
             let tables: [String] = file.parts.map(\.table)
             #expect(tables.contains("phone_code"))
             #expect(!tables.contains("ping"))
-            #expect(!"\(file.parts.filter { $0.table == "phone_code" })".contains("digest"))
+            #expect(!file.parts.flatMap(\.rows).flatMap(\.keys).contains("digest"))
             let code: String = try #require(try await family.send().first?.code)
             try await expectEqual(family.database.rows("select body from ping", as: String.self), [""])
             let ping: Ping = Ping(
@@ -105,7 +107,8 @@ import Testing
             try await expect(family.accepts(code))
             try await family.database.transaction { try WhatIsKept.book.forget(mother, in: $0) }
             let left: SQL = "select phone from phone_code union all select phone from confirmed_phone"
-            try await expectEqual(family.database.rows(left, as: String.self), [])
+            let numbers: [String] = try await family.database.rows(left, as: String.self)
+            expectEqual(numbers, [])
         }
     }
 

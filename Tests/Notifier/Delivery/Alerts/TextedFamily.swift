@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
@@ -83,7 +84,7 @@ struct TextedFamily: Sendable {
 
     /// Sends what is queued, and returns what the gateway got by it.
     func send() async throws -> [Text] {
-        let before: Int = try gateway.lines.count
+        let before: Int = gateway.lines.count
         _ = try await sender.round(at: Date())
         await sender.finish()
         return try gateway.lines.dropFirst(before).map { try JSONDecoder().decode(Text.self, from: Data($0.utf8)) }

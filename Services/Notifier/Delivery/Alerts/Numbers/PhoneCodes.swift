@@ -65,8 +65,10 @@ enum PhoneCodes {
         guard let (phone, isConfirmed) = try lockNumber(of: person, in: tx) else { return .noCode }
         guard !isConfirmed else { return .confirmed }
         let live: (UUID, String, Int)? = try tx.first(
-            "select k.id, k.digest, k.guesses from phone_code k where k.person_id = \(person) and k.phone = \(phone) and \(isLive(at: now))",
-            as: UUID.self, String.self, Int.self)
+            """
+            select k.id, k.digest, k.guesses from phone_code k
+            where k.person_id = \(person) and k.phone = \(phone) and \(isLive(at: now))
+            """, as: UUID.self, String.self, Int.self)
         guard let (id, expected, wrong) = live else { return .noCode }
         guard digest(of: code, id) == expected else {
             try tx.execute("update phone_code set guesses = guesses + 1 where id = \(id)")
