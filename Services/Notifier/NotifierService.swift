@@ -78,5 +78,6 @@ import Web
 
     static let commands: [any AsyncParsableCommand.Type] = [
         SendDigestsCommand.self, SendTestCommand.self, ResumeLettersCommand.self, ReopenAddressesCommand.self, UnclearReturnsCommand.self,
+        SMSLimitCommand.self,
     ]
 }

@@ -8,11 +8,13 @@ public enum HTTPFailure: Error, Sendable, Equatable, CustomStringConvertible {
     case tooLarge
     /// The server is unreachable, failed the certificate check or timed out; the text gives the reason.
     case noAnswer(String)
+    /// No byte of the request has left, so it is safe to repeat. Only ``HTTPClient/sendOnce(_:_:_:body:)`` tells this case apart.
+    case notSent(String)
 
     public var description: String {
         switch self {
         case .tooLarge: "the answer is too large"
-        case .noAnswer(let why): why
+        case .noAnswer(let why), .notSent(let why): why
         }
     }
 }
@@ -55,7 +57,27 @@ public struct HTTPClient: Sendable {
     public func send(
         _ method: HTTPRequest.Method, _ address: String, _ fields: HTTPFields = [:], body: Data? = nil
     ) async throws -> Answer {
+        try await perform(method, address, fields, body: body, isOnce: false)
+    }
+
+    /// Sends a request that must not arrive twice. It gets a connection of its own, because libcurl silently repeats a request
+    /// whose reused connection closes without an answer.
+    ///
+    /// - Throws: ``HTTPFailure``, or `CancellationError` when the task is cancelled.
+    public func sendOnce(
+        _ method: HTTPRequest.Method, _ address: String, _ fields: HTTPFields = [:], body: Data? = nil
+    ) async throws -> Answer {
+        try await perform(method, address, fields, body: body, isOnce: true)
+    }
+
+    private func perform(
+        _ method: HTTPRequest.Method, _ address: String, _ fields: HTTPFields, body: Data?, isOnce: Bool
+    ) async throws -> Answer {
         let transfer = try Transfer()
+        if isOnce {
+            transfer.set(CURLOPT_FRESH_CONNECT, 1)
+            transfer.set(CURLOPT_FORBID_REUSE, 1)
+        }
         transfer.set(CURLOPT_URL, address)
         transfer.set(CURLOPT_PROTOCOLS_STR, "http,https")
         // Else the environment could name one.
@@ -74,6 +96,7 @@ public struct HTTPClient: Sendable {
         let content = transfer.gather(CURLOPT_WRITEFUNCTION, CURLOPT_WRITEDATA, upTo: mostBytes)
         let outcome = try await Transfers.shared.perform(transfer)
         if outcome == CURLE_WRITE_ERROR { throw HTTPFailure.tooLarge }
+        if isOnce, outcome != CURLE_OK, !transfer.hasSentRequest { throw HTTPFailure.notSent(transfer.reason(outcome)) }
         guard outcome == CURLE_OK else { throw HTTPFailure.noAnswer(transfer.reason(outcome)) }
         return Answer(status: transfer.status, fields: transfer.fields, body: content.bytes)
     }
@@ -100,6 +123,12 @@ extension Transfer {
         var code = 0
         curl_easy_get_long(handle, CURLINFO_RESPONSE_CODE, &code)
         return HTTPResponse.Status(code: code)
+    }
+
+    fileprivate var hasSentRequest: Bool {
+        var bytes: Int = 0
+        curl_easy_get_long(handle, CURLINFO_REQUEST_SIZE, &bytes)
+        return bytes > 0
     }
 
     /// The headers of the final response; those of a `100 Continue` do not count.

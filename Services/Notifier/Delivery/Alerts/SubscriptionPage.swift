@@ -12,6 +12,8 @@ struct SubscriptionPage: Page {
         /// The label for screen readers: «Маша: came and left, by mail».
         let words: String
         let isTicked: Bool
+        /// True if the school may not send this kind by SMS; else nil.
+        var isClosed: Bool?
     }
 
     struct Row: Encodable, Sendable, Equatable {
@@ -88,10 +90,13 @@ struct OfferedChannels: Sendable {
     let all: [AlertChannel]
     /// What families call the operator's gateway.
     let gateway: String
+    /// Whether the gateway takes only the kinds that a school is allowed (TX-3).
+    let isLimited: Bool
 
     init(_ push: PushService?, _ gateway: Gateway?) {
         all = [.email] + (push == nil ? [] : [.push]) + (gateway == nil ? [] : [.gateway])
         self.gateway = gateway?.title ?? ""
+        isLimited = gateway?.sms != nil
     }
 
     func name(of channel: AlertChannel, _ visit: Visit) -> String { channel == .gateway ? gateway : visit.name(of: channel) }
@@ -115,6 +120,8 @@ extension SubscriptionPage {
                 try ReturnedAddresses.stopped([reader], in: tx)[reader], try MissingConsent.all(for: visit, in: tx)
             )
         }
+        let smsKinds: [UUID: Set<AlertKind>] =
+            offered.isLimited ? try await database.read { try SMSAllowance.kinds(for: reader, children: children, at: visit.now, in: $0) } : [:]
         func name(_ channel: AlertChannel) -> String { offered.name(of: channel, visit) }
         func part(_ id: UUID, _ title: String, _ accent: String?, _ kinds: [AlertKind]) -> Part {
             Part(
@@ -126,7 +133,8 @@ extension SubscriptionPage {
                         boxes: offered.all.map { channel in
                             Box(
                                 value: Self.value(id, kind, channel), words: "\(title): \(what), \(name(channel))",
-                                isTicked: choices.isOn(kind, by: channel, for: reader, about: id))
+                                isTicked: choices.isOn(kind, by: channel, for: reader, about: id),
+                                isClosed: channel == .gateway && smsKinds[id]?.contains(kind) == false ? true : nil)
                         })
                 })
         }

@@ -42,6 +42,13 @@ struct ErrandLine: Sendable, Equatable {
             text = words.tr("The monitoring of school meals waits for it until %@.", until)
             action = words.tr("Write the menu")
             address = Routes.address("/canteen/kitchen/day", query: ["day": first.day])
+        case .smsLimit:
+            title = words.tr("The school has used %@ of its monthly limit of SMS or more", "\(SMSMonth.warningShare)\u{A0}%")
+            text = words.tr(
+                "The limit is %@ through %@. Beyond it only absences and confirmation codes are sent. The system's operator can raise it.",
+                first.counts.first ?? 0, day)
+            action = words.tr("Notifications")
+            address = "/notifier/subscription"
         case .visitor:
             title = words.tr("Somebody has come to you")
             text = errands.compactMap(\.about).joined(separator: "; ")

@@ -67,6 +67,7 @@ struct SendErrands: ScheduledJob {
             case .visitor, .silentDevice, .exitAlarm, .attendanceCheck: words.tr("The entrance")
             case .gradebookReminder: words.tr("The class journal")
             case .unpaidMeal, .missingMenu: words.tr("The canteen")
+            case .smsLimit: words.tr("Notifications")
             case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined: words.tr("Tests and exams")
             }
         return SendCopies.Said(

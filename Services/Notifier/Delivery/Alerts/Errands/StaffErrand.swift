@@ -12,6 +12,8 @@ struct StaffErrand: Sendable, Equatable {
         case unpaidMeal
         /// The next day has no menu, and the federal monitoring waits for it (BY-19): for the kitchen.
         case missingMenu
+        /// The school nears its monthly limit of SMS (TX-3): for its heads. The only count is the limit.
+        case smsLimit
         /// A visitor has come to see a staff member (BY-09): for that person only.
         case visitor
         /// A teacher asks permission for a major test that breaks a scheduling norm: for the heads of the school.
@@ -64,7 +66,7 @@ struct StaffErrand: Sendable, Equatable {
         switch kind {
         case .unpaidMeal, .attendanceCheck: return held.role == .classTeacher && held.classID == classID
         case .missingMenu: return held.role == .kitchen && held.classID == nil
-        case .controlWorkAsked: return held.role == .deputyHead || held.role == .director
+        case .controlWorkAsked, .smsLimit: return held.role == .deputyHead || held.role == .director
         case .silentDevice: return held.role == .operatorOfSystem || held.role == .curator
         case .visitor, .controlWorkAllowed, .controlWorkDeclined, .gradebookReminder, .exitAlarm: return false
         }

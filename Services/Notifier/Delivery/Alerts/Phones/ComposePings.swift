@@ -11,14 +11,16 @@ import Web
 /// Alerts wait through quiet hours, and are dropped if outdated, expired or no longer open to the recipient.
 struct ComposePings: Sendable {
     let catalogue: Catalogue
+    /// Whether the gateway is Kannel or SMS.RU, which get only the kinds that a school is allowed, each as one short text.
+    var writesSMS: Bool = false
 
     /// The maximum number of alerts processed in one batch.
     static let portion = 500
 
-    /// The notices that share one ping; each urgent kind gets a ping of its own.
+    /// The notices that share one ping; each urgent kind gets a ping of its own, and in SMS every kind does.
     private struct Group: Hashable {
         let child: UUID
-        let urgentKind: AlertKind?
+        let separateKind: AlertKind?
     }
 
     /// The new state and due time of each alert.
@@ -59,15 +61,23 @@ struct ComposePings: Sendable {
     ) throws {
         let due = try DueAlerts(alerts, by: channel, at: now, in: tx)
         let devices = channel == .push ? Dictionary(grouping: try PushDevice.of(due.people, in: tx), by: \.personID) : [:]
+        let isSMS: Bool = writesSMS && channel == .gateway
+        let allowances: [UUID: SMSAllowance] = try SMSAllowance.of(isSMS ? due.children.values.map(\.schoolID) : [], in: tx)
+        func isAllowed(_ notice: Notice) -> Bool {
+            guard isSMS else { return true }
+            guard let school = due.children[notice.childID]?.schoolID, let kind = AlertKind(notice) else { return false }
+            return allowances[school]?.kinds.contains(kind) == true
+        }
         var verdicts = Verdicts()
         var pings: [Ping] = []
         for person in due.people {
             switch due.fate(of: person, at: now) {
             case .later(let moment):
                 verdicts.add(alerts.filter { $0.person == person }.map(\.notice), of: person, "waiting", due: moment)
-            case .now(let told, let dropped):
+            case .now(let wanted, let dropped):
+                let told: [Notice] = wanted.filter(isAllowed)
                 verdicts.add(told.map(\.id), of: person, "told")
-                verdicts.add(dropped, of: person, "dropped")
+                verdicts.add(dropped + wanted.filter { !isAllowed($0) }.map(\.id), of: person, "dropped")
                 let places: [UUID?] = channel == .push ? (devices[person] ?? []).map(\.id) : [nil]
                 for ping in self.pings(told, to: person, by: channel, due, at: now) {
                     pings += places.map { place in
@@ -95,8 +105,9 @@ struct ComposePings: Sendable {
         _ told: [Notice], to person: UUID, by channel: AlertChannel, _ due: DueAlerts, at now: Date
     ) -> [Ping] {
         let words = due.words(for: person, catalogue)
+        let isSMS: Bool = writesSMS && channel == .gateway
         let groups = Dictionary(grouping: told) { notice in
-            Group(child: notice.childID, urgentKind: AlertKind(notice).flatMap { $0.isUrgent ? $0 : nil })
+            Group(child: notice.childID, separateKind: AlertKind(notice).flatMap { $0.isUrgent || isSMS ? $0 : nil })
         }
         return groups.sorted { ($0.key.child, $0.value[0].at) < ($1.key.child, $1.value[0].at) }.map { group, notices in
             let said = PingText(notices, of: due.children[group.child], words)
@@ -106,7 +117,8 @@ struct ComposePings: Sendable {
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
                 path: due.topUp(after: notices, for: person)?.path ?? day, expiresAt: expires,
-                schoolID: due.children[group.child]?.schoolID, grounds: due.grounds(of: notices, for: person))
+                schoolID: due.children[group.child]?.schoolID, grounds: due.grounds(of: notices, for: person),
+                smsText: isSMS ? SMSText.of(notices, kind: kind, about: due.children[group.child], words) : nil)
         }
     }
 }

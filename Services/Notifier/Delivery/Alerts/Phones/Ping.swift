@@ -28,6 +28,13 @@ struct Ping: Sendable, Equatable {
     var service = ""
     /// The rights that the recipient must still have when it is sent.
     var grounds: DeliveryGrounds = .presentRights
+    /// The alert as one SMS, for Kannel or SMS.RU.
+    var smsText: String?
+    /// How many earlier requests to Kannel or SMS.RU may have sent it.
+    var maybeSent: Int = 0
+
+    /// Whether it carries the code that confirms a number.
+    var isCode: Bool { kind.rawValue == "code" }
 }
 
 /// How an attempt to hand over a ping ended.
@@ -57,17 +64,18 @@ enum PingQueue {
         try tx.execute(
             """
             insert into ping (id, person_id, channel, device_id, kind, about, title, body, path, queued_at, try_after, expires_at, school_id,
-                is_urgent, service, grounds)
+                is_urgent, service, grounds, sms_text)
             select id, person, channel, device, kind, about, title, body, path, \(now), coalesce(not_before, \(now)), expires, school,
                 is_urgent, coalesce((
                     select substring(split_part(d.address, '/', 3) from '(?:[^.]+[.])?[^.]+$')
                     from push_device d where d.id = t.device), channel),
-                \(DeliveryGrounds.stored("t.grounds", for: "t.person", at: now))
+                \(DeliveryGrounds.stored("t.grounds", for: "t.person", at: now)), sms_text
             from unnest(\(pings.map(\.id)), \(pings.map(\.personID)), \(pings.map(\.channel.rawValue)), \(pings.map(\.deviceID)),
                 \(pings.map(\.kind.rawValue)), \(pings.map(\.about)), \(pings.map(\.title)), \(pings.map(\.text)), \(pings.map(\.path)),
                 \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)), \(pings.map(\.schoolID)), \(pings.map(\.kind.isUrgent)),
-                \(pings.map(\.grounds.listed)))
-                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school, is_urgent, grounds)
+                \(pings.map(\.grounds.listed)), \(pings.map(\.smsText))::text[])
+                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school, is_urgent, grounds,
+                    sms_text)
             on conflict (id) do nothing
             """)
         if pings.contains(where: { ($0.notBefore ?? now) <= now }) { tx.afterCommit(SendPings.asked) }
@@ -101,7 +109,8 @@ enum PingQueue {
                             and p.expires_at > \(now) and (p.claimed_until is null or p.claimed_until <= \(now))
                         order by p.try_after limit r.room for update skip locked) as due
                     order by u.is_urgent desc, due.try_after limit r.room) as taken))
-            returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts, school_id, service
+            returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts, school_id, service,
+                sms_text, maybe_sent
             """
         ) { row -> Ping? in
             guard let channel = AlertChannel(rawValue: try row["channel"]), let kind = AlertKind(rawValue: try row["kind"]) else {
@@ -110,7 +119,7 @@ enum PingQueue {
             return try Ping(
                 id: row["id"], personID: row["person_id"], channel: channel, deviceID: row["device_id"], kind: kind, about: row["about"],
                 title: row["title"], text: row["body"], path: row["path"], expiresAt: row["expires_at"], attempts: row["attempts"],
-                schoolID: row["school_id"], service: row["service"])
+                schoolID: row["school_id"], service: row["service"], smsText: row["sms_text"], maybeSent: row["maybe_sent"])
         }.compactMap(\.self)
     }
 
@@ -128,7 +137,8 @@ enum PingQueue {
         func end(_ state: String, _ reason: String?, _ tx: borrowing Transaction) throws {
             try tx.execute(
                 """
-                update ping set state = \(state), last_error = \(reason), title = '', body = '', claimed_until = null, ended_at = \(now)
+                update ping set state = \(state), last_error = \(reason), title = '', body = '', sms_text = null, claimed_until = null,
+                    ended_at = \(now)
                 where id = \(ping.id) and ended_at is null
                 """)
         }
@@ -163,7 +173,7 @@ enum PingQueue {
     /// Marks expired pings as late, and deletes those that ended over a week ago.
     static func sweep(at now: Date, in database: Database) async throws {
         try await Batches().update(
-            "ping", set: "state = 'late', title = '', body = '', claimed_until = null, ended_at = \(now)",
+            "ping", set: "state = 'late', title = '', body = '', sms_text = null, claimed_until = null, ended_at = \(now)",
             where: "ended_at is null and expires_at <= \(now)", in: database)
         try await Batches().delete(from: "ping", where: "ended_at < \(now - 7 * 86_400)", orderedBy: "ended_at", in: database)
     }

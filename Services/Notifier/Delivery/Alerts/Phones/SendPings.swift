@@ -26,12 +26,12 @@ struct SendPings: ScheduledJob {
 
     init(_ parts: Parts) {
         context = JobContext(parts)
-        composing = ComposePings(catalogue: parts.pages.catalogue)
         pictures = PushService.Pictures(
             icon: parts.pages.assets.address(of: "icon-192.png"), badge: parts.pages.assets.address(of: "badge-96.png"))
         lost = LostDevices(pages: parts.pages, publicAddress: parts.publicAddress)
         push = PushService(parts.configuration)
         gateway = Gateway(parts.configuration)
+        composing = ComposePings(catalogue: parts.pages.catalogue, writesSMS: gateway?.sms != nil)
     }
 
     /// A claimed ping with the device, or the phone number and language, needed to send it.
@@ -40,6 +40,8 @@ struct SendPings: ScheduledJob {
         var device: PushDevice?
         var phone: String?
         var language = Language.russian
+        /// Nil unless it goes to a number through Kannel or SMS.RU.
+        var ticket: SMSTicket?
     }
 
     /// Composes the due pings, starts sending them, and returns how many were started.
@@ -61,7 +63,8 @@ struct SendPings: ScheduledJob {
         let sender = self
         let open = underWay.counts
         let (errands, key) = try await database.transaction { tx in
-            (try sender.errands(at: now, open: open, in: tx), sender.push == nil ? nil : try PushKey.own(in: tx))
+            let errands: [Errand] = try sender.errands(at: now, open: open, in: tx)
+            return (try sender.withTickets(errands, at: now, in: tx), sender.push == nil ? nil : try PushKey.own(in: tx))
         }
         for errand in errands { underWay.begin(to: errand.ping.service) { await sender.run(errand, key) } }
         return errands.count
@@ -90,6 +93,17 @@ struct SendPings: ScheduledJob {
         }
     }
 
+    private func withTickets(_ errands: [Errand], at now: Date, in tx: borrowing Transaction) throws -> [Errand] {
+        let texts: [Ping] = errands.filter { $0.ping.channel == .gateway && $0.phone != nil }.map(\.ping)
+        guard gateway?.sms != nil, !texts.isEmpty else { return errands }
+        let tickets: [UUID: SMSTicket] = try SMSTicket.issue(for: texts, at: now, in: tx)
+        return errands.map { errand in
+            var errand: Errand = errand
+            errand.ticket = tickets[errand.ping.id]
+            return errand
+        }
+    }
+
     private func run(_ errand: Errand, _ key: PushKey?) async {
         let ping = errand.ping
         let outcome = await send(errand, key)
@@ -109,7 +123,7 @@ struct SendPings: ScheduledJob {
                 try PingQueue.settle(ping, outcome, at: Date(), in: tx)
             }
         } catch {
-            // The claim runs out, and it is told once more under the same number.
+            // The claim runs out, and it is told once more under the same number, unless `SMSTicket` refuses that.
             logger.warning("a telephone was told, and that is not written down", metadata: ["error": "\(error)"])
         }
     }
@@ -123,10 +137,30 @@ struct SendPings: ScheduledJob {
             guard let device = errand.device else { return .gone }
             return await push.send(errand.ping, to: device, key, pictures, at: now)
         case .gateway:
-            guard let gateway else { return .refused("gateway.url or gateway.secret is not given") }
+            guard let gateway else { return .refused("neither a gateway nor a sender of SMS is set up") }
             guard let phone = errand.phone else { return .refused("there is no number of a telephone") }
-            return await gateway.send(errand.ping, to: phone, in: errand.language, at: now)
+            switch gateway.way {
+            case .signed(let signed): return await signed.send(errand.ping, to: phone, in: errand.language, at: now)
+            case .sms(let sender): return await send(errand, to: phone, by: sender, at: now)
+            }
         case .cabinet, .email: return .refused("no way to a telephone")
+        }
+    }
+
+    private func send(_ errand: Errand, to phone: String, by sender: SMSSender, at now: Date) async -> PingOutcome {
+        let ping: Ping = errand.ping
+        switch errand.ticket {
+        case nil: return .later("it was not checked against the school's limit")
+        case .refused(let reason): return .refused(reason)
+        case .admitted(let month):
+            let text: String = SMSText.of(ping, Words(catalogue: composing.catalogue, language: errand.language, zone: .moscow))
+            let answer: SMSAnswer = await sender.send(text, to: phone, lifetime: ping.expiresAt.timeIntervalSince(now))
+            do {
+                return try await database.transaction { try SMSTicket.settle(ping, countedIn: month, answer, askedAt: now, in: $0) }
+            } catch {
+                // The request stays counted, as if its answer were lost.
+                return answer == .accepted ? .sent : .later("the sender's answer could not be stored: \(error)")
+            }
         }
     }
 }
