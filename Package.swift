@@ -283,10 +283,11 @@ let serviceTests: [Target] = services.map { name in
     let extra: [String: [Target.Dependency]] = [
         "Access": ["Tables"], "Canteen": ["Tables", .argumentParser], "Identity": ["Curl", "Tables"],
         "Journal": journalParts + ["Spreadsheet", "Tables"],
-        "Ledger": ["Canteen", "Curl", "Tables", .argumentParser], "Notifier": ["Mail", .crypto],
+        "Ledger": ["Canteen", "Curl", "Tables", .argumentParser], "Notifier": ["Mail", .argumentParser, .crypto],
     ]
     let beside = [
-        "Identity": ["openid_provider.py", "portal_persons.json"], "Ledger": ["acquirer_check.py"], "Notifier": ["sms_gateway.py"],
+        "Identity": ["openid_provider.py", "portal_persons.json"], "Ledger": ["acquirer_check.py"],
+        "Notifier": ["kannel.py", "sms_gateway.py", "sms_ru.py", "sms_ru_check.py"],
         "Journal": ["read_calendar.py"],
     ]
     return .tests(of: name, serviceParts + (extra[name] ?? []), beside: beside[name] ?? [])

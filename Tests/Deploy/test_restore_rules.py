@@ -66,7 +66,7 @@ def test_a_handmade_archive_keeps_its_place_and_passphrase_and_gets_the_limits(t
 def test_a_staging_copy_keeps_only_settings_that_are_known_to_be_harmless() -> None:
     outside = [
         "mail.url", "mail.returnsBox", "gateway.url", "push.hosts", "acquirer.secret", "gosuslugi.protocol", "bridge.port", "mqtt.address",
-        "rabbitmq.url", "rabbitmq.management", "postgres.url", "invented.later"]
+        "rabbitmq.url", "rabbitmq.management", "postgres.url", "sms.sender", "sms.url", "invented.later"]
     harmless = {"school.timeZone": "Asia/Omsk", "gosuslugi.snilsKey": "key"}
     real = dict.fromkeys([*outside, "secrets.key"], "real") | harmless
     assert staging.without_outside_calls("ledger", real) == harmless

@@ -27,8 +27,11 @@ struct SMSLimitCommand: AsyncParsableCommand {
         let (school, limit, kinds) = (school, limit, try kinds.map(Self.kinds(in:)))
         let report: String = try await withParts(of: NotifierService.self, options) { parts in
             let id: UUID = try await school.chosen(in: parts.database)
-            let state: String = try await parts.database.transaction { try Self.set(limit: limit, kinds: kinds, for: id, at: Date(), in: $0) }
-            return Gateway(parts.configuration)?.sms == nil ? state + "\nneither Kannel nor SMS.RU is in use, so this has no effect yet" : state
+            let state: String = try await parts.database.transaction {
+                try Self.set(limit: limit, kinds: kinds, for: id, at: Date(), in: $0)
+            }
+            return Gateway(parts.configuration)?.sms == nil
+                ? state + "\nneither Kannel nor SMS.RU is in use, so this has no effect yet" : state
         }
         print(report)
     }

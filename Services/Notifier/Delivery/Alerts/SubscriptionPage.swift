@@ -121,7 +121,8 @@ extension SubscriptionPage {
             )
         }
         let smsKinds: [UUID: Set<AlertKind>] =
-            offered.isLimited ? try await database.read { try SMSAllowance.kinds(for: reader, children: children, at: visit.now, in: $0) } : [:]
+            offered.isLimited
+            ? try await database.read { try SMSAllowance.kinds(for: reader, children: children, at: visit.now, in: $0) } : [:]
         func name(_ channel: AlertChannel) -> String { offered.name(of: channel, visit) }
         func part(_ id: UUID, _ title: String, _ accent: String?, _ kinds: [AlertKind]) -> Part {
             Part(

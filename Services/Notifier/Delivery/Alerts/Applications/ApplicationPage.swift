@@ -67,6 +67,13 @@ extension ApplicationPage {
             guard read.known != nil else { return option.kind == .passages }
             return read.children.contains { read.choices.isOn(option.kind, by: option.channel, for: person, about: $0.id) }
         }
+        let schools: [UUID] = read.children.map(\.schoolID)
+        let allowances: [UUID: SMSAllowance] = offered.isLimited ? try await database.read { try SMSAllowance.of(schools, in: $0) } : [:]
+        func title(_ option: ApplicationOption) -> String {
+            let isClosed: Bool = option.channel == .gateway && allowances.values.contains { !$0.kinds.contains(option.kind) }
+            let note: String = isClosed ? " (\(visit.tr("not offered by the school")))" : ""
+            return "\(visit.name(of: option.kind)), \(offered.name(of: option.channel, visit))\(note)"
+        }
         let address = Routes.address("/notifier/applications/{person}", person)
         self.init(
             title: visit.tr("Application to be informed"), person: read.people.name(person, visit),
@@ -79,7 +86,7 @@ extension ApplicationPage {
             wishes: ApplicationOption.all(by: offered.all).map { option in
                 Box(
                     id: "on-\(option.kind.rawValue)-\(option.channel.rawValue)", value: option.value,
-                    title: "\(visit.name(of: option.kind)), \(offered.name(of: option.channel, visit))", isTicked: isOn(option))
+                    title: title(option), isTicked: isOn(option))
             }, wrongWishes: errors[inputs.options],
             end: read.known == nil
                 ? nil

@@ -13,7 +13,9 @@ struct Gateway: Sendable {
     let way: Way
 
     static let settings: [Setting] =
-        SignedGateway.settings + SMSSender.settings + [Setting("gateway.title", "what families call that way of being told", default: "SMS")]
+        SignedGateway.settings + SMSSender.settings + [
+            Setting("gateway.title", "what families call that way of being told", default: "SMS")
+        ]
 
     /// Nil if neither way is set up. Where both are, the signed gateway is used.
     init?(_ configuration: ConfigReader) {

@@ -32,13 +32,14 @@ struct SMSAllowance: Sendable, Equatable {
     func save(for school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
-            insert into sms_allowance (school_id, monthly_limit, kinds) values (\(school), \(monthlyLimit), \(kinds.map(\.rawValue).sorted()))
+            insert into sms_allowance (school_id, monthly_limit, kinds)
+            values (\(school), \(monthlyLimit), \(kinds.map(\.rawValue).sorted()))
             on conflict (school_id) do update set monthly_limit = excluded.monthly_limit, kinds = excluded.kinds
             """)
         try tx.execute(
             """
             update staff_errand set ended = (counts[1] <> \(monthlyLimit)::bigint)
-            where school_id = \(school) and kind = \(StaffErrand.Kind.smsLimit.rawValue)
+            where school_id = \(school) and kind = \(StaffErrand.Kind.smsLimit.rawValue) and day >= current_date
             """)
     }
 

@@ -113,10 +113,11 @@ struct SMSSender: Sendable {
     }
 
     /// Quotes only a short plain text, because a web server's error page may repeat the request with its password.
+    /// Long numbers are left out, because they may be a telephone number or a confirmation code.
     private static func described(_ response: HTTPClient.Answer) -> String {
         let text: String = String(decoding: response.body, as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
         let isPlain: Bool = text.count <= 120 && text.unicodeScalars.allSatisfy { $0 >= " " && $0 != "<" && $0 != "=" }
-        return "answered \(response.status.code)" + (isPlain && !text.isEmpty ? " \(text)" : "")
+        return "answered \(response.status.code)" + (isPlain && !text.isEmpty ? " \(text.replacing(/[0-9]{4,}/, with: "…"))" : "")
     }
 
     private static func encoded(_ fields: [(String, String)]) -> String {

@@ -31,7 +31,7 @@ enum SMSText {
 
     /// Returns what a queued ping says. One that has no short text of its own only names its kind.
     static func of(_ ping: Ping, _ words: Words) -> String {
-        fitted(ping.smsText ?? (ping.isCode ? ping.text : general(ping.kind, words)))
+        fitted(ping.smsText ?? (ping.isCode ? "\(ping.title): \(ping.text)" : general(ping.kind, words)))
     }
 
     /// Returns nil for every fact that is not known to be harmless, such as a term at risk or a teacher's free text.
@@ -53,7 +53,7 @@ enum SMSText {
     private static func summary(of notices: [Notice], _ words: Words) -> String? {
         let lines: [String?] = notices.map { notice in
             switch notice.facts {
-            case .discrepancy(.absentWithoutReason, _, _): words.tr("Not at school, and there is no note")
+            case .discrepancy(.absentWithoutReason, _, _): words.tr("Absent, and there is no note")
             case .discrepancy(.leftEarly, _, let time?): words.tr("Left school early at %@", time.text)
             case .discrepancy(.markedAbsent, _, _): words.tr("At school, but marked absent")
             case .attendance(let entry) where entry.state != .late: words.tr("Missed lessons, see your account")
