@@ -19,6 +19,7 @@ struct CardRoutes {
         row(&book, database, outbox)
         child(&book, database, outbox)
         temporary(&book, database, outbox)
+        CardTasksForm(database: database).add(to: &book)
     }
 
     private static let ofCard = RouteSubject.resolved { visit, tx in try Card.person(of: visit.uuid("card"), in: tx).map(Subject.child) }

@@ -11,6 +11,8 @@ struct CardsPage: Page {
         let number: String
         let kind: String
         let state: String
+        /// What the card does at gates that decide by their own lists.
+        let atGates: String?
         let isActive: Bool
         let isEnded: Bool
         let statusAddress: String
@@ -44,6 +46,7 @@ struct CardsPage: Page {
     /// The URL of the cards of the child's class.
     let back: String
     let done: String?
+    let cardTasks: CardTasksNotice?
     let cards: [Row]
     let isEmpty: Bool
     let nothing: StateBlock
@@ -66,6 +69,8 @@ extension CardsPage {
         var cards: [Card] = []
         var held: [SpareCard] = []
         var free: [SpareCard] = []
+        var gates: CardsAtOwnLists?
+        var tasks: CardTasksNotice?
     }
 
     static let done = Input.tick("done", value: "temporary")
@@ -76,7 +81,8 @@ extension CardsPage {
             guard let record = try Directory.child(child, in: tx) else { return Read(record: nil) }
             return Read(
                 record: record, cards: try Card.all(of: child, in: tx), held: try SpareCard.held(by: child, in: tx),
-                free: try SpareCard.all(of: record.schoolID, in: tx).filter { $0.personID == nil })
+                free: try SpareCard.all(of: record.schoolID, in: tx).filter { $0.personID == nil },
+                gates: try CardsAtOwnLists(of: [child], in: tx), tasks: try CardTasksNotice.of(record.schoolID, for: visit, in: tx))
         }
         guard let record = read.record else { throw Problem.notFound }
         title = visit.tr("Cards")
@@ -92,7 +98,8 @@ extension CardsPage {
         done =
             visit.isAsked(Self.done)
             ? own.map { visit.tr("Give him card № %@: it is good until %@.", $0.label, day($0.validUntil ?? visit.today)) } : nil
-        cards = read.cards.map { Row($0, label: own?.cardID == $0.id ? own?.label : nil, visit) }
+        cards = read.cards.map { Row($0, label: own?.cardID == $0.id ? own?.label : nil, gates: read.gates, visit) }
+        cardTasks = read.tasks
         isEmpty = cards.isEmpty
         nothing = .empty(visit.tr("No card yet."), visit.tr("Give one: hold it to the reader or type its number."))
         late = read.held.filter { !$0.isOpen }.map {
@@ -119,7 +126,8 @@ extension CardsPage {
 
 extension CardsPage.Row {
     /// - Parameter label: the number written on the card, if it is the child's current temporary one.
-    fileprivate init(_ card: Card, label: Int?, _ visit: Visit) {
+    fileprivate init(_ card: Card, label: Int?, gates: CardsAtOwnLists?, _ visit: Visit) {
+        atGates = gates?.note(on: card, visit)
         number = card.written ?? card.number.text
         kind = [visit.tr(card.kind.english), label.map { "№ \($0)" }].compactMap(\.self).joined(separator: " ")
         let until = card.status == .active ? card.validUntil.map { visit.format.date($0, thisYear: visit.today.year) } : nil

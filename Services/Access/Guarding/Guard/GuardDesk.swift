@@ -23,6 +23,7 @@ struct GuardDesk: Encodable, Sendable {
 
     let list: InsideList
     let fire: FireSwitch
+    let cardTasks: CardTasksNotice?
     /// The roll call that is running, in a sentence.
     let rollCall: String?
     let rollCallAddress: String
@@ -64,6 +65,7 @@ extension GuardDesk {
         )
         list = try InsideList(of: read.record, for: visit, in: tx)
         fire = read.fire
+        cardTasks = try CardTasksNotice.of(school, for: visit, in: tx)
         rollCall = read.call.map { call in
             let since: String = visit.tr("A roll call has been running since %@", visit.format.time(call.beganAt))
             return read.record?.nameOfBuilding(call.building).map { "\(since): \($0)" } ?? since

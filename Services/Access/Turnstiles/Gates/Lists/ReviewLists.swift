@@ -14,17 +14,22 @@ struct ReviewLists {
     let now: Date
 
     func run(in tx: borrowing Transaction) throws {
-        let gates = try Device.all(of: school, in: tx).filter { $0.settings.keepsList && !$0.isEnded }
+        let devices: [Device] = try Device.all(of: school, in: tx)
+        let gates = devices.filter { $0.settings.keepsList && !$0.isEnded }
+        let ownLists: ReviewOwnLists = ReviewOwnLists(school: school, devices: devices)
         let formats = Dictionary(grouping: gates) { AllowList.key(of: $0.settings) }
         try tx.pipeline([
             "delete from list_delivery where school_id = \(school) and device_id <> all(\(gates.map(\.id)))",
             "delete from list_user u where u.school_id = \(school) and not exists (select from card c where c.id = u.card_id)",
         ])
         var expiry: Date?
-        if !gates.isEmpty {
+        try ownLists.forgetOthers(in: tx)
+        if !gates.isEmpty || !ownLists.isEmpty {
             let zone = try Directory.zone(of: school, in: tx)
             let today = zone.day(of: now)
             let cards = try Admission.cards(of: school, in: tx) + Admission.cards(finishing: today, at: school, in: tx)
+            try ownLists.run(cards: cards, on: today, at: now, in: tx)
+            // Without a list of ours too: by its number a card finds a school that its holder has left today.
             let users = try userNumbers(of: cards, in: tx)
             for (key, own) in formats.sorted(by: { $0.key < $1.key }) {
                 let settings = own[0].settings

@@ -35,6 +35,8 @@ struct SendLists: ScheduledJob {
 
     private func send(to school: UUID) async throws -> Int {
         let letters = try await database.transaction { try DueLists.letters(of: school, at: Date(), in: $0) }
+        // The review may have changed the guard's card tasks.
+        await GateNews.passagesHeard.tell(database)
         do {
             try await post.send(letters)
         } catch {
