@@ -69,6 +69,7 @@ UNLINKED = [
     ("/journal/children/_/marks", FAMILY | HEADS | {MOTHER}, "once the period has a mark"),
     ("/journal/children/_/clubs", FAMILY | HEADS, "in the diary of a member of a club"),
     ("/journal/children/_/pickup", {"guardian", MOTHER}, "in the diary of a child in an extended-day group"),
+    ("/access/schools/_/card-tasks", EVERYBODY, "while a card waits to be blocked or allowed in another system"),
     ("/access/children/_/early-leave", FAMILY | HEADS, "where the school's rule covers the pupil"),
     ("/ledger/children/_/subsidies", {"guardian", MOTHER}, "in the statement of a child with a subsidy"),
     ("/journal/quiz-results/_/answers", HEADS | {"subjectTeacher"}, "when a test has answers to read"),

@@ -21,6 +21,7 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @Option(help: "entered or left, if there is only one way through it.") var direction: String?
     @Option(help: "own (our JSON over MQTT or AMQP), ironlogic, sigur or zkteco.") var make = DeviceMake.own
     @Flag(help: "It keeps a list of the cards that open.") var list = false
+    @Flag(help: "It opens by a list that is kept in another system (own).") var ownList = false
     @Flag(help: "It asks at every card.") var online = false
     @Flag(help: "It sends its status at least every five minutes (own).") var signsOfLife = false
     @Option(help: "The serial number (zkteco), or the number of the access point (sigur).") var serial: String?
@@ -33,10 +34,12 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @Option(help: "Seconds between its calls (ironlogic, zkteco).") var poll = DeviceSettings().pollSeconds
 
     var settings: DeviceSettings {
-        DeviceSettings(
+        var settings: DeviceSettings = DeviceSettings(
             make: make, cards: cards.format(over: make.usualCards), keepsList: list, asksOnline: online, serial: serial, server: server,
             addresses: address, hasPassageSensor: passageSensor, swapsDirections: swapDirections, pollSeconds: poll,
             sendsSignsOfLife: signsOfLife, sendsLocalTime: localTime)
+        settings.hasOwnList = ownList
+        return settings
     }
 
     func run() async throws {

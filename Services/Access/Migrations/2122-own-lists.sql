@@ -1,7 +1,7 @@
 create table own_list (
     device_id uuid primary key references device (id),
     school_id uuid not null,
-    -- The name of the make, and the quoted places of the gates that decide by this list.
+    -- The name of the system, and the quoted places of the gates that decide by this list.
     system text not null,
     places text not null,
     -- How the system writes card numbers (`CardFormat`).
@@ -24,7 +24,7 @@ create table own_list_card (
     should_open boolean not null,
     -- What the other system does with the card; null while nobody knows.
     opens boolean,
-    -- The list's revision and the time at which the row last got something for the guard to do, or lost it.
+    -- The list's revision and the time at which the row last changed, other than by being ticked.
     revision bigint not null,
     changed_at timestamptz not null,
     ticked_at timestamptz,
@@ -34,6 +34,3 @@ create index own_list_card_of_list on own_list_card (list_id);
 create index own_list_card_to_do on own_list_card (list_id) where opens is distinct from should_open;
 comment on table own_list_card is
     'One row is a card in the list of another system. It is a task for the guard while opens differs from should_open.';
-
--- Cards that are blocked already become tasks at the next review.
-insert into list_change (school_id) select distinct school_id from device where not ended and settings ->> 'make' <> 'own';

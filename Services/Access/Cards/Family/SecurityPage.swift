@@ -110,9 +110,9 @@ extension SecurityPage.Row {
     fileprivate init(_ card: Card, mayBlock: Bool, needsParent: Bool, gates: CardsAtOwnLists, _ visit: Visit) {
         number = card.written ?? card.number.text
         kind = card.kind == .serviceCard ? visit.tr("school card") : visit.tr(card.kind.english)
-        state =
-            card.isBlockedBySchool
-            ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr(card.status.english))
+        // An ended card may have been lost, or its holder may have left: it was not always given back.
+        let tag: Tag? = card.status == .ended ? .plain(visit.tr("withdrawn from use")) : card.tag(visit)
+        state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : tag ?? .plain(visit.tr("active"))
         atGates = gates.note(on: card, visit)
         let isBlocked = card.status == .blocked
         let action =

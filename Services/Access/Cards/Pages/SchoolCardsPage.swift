@@ -38,6 +38,7 @@ struct SchoolCardsPage: Page {
     let lists: String
     /// Where the cards of the chosen class are given one after another.
     let inRow: String
+    let cardTasks: CardTasksNotice?
 }
 
 extension SchoolCardsPage {
@@ -61,8 +62,10 @@ extension SchoolCardsPage {
             let find = FindCards(school: school)
             let pupils = try find.pupils(in: tx)
             let found = typed.isEmpty ? [] : try find.find(typed, among: pupils, in: tx)
-            return (pupils: pupils, found: found, classes: try Directory.classes(ofSchool: school, in: tx))
+            let tasks: CardTasksNotice? = try CardTasksNotice.of(school, for: visit, in: tx)
+            return (pupils: pupils, found: found, classes: try Directory.classes(ofSchool: school, in: tx), tasks: tasks)
         }
+        cardTasks = read.tasks
         let without = read.pupils.filter(\.hasNone)
         let here = Routes.address("/access/schools/{school}/cards", school)
         address = here

@@ -49,6 +49,7 @@ struct DeviceInputs: Inputs {
     let bits = Input.choice("bits", .tr("How many bits its reader sees"), among: CardFormat.widths.map { ("\($0)", $0, nil) }).optional
     let poll = Input.whole("poll", .tr("Seconds between its calls"), in: DeviceSettings.pollRange).or(DeviceSettings().pollSeconds)
     let list = Input.tick("list")
+    let ownList = Input.tick("own-list")
     let online = Input.tick("online")
     let signsOfLife = Input.tick("signs-of-life")
     let passageSensor = Input.tick("passage-sensor")
@@ -58,7 +59,7 @@ struct DeviceInputs: Inputs {
 
     /// All fields but the make, which a registered device keeps.
     var changeable: any Inputs {
-        let ticks: any Inputs = list.and(online, signsOfLife, passageSensor, reversed, swapDirections, localTime)
+        let ticks: any Inputs = list.and(ownList, online, signsOfLife, passageSensor, reversed, swapDirections, localTime)
         return name.and(place, building, direction, serial, server, addresses, notation, bits, poll, ticks)
     }
 
@@ -75,6 +76,7 @@ struct DeviceInputs: Inputs {
             make: make, cards: cards, keepsList: isTicked(list, .keepsList), asksOnline: isTicked(online, .asksOnline),
             hasPassageSensor: isTicked(passageSensor, .hasPassageSensor), swapsDirections: isTicked(swapDirections, .swapsDirections),
             sendsSignsOfLife: isTicked(signsOfLife, .sendsSignsOfLife), sendsLocalTime: isTicked(localTime, .sendsLocalTime))
+        settings.hasOwnList = isTicked(ownList, .hasOwnList)
         if make.has(.serial) { settings.serial = serial }
         if make.has(.server) { settings.server = server }
         if make.has(.addresses) { settings.addresses = addresses.split { $0.isWhitespace || ",;".contains($0) }.map(String.init) }
@@ -141,6 +143,7 @@ struct DeviceInputs: Inputs {
         let ticks = [
             tick(list, .keepsList, settings.keepsList, keeping),
             tick(online, .asksOnline, settings.asksOnline, visit.tr("It asks the server at every card")),
+            tick(ownList, .hasOwnList, settings.hasOwnList, visit.tr("It opens by a list that is kept in another system")),
             tick(signsOfLife, .sendsSignsOfLife, settings.sendsSignsOfLife, visit.tr("It sends its status at least every five minutes")),
             tick(passageSensor, .hasPassageSensor, settings.hasPassageSensor, visit.tr("It has a passage sensor")),
         ]

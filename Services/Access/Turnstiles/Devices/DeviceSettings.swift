@@ -33,7 +33,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
         case .addresses, .swapsDirections: self != .own
         case .hasPassageSensor: self == .ironLogic
         case .pollSeconds: self == .ironLogic || self == .zkTeco
-        case .sendsSignsOfLife: self == .own
+        case .sendsSignsOfLife, .hasOwnList: self == .own
         }
     }
 }
@@ -42,7 +42,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
 struct DeviceSettings: Codable, Sendable, Equatable {
     enum CodingKeys: String, CodingKey, CaseIterable {
         case make, cards, keepsList, asksOnline, serial, server, addresses, hasPassageSensor, swapsDirections, pollSeconds, sendsSignsOfLife
-        case sendsLocalTime
+        case sendsLocalTime, hasOwnList
     }
     typealias Key = CodingKeys
 
@@ -53,6 +53,8 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     var cards: CardFormat
     /// Whether the device is sent an allow-list.
     var keepsList: Bool
+    /// Whether a device of our own protocol opens by a list that somebody keeps outside Zvonok. Without that it may be a mere reader.
+    var hasOwnList: Bool = false
     /// Whether the device asks the server at every card.
     var asksOnline: Bool
     /// ZKTeco's serial number, or the number of a Sigur access point.
@@ -100,6 +102,7 @@ struct DeviceSettings: Codable, Sendable, Equatable {
         }
         try take(.cards, &cards)
         try take(.keepsList, &keepsList)
+        try take(.hasOwnList, &hasOwnList)
         try take(.asksOnline, &asksOnline)
         try take(.serial, &serial)
         try take(.server, &server)
@@ -120,10 +123,14 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     /// Whether the device is a controller that could be told the school's cards, and neither keeps the list nor asks.
     var getsNoCards: Bool { make != .own && make.has(.keepsList) && !keepsList && !asksOnline }
 
+    /// Whether the device decides by a list that Zvonok does not load, so that the guard has to change cards there (GA-7).
+    var decidesByOwnList: Bool { (make != .own || hasOwnList) && !keepsList && !asksOnline }
+
     /// The settings that differ from the defaults although the make does not have them.
     var foreign: [Key] {
         let usual = DeviceSettings(make: make)
         let changed: [(Key, Bool)] = [
+            (.hasOwnList, hasOwnList),
             (.keepsList, keepsList), (.asksOnline, asksOnline), (.serial, serial != nil), (.server, server != nil),
             (.addresses, !addresses.isEmpty), (.hasPassageSensor, hasPassageSensor), (.swapsDirections, swapsDirections),
             (.pollSeconds, pollSeconds != usual.pollSeconds), (.sendsSignsOfLife, sendsSignsOfLife), (.sendsLocalTime, sendsLocalTime),

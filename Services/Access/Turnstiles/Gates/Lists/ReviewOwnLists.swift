@@ -29,6 +29,16 @@ struct ReviewOwnLists {
         }
     }
 
+    /// Asks for a review of every school that may have such a gate, since an older Access takes notes of changes without making tasks.
+    static func askForAll(in database: Database) async throws {
+        try await database.execute(
+            """
+            insert into list_change (school_id) select distinct school_id from device
+            where not ended and (settings ->> 'make' <> 'own' or settings @> '{"hasOwnList": true}')
+                and not settings @> '{"keepsList": true}' and not settings @> '{"asksOnline": true}'
+            """)
+    }
+
     /// Drops, with their tasks, the lists by which no gate in service decides any more.
     func forgetOthers(in tx: borrowing Transaction) throws {
         let dropped: Int = try tx.execute("delete from own_list where school_id = \(school) and device_id <> all(\(Array(gates.keys)))")
@@ -38,11 +48,10 @@ struct ReviewOwnLists {
     /// - Parameter cards: those that `Admission` knows at the school.
     func run(cards: [Card], on today: Day, at now: Date, in tx: borrowing Transaction) throws {
         for (list, own) in gates.sorted(by: { $0.key < $1.key }) {
-            let settings: DeviceSettings = own[0].settings
             let revision: Int64? = try tx.first(
                 """
                 insert into own_list as known (device_id, school_id, system, places, format)
-                values (\(list), \(school), \(settings.make.systemName), \(Device.places(of: own) ?? ""), \(JSON(settings.cards)))
+                values (\(list), \(school), \(own[0].systemName), \(Device.places(of: own) ?? ""), \(JSON(own[0].settings.cards)))
                 on conflict (device_id) do update set system = excluded.system, places = excluded.places, format = excluded.format,
                     revision = known.revision + 1
                 returning revision
@@ -108,14 +117,9 @@ struct ReviewOwnLists {
     }
 }
 
-extension DeviceSettings {
-    /// Whether the device is another maker's gate that neither takes our list nor asks us.
-    var decidesByOwnList: Bool { make != .own && !keepsList && !asksOnline }
-}
-
-extension DeviceMake {
-    /// The name under which a guard knows the system.
+extension Device {
+    /// The name under which a guard knows the device's system: its maker's, or else the device's own.
     fileprivate var systemName: String {
-        ["ironlogic": "IronLogic", "sigur": "Sigur", "zkteco": "ZKTeco", "perco": "PERCo-Web"][rawValue] ?? rawValue
+        ["ironlogic": "IronLogic", "sigur": "Sigur", "zkteco": "ZKTeco", "perco": "PERCo-Web"][settings.make.rawValue] ?? ownName
     }
 }
