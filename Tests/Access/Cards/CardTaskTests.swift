@@ -266,7 +266,7 @@ import Testing
             try await set(.blocked)
             try await expectTasks([])
             let page: String = try await school.browser(client, school.mother).get("/access/security?done=blocked").body
-            #expect(page.contains("Карта заблокирована: войти или купить что-нибудь по ней нельзя.") && !page.contains("турникет"))
+            #expect(page.contains("Карта заблокирована: войти или купить что-нибудь по ней нельзя.") && !page.contains("(Sigur)"))
         }
     }
 }

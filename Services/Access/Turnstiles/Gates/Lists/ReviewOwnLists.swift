@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
