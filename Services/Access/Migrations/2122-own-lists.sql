@@ -11,7 +11,7 @@ create table own_list (
 );
 create index own_list_of_school on own_list (school_id);
 comment on table own_list is
-    'One row is a list of cards that another system keeps and Zvonok does not load, named by the device that signs in for its gates.';
+    'One row is a list of cards that another system keeps and Zvonok does not load, named by one of the devices that decide by it.';
 
 create table own_list_card (
     id uuid primary key,

@@ -248,6 +248,19 @@ import Testing
         }
     }
 
+    @Test("a building's PERCo turnstiles share a task, which outlives the first of them") func perco() async throws {
+        try await school.open()
+        let make: DeviceMake = try #require(DeviceMake(rawValue: "perco"))
+        let first: UUID = try await register("left", DeviceSettings(make: make, serial: "7"))
+        try await register("right", DeviceSettings(make: make, serial: "8"))
+        try await move()
+        try await expectTasks(["block \(Self.card)"])
+        _ = try await school.database.transaction { try RetireDevice(device: first).run(in: $0, outbox: school.outbox) }
+        try await expectEqual(tasks().map(\.systemNumber), ["1234567"])
+        let batches: [CardTask.Batch] = try await school.database.read { try CardTask.batches(at: school.school, in: $0) }
+        expectEqual(batches.map { "\($0.system) \($0.places)" }, ["PERCo-Web «Вход right»"])
+    }
+
     @Test("a start finds the blocks whose notes an older Access has taken") func start() async throws {
         try await school.open()
         try await register()

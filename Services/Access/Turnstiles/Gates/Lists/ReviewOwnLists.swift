@@ -17,7 +17,7 @@ struct ReviewOwnLists {
     }
 
     let school: UUID
-    /// The gates that decide by an own list, by the device that signs in for them. The access points of one server share its list.
+    /// The gates that decide by an own list, by the device that stands for that list.
     private let gates: [UUID: [Device]]
 
     var isEmpty: Bool { gates.isEmpty }
@@ -25,9 +25,16 @@ struct ReviewOwnLists {
     /// - Parameter devices: all of the school's, retired ones too.
     init(school: UUID, devices: [Device]) {
         self.school = school
-        gates = Dictionary(grouping: devices.filter { !$0.isEnded && $0.settings.decidesByOwnList }) { gate in
-            devices.first { $0.name == gate.settings.server }?.id ?? gate.id
-        }
+        gates = Dictionary(grouping: devices.filter { !$0.isEnded && $0.settings.decidesByOwnList }) { Self.list(of: $0, among: devices) }
+    }
+
+    /// Returns the device that stands for a gate's list. The gates of one server share a list.
+    private static func list(of gate: Device, among devices: [Device]) -> UUID {
+        let make: DeviceMake = gate.settings.make
+        if make.has(.keepsList) { return gate.id }
+        if make.has(.server) { return devices.first { $0.name == gate.settings.server }?.id ?? gate.id }
+        // PERCo's turnstiles name no server, so a building counts as having one. Its first device stands for it, even when retired.
+        return devices.filter { $0.settings.make == make && $0.buildingID == gate.buildingID }.map(\.id).min() ?? gate.id
     }
 
     /// Asks for a review of every school that may have such a gate, since an older Access takes notes of changes without making tasks.
