@@ -25,7 +25,6 @@ def filled(line: str, folder: Path) -> str:
     """With this installation's values for the words in capitals."""
     line = re.sub(r"--url \S+", "", line).replace(" --config FILE", "").replace("/etc/zvonok", str(folder))
     line = line.replace("--school s5", "--school five").replace("--from school-1", "--from five")
-    line = line.replace('"Савина Инна Петровна" --login i.savina', '"Петрова Вера Ильинична" --login petrova')
     line = line.replace("identity import-snils FILE", "GOSUSLUGI_SNILS_KEY=sixteen-signs-or-more identity import-snils snils.csv")
     return line.replace("import-register sber FILE", "import-register sber register.csv").replace("change NAME", "change sber")
 
@@ -65,6 +64,10 @@ def test_a_line_of_the_manual_runs(site: Site, folder: Path, line: str) -> None:
     assert program in manual.RUNNABLE
     for service in SERVICES if program == "PROGRAM" else [program]:
         command = filled(line, folder).replace("PROGRAM", service)
+        if "--login i.savina" in line:
+            # Another line of the manual changes her login.
+            login = site.value("select name from identity.login join identity.person p on p.id = person_id where roster_number = 'S001'")
+            command = command.replace("Савина Инна Петровна", "Петрова Вера Ильинична").replace("i.savina", login)
         if line.startswith("ledger") and "sber" in command and " add " not in command:
             shell("ledger partners add sber --title Сбербанк --dialect sber --from 194.186.207.0/24", site, folder)
         done = shell(command, site, folder)
