@@ -76,7 +76,7 @@ struct NotifierRoutes {
         }
         book.post("/notifier/fates/again", .managePeople, about: .anySchool, inputs: WriteAgain.inputs) { try await again.many($0) }
         book.post("/notifier/fates/{person}/again", .managePeople, about: .anySchool) { try await again.somebodys($0) }
-        let copies = SendCopies(pages: pages, publicAddress: parts.publicAddress)
+        let copies = SendCopies(parts)
         let trips = WriteTrip(parts)
         AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies) { id, now, tx in
             try Evening.refuseIfOver(id, at: now, in: tx)

@@ -23,7 +23,7 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         let payers = TellPayer(
             pages: parts.pages, publicAddress: parts.publicAddress, sendsMail: MailSettings(parts.configuration) != nil)
-        let homeDays: TellOfHomeDays = TellOfHomeDays(copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress))
+        let homeDays: TellOfHomeDays = TellOfHomeDays(copies: SendCopies(parts))
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone), homeDays)
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
             + [NewsOfPickups(copies: homeDays.copies).hearing, WhenAdultChanges.hearing]

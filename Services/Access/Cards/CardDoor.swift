@@ -27,7 +27,7 @@ extension ListDoor {
         }
         let stored = list.rows.filter { !refused.contains($0.line) }.map { ListOutcome.Stored(table.shown($0)) }
         let waiting = Sentence(
-            "Rows with a person's number that nobody at the school has: %@. Their cards open nothing until those people are entered.",
+            "Rows with a person's number that nobody at the school has: %@. Zvonok accepts their cards only when those people are entered.",
             "\(report.waiting)")
         var outcome = ListOutcome(
             [

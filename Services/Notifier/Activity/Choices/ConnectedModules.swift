@@ -54,7 +54,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .money, .confirmations: .wallet
         case .books: .library
         case .homework, .marks: .gradebook
-        case .absences, .lessons, .remarks, .contracts, .messages, .announcements: nil
+        case .absences, .lessons, .remarks, .contracts, .messages, .announcements, .code: nil
         }
     }
 }

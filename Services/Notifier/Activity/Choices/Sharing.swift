@@ -78,6 +78,7 @@ struct Sharing: Sendable, Equatable, Codable {
         case .money, .confirmations: money
         case .contracts: certificate ?? false
         case .messages, .announcements: true
+        case .code: false
         }
     }
 

@@ -59,7 +59,7 @@ struct AskFamilies: Sendable {
             question.news(ofReminder: question.reminders + 1), asks: true,
             heading: { letter.announcement.isAnonymous ? $0.tr("Reminder: %@", $1) : $0.tr("Please reply: %@", $1) }, note: nil)
         try send(said, of: letter, to: parents, in: tx)
-        try UnreachedPupils.record(among: silent, of: letter.announcement, on: letter.dayOfRights, in: tx)
+        try UnreachedPupils.record(among: silent, of: letter.announcement, on: letter.dayOfRights, gateway: copies.gateway, in: tx)
         return .reminded(children: silent.count)
     }
 

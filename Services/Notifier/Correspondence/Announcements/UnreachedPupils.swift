@@ -17,13 +17,16 @@ struct UnreachedPupils: Sendable {
     }
 
     /// Stores which of the children that a reminder is about have no reachable parent, in place of the previous reminder's.
-    static func record(among children: [UUID], of announcement: Announcement, on day: Day, in tx: borrowing Transaction) throws {
+    static func record(
+        among children: [UUID], of announcement: Announcement, on day: Day, gateway: Gateway?, in tx: borrowing Transaction
+    ) throws {
         let ties: [(parent: UUID, child: UUID)] = try Question.answerersWithChildren(children, on: day, in: tx)
         let parents: [UUID] = ties.map(\.parent).withoutRepeats
         let choices: AlertChoices = try AlertChoices(of: parents, in: tx)
         let consents: LetterConsents = try LetterConsents(of: parents, in: tx)
         var reached: Set<UUID> = []
-        for channel in AlertChannel.sending {
+        let textsGo: Bool = try gateway?.carries(.announcements, of: announcement.schoolID, in: tx) ?? false
+        for channel in AlertChannel.sending where channel != .gateway || textsGo {
             let willing: [UUID] = parents.filter {
                 !consents.stop(lettersTo: $0) && choices.isOn(.announcements, by: channel, for: $0, about: $0)
             }

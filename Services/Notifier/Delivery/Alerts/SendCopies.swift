@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Service
 import Web
 
 /// Sends copies of a message or announcement by e-mail, push or gateway to those who chose so (MS-08, NT-04).
@@ -10,6 +11,8 @@ import Web
 struct SendCopies: Sendable {
     let pages: Pages
     let publicAddress: String
+    /// Nil where the operator has set up no way to telephone numbers.
+    var gateway: Gateway?
 
     /// The text of an e-mail as it is worded for one recipient.
     struct Body: Sendable {
@@ -191,5 +194,11 @@ private struct SaidLetter: Sendable {
         home = site + "/"
         settings = site + "/notifier/subscription"
         unsubscribe = site + Unsubscribing.path(token, said.kind)
+    }
+}
+
+extension SendCopies {
+    init(_ parts: Parts) {
+        self.init(pages: parts.pages, publicAddress: parts.publicAddress, gateway: Gateway(parts.configuration))
     }
 }

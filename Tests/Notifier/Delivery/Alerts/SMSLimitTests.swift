@@ -39,6 +39,22 @@ import Testing
         }
     }
 
+    @Test("TX-3: a reminder reaches a family by SMS only where the school may send announcements", arguments: [false, true])
+    func reminder(isAllowed: Bool) async throws {
+        try await SMSSchool.withSMSRu { school in
+            try await school.allow(kinds: isAllowed ? [.announcements] : [.absences])
+            let tick: (String, String) = ("on", SubscriptionPage.value(school.mother, .announcements, .gateway))
+            try await school.browsers.of(school.school.mother(0)).post("/notifier/subscription", [tick, ("from", "0"), ("until", "0")])
+            let head: Browser = try await school.browsers.of(school.school.person(.director))
+            let form: [(String, String)] = [("headline", "Куда"), ("options", "Театр\nЗоопарк"), ("until", (school.school.today + 3).iso)]
+            let poll: String = String(try await head.post("/notifier/polls", form).location.prefix { $0 != "?" })
+            try await head.post(poll + "/reminder")
+            let unreached: [UUID] = try await school.database.rows("select child_id from question_unreached", as: UUID.self)
+            expect(!unreached.isEmpty)
+            expectEqual(unreached.contains(school.child), !isAllowed)
+        }
+    }
+
     @Test("TX-3: at the limit only absences go, until the next month; another school has its own limit") func limit() async throws {
         try await SMSSchool.withSMSRu { school in
             try await school.allow(limit: 3)

@@ -119,20 +119,25 @@ actor PercoPoller: ServiceLifecycle.Service {
     /// Publishes the oldest events first, and then the statuses. Returns a line for each device that has not got through.
     private func publish(_ news: PercoClient.News, for followers: [Follower], readAt: Date) async -> [String] {
         var failures: [String: String] = [:]
-        func attempt(_ work: (Follower) async throws -> Void) async {
-            for follower in followers where failures[follower.device.name] == nil {
-                do { try await work(follower) } catch { failures[follower.device.name] = "\(follower.device.name): \(error)" }
-            }
-        }
         for start in stride(from: 0, to: news.events.count, by: Self.portion) {
             let portion: ArraySlice<PercoEvent> = news.events[start...].prefix(Self.portion)
-            await attempt { try await publish(portion, followsMark: news.followsMark, for: $0) }
+            for follower in followers where failures[follower.device.name] == nil {
+                do {
+                    try await publish(portion, followsMark: news.followsMark, for: follower)
+                } catch {
+                    failures[follower.device.name] = "\(follower.device.name): \(error)"
+                }
+            }
         }
-        await attempt { follower in
+        for follower in followers where failures[follower.device.name] == nil {
             let problems: [BridgeProblem] = problems(in: news.events, of: follower.device, isFirst: follower.device == followers[0].device)
             let now: Date = clock()
-            guard now < readAt + Self.longestPoll else { return }
-            try await report(problems, of: follower.device, at: now)
+            guard now < readAt + Self.longestPoll else { break }
+            do {
+                try await report(problems, of: follower.device, at: now)
+            } catch {
+                failures[follower.device.name] = "\(follower.device.name): \(error)"
+            }
         }
         return Array(failures.values)
     }

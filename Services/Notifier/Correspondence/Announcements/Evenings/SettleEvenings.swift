@@ -96,7 +96,7 @@ struct SettleEvenings: ScheduledJob {
 
 extension SettleEvenings {
     init(_ parts: Parts) {
-        let copies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
+        let copies = SendCopies(parts)
         self.init(context: JobContext(parts), messages: EveningMessages(copies: copies))
     }
 }

@@ -145,7 +145,7 @@ struct WriteTrip: Sendable {
 
 extension WriteTrip {
     init(_ parts: Parts) {
-        let copies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
+        let copies = SendCopies(parts)
         self.init(
             database: parts.database, asking: AskFamilies(copies: copies),
             places: TripPlaces(outbox: parts.outbox, losses: LostTripPlace(copies: copies)))

@@ -16,7 +16,7 @@ struct SendErrands: ScheduledJob {
 
     init(_ parts: Parts) {
         context = JobContext(parts)
-        copies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
+        copies = SendCopies(parts)
     }
 
     /// How long a task waits to be grouped with others, since a tutor confirms a whole class's meals at once.

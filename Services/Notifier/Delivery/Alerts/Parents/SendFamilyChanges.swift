@@ -59,7 +59,7 @@ struct SendFamilyChanges: ScheduledJob {
 
 extension SendFamilyChanges {
     init(_ parts: Parts) {
-        self.init(context: JobContext(parts), copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress))
+        self.init(context: JobContext(parts), copies: SendCopies(parts))
     }
 }
 

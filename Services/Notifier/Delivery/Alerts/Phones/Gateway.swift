@@ -1,4 +1,6 @@
 import Configuration
+import Foundation
+import Postgres
 import Service
 
 /// The way by which texts reach telephone numbers: the operator's own gateway, or a ready sender of SMS.
@@ -31,4 +33,9 @@ struct Gateway: Sendable {
 
     /// The ready sender, to which alone the schools' limits and the short texts apply.
     var sms: SMSSender? { if case .sms(let sender) = way { sender } else { nil } }
+
+    /// Returns whether a school's alerts of a kind may go this way.
+    func carries(_ kind: AlertKind, of school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        try sms == nil || SMSAllowance.of([school], in: tx)[school]?.kinds.contains(kind) == true
+    }
 }

@@ -34,7 +34,7 @@ struct Ping: Sendable, Equatable {
     var maybeSent: Int = 0
 
     /// Whether it carries the code that confirms a number.
-    var isCode: Bool { kind.rawValue == "code" }
+    var isCode: Bool { kind == .code }
 }
 
 /// How an attempt to hand over a ping ended.
