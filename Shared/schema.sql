@@ -392,6 +392,8 @@ create table brought_list (
     kept_until timestamptz,
     -- Whether every step of the upload waits until no other long list is in memory; null where an earlier version has stored it.
     is_long boolean,
+    -- The answers to the questions of the preview, by the questions' keys. It is null before the first.
+    answers jsonb,
     constraint brought_list_taken_with_outcome check ((taken_at is null) = (outcome is null))
 );
 create index brought_list_by_time on brought_list (brought_at);

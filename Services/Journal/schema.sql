@@ -3257,7 +3257,9 @@ create table timetable_norms (
     first_hard_lesson integer not null,
     last_hard_lesson integer not null,
     full_post integer not null,
-    travel_minutes integer not null
+    travel_minutes integer not null,
+    -- Whether the composer reduces teachers' windows and single lessons before the drawbacks of pupils' weeks.
+    puts_teachers_first boolean not null default false
 );
 
 -- ---- Migrations/1370-curriculum.sql -----------------------------------------------------------------------------------------------------
@@ -3584,6 +3586,20 @@ create table town_year_answer (
     version integer not null,
     answered_on date not null,
     primary key (school_id, municipality_id, year)
+);
+
+-- ---- Migrations/2111-planned-hours.sql --------------------------------------------------------------------------------------------------
+
+-- One row holds the weekly hours of one class in one school year, if its imported curriculum left some of them without a subject.
+create table class_planned_hours (
+    school_id uuid not null,
+    -- The calendar year in which the school year begins.
+    year integer not null,
+    class_id uuid not null,
+    -- The lessons in two weeks, with and without a subject. Extracurricular ones do not count.
+    half_hours integer not null,
+    primary key (school_id, year, class_id),
+    check (half_hours > 0)
 );
 
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------

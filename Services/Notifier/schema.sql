@@ -154,6 +154,8 @@ create table contact (
 );
 create index contact_applied on contact (applied_on) where applied_on is not null;
 create trigger contact_changed after insert or update on contact for each row execute function look_at_reader_again();
+create trigger phone_changed after update of phone on contact
+    for each row when (old.phone is distinct from new.phone) execute function unconfirm_phone();
 
 -- When a guardian wants his letter (NT-01). No row: daily at 19:00, as soon as there is a confirmed address.
 create table letter_choice (
@@ -591,6 +593,10 @@ create table ping (
     is_urgent boolean not null default false,
     -- The rights that the recipient must still have when it is sent; null if an older version queued it.
     grounds text[],
+    -- The alert as one SMS, for Kannel or SMS.RU; null if a general text is sent, and once the ping has ended.
+    sms_text text,
+    -- How many requests to Kannel or SMS.RU may have sent the message: those that were accepted, got no answer or are still open.
+    maybe_sent integer not null default 0,
     constraint ping_channel check (channel in ('push', 'gateway')),
     constraint ping_device check ((channel = 'push') = (device_id is not null)),
     constraint ping_state_known check (state in ('waiting', 'sending', 'sent', 'refused', 'late'))
@@ -1444,3 +1450,77 @@ create table known_card (
     version bigint not null
 );
 create index known_card_of_person on known_card (person_id);
+
+-- ---- Migrations/2126-confirmed-phones.sql -----------------------------------------------------------------------------------------------
+
+-- The number of a profile to which messages may go (TX-1). The row is deleted when that number changes.
+create table confirmed_phone (
+    person_id uuid primary key references contact (person_id) on delete cascade,
+    -- The number, as contact.phone has it.
+    phone text not null,
+    -- When its owner entered the code; null for a number that received messages before codes existed, whose owner is asked to confirm.
+    confirmed_at timestamptz
+);
+
+-- A code that confirms a telephone number (TX-1). It is kept for a day, to count the codes of one person.
+create table phone_code (
+    -- Also the ID of the ping that carries the code.
+    id uuid primary key,
+    person_id uuid not null references contact (person_id) on delete cascade,
+    -- The only number to which the code is sent, and which it confirms.
+    phone text not null,
+    -- SHA-256 of the ID and the code, in base64.
+    digest text not null,
+    -- When the person asked for the code.
+    asked_at timestamptz not null,
+    -- From this moment the code is neither sent nor accepted.
+    expires_at timestamptz not null,
+    -- How many wrong codes were entered for it.
+    guesses integer not null default 0,
+    -- Whether it was used or replaced, or the number has changed.
+    is_void boolean not null default false
+);
+create index phone_code_asked on phone_code (asked_at);
+create index phone_code_of_person on phone_code (person_id, asked_at);
+
+-- A trigger does this, so that it also happens when a replica of an older version stores the new number.
+create function unconfirm_phone() returns trigger language plpgsql as $$
+begin
+    delete from confirmed_phone where person_id = new.person_id;
+    update phone_code set is_void = true where person_id = new.person_id and not is_void;
+    delete from ping where person_id = new.person_id and kind = 'code' and ended_at is null;
+    return null;
+end
+$$;
+
+-- ---- Migrations/2130-sms-senders.sql ----------------------------------------------------------------------------------------------------
+
+-- What the operator lets a school send through Kannel or SMS.RU. A school without a row has the default.
+create table sms_allowance (
+    school_id uuid primary key,
+    -- The SMS in a calendar month, beyond which only absences and confirmation codes are sent.
+    monthly_limit bigint not null,
+    -- The kinds of alert that may use SMS, as in `alert.kind`.
+    kinds text[] not null,
+    constraint sms_allowance_limit check (monthly_limit >= 0)
+);
+
+-- How many SMS a school has sent through Kannel or SMS.RU in a month.
+create table sms_month (
+    school_id uuid not null,
+    -- The first day of the month, in the school's time zone.
+    month date not null,
+    -- The requests that were accepted, got no answer or are still open.
+    used bigint not null,
+    primary key (school_id, month)
+);
+
+-- The latest fault of each kind that Kannel or SMS.RU has shown, for Notifier's `check`.
+create table sms_fault (
+    -- 'account', 'lost' (no usable answer) or 'unlisted' (a refusal whose code is unknown).
+    kind text primary key,
+    -- The sentence that the operator reads.
+    reason text not null,
+    -- When the request that met the fault was made.
+    seen_at timestamptz not null
+);
