@@ -12,14 +12,16 @@ import Testing
     private struct Read {
         let rows: [String]
         let questions: [ListQuestion]
+        let account: CellAccount
     }
 
     private func read(_ data: Data, answers: [String: String] = [:]) throws -> Read {
         let converted: ListDoor.Converted = try #require(try CurriculumGrid.list(of: TableFile(data, name: "план"), answers: answers))
-        let rows: [String] = try Table(converted.file, as: [CurriculumList.kind]).rows.map {
+        let table: Table = try Table(converted.file, as: [CurriculumList.kind])
+        let rows: [String] = table.rows.map {
             "\($0["class"]) \($0["subject"] == HoursLabel.remainder ? "?" : $0["subject"]) \($0["hours"])"
         }
-        return Read(rows: rows, questions: converted.questions)
+        return Read(rows: rows, questions: converted.questions, account: table.account)
     }
 
     private func word(_ tables: [(caption: String, rows: String)]) -> Data {
@@ -90,6 +92,7 @@ import Testing
         let proposed: Read = try read(rivals)
         let question: ListQuestion = try #require(proposed.questions.first)
         expect(proposed.rows == ["5 Музыка 2"] && question.isOpen && question.choices.count == 2)
+        expect(question.label.text.contains("«10А»"))
         try expectEqual(read(rivals, answers: [question.key: question.choices[1].value]).rows, ["5 Музыка 1"])
         let levels: Read = try read(word([("Основная школа", fifth), ("Начальная школа", "Предмет;4\nТруд;1")]))
         expect(levels.rows == ["5 Музыка 1", "4 Труд 1"] && levels.questions.map(\.proposed) == ["all"])
@@ -124,6 +127,36 @@ import Testing
             expect(found.rows == ["5 Музыка 1"] && question.isOpen)
             try expectEqual(read(file, answers: [question.key: "read"]).rows, ["5 Музыка 1", "5 Труд 1"])
         }
+    }
+
+    @Test(
+        "TT-2: a column that is not read is named in place of its rows",
+        arguments: [
+            (
+                "Предмет;5 класс;;6 класс;\n;в неделю;в год;в неделю;в год\nМузыка;1;34;1;34\nИтого;1;34;1;34",
+                ["C («в год»)", "E («в год»)"]
+            ),
+            ("Предмет;10 класс (технол.);10 класс (гуманит.)\nФизика;5;2\nИстория;2;4\nИтого;7;6", ["C («10 класс (гуманит.)»)"]),
+        ])
+    func skippedColumns(_ text: String, _ columns: [String]) throws {
+        // The list that is made of a grid has empty columns of its own.
+        let unused: [CellAccount.Entry] = try read(Data(text.utf8)).account.unused.filter { !$0.excerpt.isEmpty }
+        expectEqual(unused.map(\.place), columns.map { Sentence("Column %@", $0) })
+    }
+
+    @Test(
+        "TT-2: a weekly load and a row's total are compared, and a norm or a year's total is not",
+        arguments: [
+            ("Предмет;5А\nМатематика;5\nМузыка;1\nНедельная нагрузка;8\nК финансированию;9", ["5А 8 4 6"]),
+            ("Предмет;5А\nМузыка;1\nМаксимально допустимая недельная нагрузка;29\nНедельная нагрузка по СанПиН;29", []),
+            ("Предмет;5;6;Всего\nМатематика;5;5;11\nМузыка;1;1;2", ["Математика 11 2 10"]),
+            ("Предмет;5;6;Всего\nМатематика;5;5;340\nМузыка;1;1;68", []),
+            ("Предмет;5А;5Б;Всего;6А;Всего;Итого\nТруд;2/2;2;6;1;1;7\nМузыка;1;1;2;1;1;3", []),
+        ])
+    func statedTotals(_ text: String, _ expected: [String]) throws {
+        let found: Read = try read(Data(text.utf8))
+        expectEqual(HoursDifference.noted(in: found.account).map { $0.sentence.values.joined(separator: " ") }, expected)
+        expectEqual(found.questions.count, expected.count)
     }
 
     @Test("TT-2: a list's totals count subgroups once and «4+1» as five") func listTotals() throws {

@@ -51,6 +51,16 @@ import Testing
         try await expectEqual(deputy.get(#require(answer.location, "\(path): \(answer.status)")).status, .ok)
     }
 
+    /// Returns the proposed answer to each question of a preview, or «skip» where it proposes none.
+    private func proposals(in preview: String) -> [String: String] {
+        var form: [String: String] = [:]
+        for question in preview.matches(of: /name="(answer-[^"]+)"(.*?)<\/select>/) {
+            let chosen: Substring? = question.output.2.firstMatch(of: /value="([^"]+)" selected/)?.output.1
+            form[String(question.output.1)] = String(chosen ?? "skip")
+        }
+        return form
+    }
+
     @Test("TT-2: the proposed curriculum gives the composer exactly the timetable's lessons", arguments: Seeds.of(0..<12))
     func proposal(seed: Int) async throws {
         try await story { [self] deputy in
@@ -208,7 +218,9 @@ import Testing
             let text: String = "Предмет;5 кл. (аб)\nМатематика;14+1\nМузыка;13\nИтого;27\n\(HoursLabel.remainder);2\nУчебные недели;34"
             let address: String = try await bring(Data(text.utf8))
             let preview: String = try await deputy.get(address).body
-            for words in ["27 ≠ 28", "Не распределено", "5Б (30 &gt; 29)"] { #expect(preview.contains(words), "\(words)") }
+            for words in [
+                "итог 27 (строка 4), а часы его предметов в сумме дают 28", "Итог в файле, строка 4", "Не распределено", "5Б (30 &gt; 29)",
+            ] { #expect(preview.contains(words), "\(words)") }
             let field: String = String(try #require(preview.firstMatch(of: /name="(answer-[^"]+)"/)).output.1)
             try await expectEqual(deputy.post(address, [field: "other"]).status, .unprocessableContent)
             _ = try await deputy.post(address)
@@ -227,6 +239,48 @@ import Testing
         }
     }
 
+    @Test("TT-2: other names keep teachers and subgroups, vague ones are a remainder, and absent classes are skipped")
+    func names() async throws {
+        let now: Date = Date()
+        let year: PlanningYear = PlanningYear(of: SchoolZone.moscow.day(of: now))
+        try await story(at: now) { [self] deputy in
+            @discardableResult func load(_ text: String, answering: (String) -> String? = { $0 }) async throws -> String {
+                let sent: Browser.Seen = try await deputy.post(
+                    root + "/curriculum-lists", ["about": "\(year.number)"], file: "file", named: "план", Data(text.utf8))
+                let address: String = try #require(sent.location)
+                let preview: String = try await deputy.get(address).body
+                let form: [String: String] = proposals(in: preview).compactMapValues(answering)
+                if !form.isEmpty { try await expectEqual(deputy.post(address, form).status, .seeOther) }
+                _ = try await deputy.post(address)
+                return preview
+            }
+            try await load(
+                """
+                Класс;Предмет;Часы;Учитель
+                5А;Английский язык;2;Ветрова/Чужих
+                5Б;Немецкий язык;2;Громова
+                5;Физкультура;3;Чужих
+                5;Музыка;1;Громова
+                """)
+            let before: [String] = ["Муз 1 Громова", "Нем 2 Громова", "Физ 3 Чужих"]
+            let federal: String = "Предмет;5 кл. (абвг);6\nИностранный язык;3;3\nФизическая культура;2;2\nЧасы по выбору школы;2;1"
+            let preview: String = try await load(federal) { $0 == "skip" ? nil : $0 }
+            for words in ["нет этих классов: 5В, 5Г, 6.", "нет в таблице: Музыка (5А, 5Б)<", "3 строки"] {
+                #expect(preview.contains(words), "\(words)")
+            }
+            try await expectEqual(rows(of: fifth[1], on: year.last), before)
+            try await load(federal)
+            try await expectEqual(rows(of: fifth[0], on: year.last), ["Анг 1 группа 3 Ветрова", "Анг 2 группа 3 Чужих", "Физ 2 Чужих"])
+            try await expectEqual(rows(of: fifth[1], on: year.last), ["Нем 3 Громова", "Физ 2 Чужих"])
+            try await expectEqual(fifth.map(context(on: year.last).remainder), [4, 4])
+
+            try await load("Предмет;5Б\nФизическая культура;2\nНа усмотрение гимназии;3") { $0 == "new" ? "remainder" : "new" }
+            try await expectEqual(rows(of: fifth[1], on: year.last), ["Физ 2"])
+            try await expectEqual(context(on: year.last).remainder(of: fifth[1]), 6)
+            try await expect(load("Предмет;8;9\nМузыка;1;1").contains("ни одного класса из таблицы: 8, 9"))
+        }
+    }
+
     // The upload page offers its years by the machine's clock.
     @Test("TT-2: lists and grids are imported whole or not at all, and the XLSX reads back") func tables() async throws {
         let now: Date = Date()
@@ -239,9 +293,8 @@ import Testing
                 let preview: String = try await deputy.get(address).body
                 let keepsYear: Bool = ["curriculum?year=", "curriculum-lists?about="].allSatisfy { preview.contains($0 + "\(year.number)") }
                 #expect(keepsYear)
-                for question in preview.matches(of: /name="(answer-[^"]+)"/) {
-                    try await expectEqual(deputy.post(address, [String(question.output.1): "skip"]).status, .seeOther)
-                }
+                let form: [String: String] = proposals(in: preview)
+                if !form.isEmpty { try await expectEqual(deputy.post(address, form).status, .seeOther) }
                 _ = try await deputy.post(address)
                 return preview
             }
@@ -273,7 +326,7 @@ import Testing
                 ("Класс;Предмет;Часы\n5А, 5Б;Химия;много", "до половины", ["ИЗО 2", "Муз 1 Ветрова"]),
                 ("Предмет;5А;5Б\nХимия;пять;2", "(5А Химия: пять)", ["ИЗО 2", "Муз 1 Ветрова"]),
                 ("ФИО;Предмет;5А;5Б\nЧужих;Химия;;2\n;Физика;1;1", "по учителям", ["Физ 1 Чужих", "Хим 2 Чужих"]),
-                ("Класс;Предмет;Часы\n5Б;Химия;1\n5Я;Химия;1\n5Б;Право;102", "нет класса «5Я»", ["Физ 1 Чужих", "Хим 2 Чужих"]),
+                ("Класс;Предмет;Часы\n5Б;Химия;1\n5Я;Химия;1\n5Б;Право;102", "нет этих классов: 5Я.", ["Физ 1 Чужих", "Хим 2 Чужих"]),
                 (
                     "Предмет;5А;5Б;Всего\nВнеурочная деятельность;;;\nОригами;1;1;2\nБиология;1;1;2\nИтого;2;2;4\nЛатынь;1;1;2",
                     "оценивание»: Биология", ["Био 1", "Лат 1", "Ори 1"]

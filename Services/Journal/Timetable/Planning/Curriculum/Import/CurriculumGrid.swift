@@ -74,10 +74,14 @@ struct CurriculumGrid {
         var choices: [ListQuestion.Choice] = best.map { .init($0.id, Self.title(of: $0)) }
         let fitTogether: Bool = best.allSatisfy { one in !best.contains { $0.id != one.id && $0.competes(with: one) } }
         if fitTogether, best.count == tables.count, !isDoubted { choices.insert(.init("all", Sentence("All these tables")), at: 0) }
-        let label: Sentence =
-            isDoubted
-            ? Sentence("No table looks like weekly hours. Choose one if it holds them all the same.")
-            : Sentence("The file has several tables of weekly hours. Which is meant?")
+        var label: Sentence = Sentence("The file has several tables of weekly hours. Which is meant?")
+        if isDoubted {
+            label = Sentence("No table looks like weekly hours. Choose one if it holds them all the same.")
+        } else if !fitTogether, best.contains(where: { $0.header.columns.contains { Int($0.name) != nil } }) {
+            label = Sentence(
+                "Which table is meant? A grade's hours go to all its classes. For profiles, write «10А» in the header and load each table."
+            )
+        }
         let question: ListQuestion = ListQuestion(
             "table", label, among: choices, proposed: isDoubted ? nil : choices[0].value, answers: answers)
         questions.append(question)
@@ -96,6 +100,7 @@ struct CurriculumGrid {
         var teacher: String = ""
         var isExtracurricular: Bool = table.isExtracurricular
         var isBelowTotal: Bool = false
+        var subjectRows: [HoursTable.Row] = []
         for row in table.rows {
             let line: Int = row.written.number
             let title: String = table.title(of: row)
@@ -143,14 +148,45 @@ struct CurriculumGrid {
                 }
             }
             used += usedColumns.map { Sheet.Place(row: line, column: $0) }
+            subjectRows.append(row)
             guard rows.count <= Self.maximumCells else { throw CurriculumList.tooLong }
         }
-        finish(table, sources, sums)
+        finish(table, sources, sums, subjectRows)
+        let skipped: Set<Int> = skipColumns(of: table, besides: Set(usedColumns), in: subjectRows)
+        let lines: Set<Int> = Set(used.map(\.row))
+        for row in table.rows.map(\.written) where lines.contains(row.number) {
+            used += row.cells.indices.filter(skipped.contains).map { Sheet.Place(row: row.number, column: $0) }
+        }
         return used
     }
 
-    private mutating func finish(_ table: HoursTable, _ sources: [HoursColumns.Source], _ unfinished: [HoursSums]) {
-        var differences: [HoursSums.Difference] = []
+    /// Reports each column that is not read once, so that the rows of its cells do not seem unused. Returns those columns.
+    private mutating func skipColumns(of table: HoursTable, besides read: Set<Int>, in rows: [HoursTable.Row]) -> Set<Int> {
+        var values: [Int: [String]] = [:]
+        for row in rows {
+            for (index, cell) in row.written.cells.enumerated() where !cell.isEmpty && !read.contains(index) {
+                guard !row.merges.contains(where: { $0.columns.contains(index) && read.contains(where: $0.columns.contains) }) else {
+                    continue
+                }
+                values[index, default: []].append(cell)
+            }
+        }
+        let weekly: [Int] = table.weeklyColumns.map(\.index)
+        for (index, cells) in values.sorted(by: { $0.key < $1.key }) {
+            let title: String = table.headerRows.map { $0[index] }.filter { !$0.isEmpty }.withoutRepeats.joined(separator: ", ")
+            account.skip(
+                Sentence("Column %@", Sheet.letters(ofColumn: index) + (title.isEmpty ? "" : " («\(title.prefix(100))»)")),
+                cells: cells.prefix(3),
+                why: weekly.contains(index)
+                    ? Sentence("Another column of this grade is read.") : Sentence("This column is not read as a class's weekly hours."))
+        }
+        return Set(values.keys)
+    }
+
+    private mutating func finish(
+        _ table: HoursTable, _ sources: [HoursColumns.Source], _ unfinished: [HoursSums], _ subjectRows: [HoursTable.Row]
+    ) {
+        var differences: [HoursDifference] = []
         for case (let source, var sums) in zip(sources, unfinished) {
             sums.endPart()
             differences += sums.differences
@@ -158,7 +194,9 @@ struct CurriculumGrid {
             let cells: [String] = [source.name, HoursLabel.remainder, HoursCell.text(sums.remainder), "", "", "", ""]
             remainders.append(Sheet.Row(number: table.rows.last?.written.number ?? table.line, cells: cells))
         }
-        if let question = HoursSums.question(about: differences, of: table.id, answers: answers) { questions.append(question) }
+        differences += HoursDifference.inRows(subjectRows, of: table)
+        HoursDifference.note(differences, in: &account)
+        if let question = HoursDifference.question(about: differences, of: table.id, answers: answers) { questions.append(question) }
     }
 
     /// Returns what a row is, by its title or else by its figures.

@@ -7,6 +7,7 @@ import Tables
 /// The curriculum that an import would leave to its classes: subjects by classes, with their totals.
 struct CurriculumPreview {
     private static let maximumSubjects: Int = 150
+    private static let maximumTotals: Int = 40
 
     private let context: CurriculumContext
     private let classes: [ClassRecord]
@@ -46,7 +47,8 @@ struct CurriculumPreview {
         }
     }
 
-    func matrix(_ norms: WeekNorms) -> ListMatrix? {
+    /// - Parameter differences: the file's totals that its hours do not make.
+    func matrix(_ norms: WeekNorms, differences: [HoursDifference]) -> ListMatrix? {
         guard !classes.isEmpty else { return nil }
         func sums(_ title: Sentence, _ halfHours: (ClassRecord) -> Int?) -> [ListMatrix.Row] {
             let all: [Int] = classes.map { halfHours($0) ?? 0 }
@@ -62,10 +64,24 @@ struct CurriculumPreview {
         }
         rows += sums(Sentence("Hours without a subject yet")) { remainders[$0.id] }
         rows += sums(Sentence("In all")) { total(of: $0.id) }
+        rows += stated(differences)
         rows += sums(Sentence("Weekly norm")) { limit(of: $0, norms) }
         rows += sums(Sentence("Extracurricular hours, not in the total")) { extracurricular[$0.id] }
         return ListMatrix(
             Sentence("Weekly hours after loading"), corner: Sentence("Subject"), columns: classes.map(\.name.compact), rows: rows)
+    }
+
+    /// Returns a row for each row of the file whose total differs for some class.
+    private func stated(_ differences: [HoursDifference]) -> [ListMatrix.Row] {
+        var byLine: [Int: [UUID: Double]] = [:]
+        for difference in differences {
+            let named: [[UUID]] = ListedClasses(classes: classes).read(difference.schoolClass)?.sets ?? []
+            for id in named.joined() { byLine[difference.line, default: [:]][id] = difference.stated }
+        }
+        return byLine.sorted { $0.key < $1.key }.prefix(Self.maximumTotals).map { line, totals in
+            let cells: [ListMatrix.Cell] = classes.map { ListMatrix.Cell(totals[$0.id].map(HoursCell.text) ?? "") }
+            return ListMatrix.Row(sum: Sentence("The file's total, row %@", "\(line)"), cells)
+        }
     }
 
     private func limit(of record: ClassRecord, _ norms: WeekNorms) -> Int {

@@ -41,6 +41,8 @@ struct HoursHeader: Equatable {
     private(set) var columns: [Column] = []
     /// The columns of sums and subject areas, which repeat what the others say.
     private(set) var redundant: [Int] = []
+    /// The columns that add up a row.
+    private(set) var totals: [Int] = []
     private(set) var height: Int = 1
 
     /// Reads a header of up to four rows that begins in the first of these; nil if it names no class.
@@ -101,6 +103,7 @@ struct HoursHeader: Equatable {
                     isCertain = true
                 } else if ["всего", "итого"].contains(cell.foldedWords.first ?? "") {
                     redundant.append(column)
+                    totals.append(column)
                 }
             }
             height = depth + 1
@@ -132,7 +135,7 @@ struct HoursHeader: Equatable {
     }
 
     /// Whether a text is the letters of parallel classes, in the order of the alphabet.
-    private static func areLetters(_ text: Substring) -> Bool {
+    static func areLetters(_ text: Substring) -> Bool {
         if text.count == 1 { return text.allSatisfy(\.isLetter) && text != "Ч" }
         return text.allSatisfy { ("А"..."М").contains($0) } && zip(text, text.dropFirst()).allSatisfy { $0 < $1 }
     }

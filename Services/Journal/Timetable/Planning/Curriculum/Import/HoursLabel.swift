@@ -20,7 +20,7 @@ enum HoursLabel: Equatable {
     static let remainder: String = "Часть, формируемая участниками образовательных отношений"
 
     private static let notes: [String] = [
-        "максимальн", "минимальн", "предельн", "рекомендуем", "количество", "кол во", "учебные недели", "учебных недель", "недельная",
+        "максимальн", "минимальн", "предельн", "рекомендуем", "количество", "кол во", "учебные недели", "учебных недель",
         "в том числе", "из них", "продолжительность",
     ]
     /// The beginnings of the words that name no particular subject.
@@ -28,6 +28,13 @@ enum HoursLabel: Equatable {
         "учебн", "предмет", "курс", "модул", "заняти", "обязательн", "электив", "факультатив", "выбор", "обучающ", "учащ", "дополнительн",
         "резерв", "час", "наименован", "групп", "индивидуальн",
     ]
+
+    /// Whether a title that is read as a subject's sounds like unnamed hours: «Часы по выбору школы».
+    static func isVague(_ title: String) -> Bool {
+        let words: [String] = title.foldedWords
+        guard let first = words.first, first == "по" || general.contains(where: first.hasPrefix) else { return false }
+        return words.contains { $0 == "часы" || $0.hasPrefix("выбор") || $0.hasPrefix("резерв") }
+    }
 
     /// Reads a row of a list. An «Элективный курс» that has a teacher or a subgroup is a subject.
     init(of row: Table.Row) {
@@ -41,11 +48,17 @@ enum HoursLabel: Equatable {
         let line: String = words.joined(separator: " ")
         func has(_ stems: String...) -> Bool { words.contains { word in stems.contains(where: word.hasPrefix) } }
         let isPart: Bool = words.contains("часть") || words.contains("компонент")
-        if Self.notes.contains(where: line.hasPrefix) || has("финансировани") {
+        if ["количество часов в неделю", "кол во часов в неделю"].contains(line) {
+            self = .total
+        } else if Self.notes.contains(where: line.hasPrefix) || has("финансировани") {
             self = .note
         } else if ["итого", "итог", "всего"].contains(words.first ?? "") || Totals.isLabel(title) {
             self = .total
         } else if has("нагрузк") {
+            // A load is the class's total, unless it is a limit, a year's, or that of a week of so many days.
+            let isLimit: Bool = has("максимальн", "минимальн", "предельн", "допустим", "рекоменд", "норм", "санпин")
+            self = isLimit || has("год") || line.contains("дневн") ? .note : .total
+        } else if words.first == "недельная" {
             self = .note
         } else if isPart, words.first == "часть" || has("формируем", "вариатив", "школьн", "региональн", "образовательн") {
             self = .ownPart

@@ -1,19 +1,9 @@
 import Kernel
-import Lists
-import Tables
 
 /// Adds up one class's hours from the top of a table, to compare them with its totals and to find those without a subject.
 ///
 /// A total may begin at any heading or total above it. It may count subgroups once or each, and may leave out unnamed hours.
 struct HoursSums {
-    /// A total that the rows above it do not make.
-    struct Difference {
-        let line: Int
-        let schoolClass: String
-        let stated: Double
-        let read: Double
-    }
-
     /// The hours that a heading states, and those that the rows below it have taken.
     private struct Part {
         let label: HoursLabel
@@ -33,7 +23,7 @@ struct HoursSums {
     /// The hours of each subgroup in the subjects whose subgroups have a row each.
     private var subgroups: [String: [String: Double]] = [:]
     private(set) var remainder: Double = 0
-    private(set) var differences: [Difference] = []
+    private(set) var differences: [HoursDifference] = []
 
     init(of schoolClass: String) { self.schoolClass = schoolClass }
 
@@ -63,7 +53,7 @@ struct HoursSums {
         let isSum: Bool = hours.contains(where: agrees)
         if label == .total, let stated = hours.first, !isSum {
             let read: Double = starts[2].count > 64 ? sums[2] : nearest(to: stated)
-            differences.append(Difference(line: line, schoolClass: schoolClass, stated: stated, read: read))
+            differences.append(HoursDifference(line: line, schoolClass: schoolClass, stated: stated, read: read))
         }
         beginSection()
         guard label != .total, let stated = hours.max(), !(label == .obligatory && isSum) else { return }
@@ -94,22 +84,8 @@ struct HoursSums {
             addUnnamed(left)
             remainder += left
         } else if left != 0 {
-            differences.append(Difference(line: ended.line, schoolClass: schoolClass, stated: ended.stated, read: ended.taken))
+            differences.append(HoursDifference(line: ended.line, schoolClass: schoolClass, stated: ended.stated, read: ended.taken))
         }
-    }
-
-    /// Returns the question whether to load a table whose totals differ; nil if none does.
-    static func question(about differences: [Difference], of table: String, answers: [String: String]) -> ListQuestion? {
-        guard !differences.isEmpty else { return nil }
-        let all: [Difference] = differences.sorted { ($0.line, $0.schoolClass) < ($1.line, $1.schoolClass) }
-        let texts: [String] = all.prefix(12).map {
-            "\($0.line) (\($0.schoolClass)): \(HoursCell.text($0.stated)) ≠ \(HoursCell.text($0.read))"
-        }
-        let listed: String = texts.joined(separator: "; ") + (all.count > texts.count ? " … (\(all.count))" : "")
-        // An answer holds only for the differences that were shown.
-        return ListQuestion(
-            "totals \(table) \(listed)", Sentence("The table's total (first) is not the sum of its subjects (second) in row %@", listed),
-            among: [.init("load", Sentence("The subjects' hours are right"))], answers: answers)
     }
 
     private func nearest(to stated: Double) -> Double {

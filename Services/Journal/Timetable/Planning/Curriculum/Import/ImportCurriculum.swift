@@ -16,6 +16,8 @@ struct ImportCurriculum {
     private static let mergedHours: Sentence = Sentence(
         "Its hours are merged with the row above and count once. If subgroups share them, name the subgroups.")
 
+    private static let shownDifferences: Int = 12
+
     private let table: Table
     private let context: CurriculumContext
     private let index: NameIndex
@@ -38,6 +40,9 @@ struct ImportCurriculum {
     private var mistakes: [Sentence] = []
     /// The rows whose subject gets no hours because they are merged with the row above.
     private var mergedRows: [String] = []
+    /// The classes and grades of the table that the school lacks.
+    private var absent: [String] = []
+    private var meanings: SubjectMeanings = SubjectMeanings()
 
     init(_ table: Table, _ context: CurriculumContext, in tx: borrowing Transaction) throws {
         self.table = table
@@ -53,7 +58,7 @@ struct ImportCurriculum {
         guard table.rows.count <= CurriculumList.maximumRows else {
             return ListOutcome([], isNews: false, bad: [], remarks: [CurriculumList.tooLong.sentence])
         }
-        let bad: [ListOutcome.BadRow] = readRows()
+        let bad: [ListOutcome.BadRow] = readRows(answers: answers)
         let totals: ListedTotals = ListedTotals(table)
         let remainders: [UUID: Int] = read(remainders: totals)
         let new: [CurriculumItem] = completed()
@@ -62,6 +67,7 @@ struct ImportCurriculum {
         let changed: [CurriculumItem] = new.filter { !same.contains($0) }
         let ids: Set<UUID> = Set(new.map(\.id))
         let gone: [CurriculumItem] = old.filter { !ids.contains($0.id) }
+        let isForOthers: Bool = !absent.isEmpty && counts.isEmpty && items.isEmpty && bad.isEmpty && mistakes.isEmpty
         let isWhole: Bool = bad.isEmpty && mistakes.isEmpty && table.damage.isEmpty
         let marked: [String] = try newExtracurricular(in: tx)
         let replaced: Set<UUID> = ids.union(old.map(\.id))
@@ -76,33 +82,62 @@ struct ImportCurriculum {
             try context.curriculum.store(planned: planned, of: Array(counts.keys), in: tx)
         }
         let norms: WeekNorms = try WeekNorms.of(school: context.school, in: tx)
-        var remarks: [Sentence] = isWhole ? warnings(changed, gone: gone) : []
+        var remarks: [Sentence] = isWhole ? warnings(changed) + removals(gone, new: new) : []
         if isWhole { remarks += try markExtracurricular(marked, in: tx) }
         let overloaded: [String] = preview.overloaded(norms)
         if !overloaded.isEmpty { remarks.append(Sentence("These classes have more hours than the norm allows: %@", Self.list(overloaded))) }
         if !isWhole { remarks.append(Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")) }
         remarks += mistakes.prefix(20)
-        if isWhole, !isNews { remarks.append(Sentence("All of this is so already.")) }
-        var outcome: ListOutcome = ListOutcome(
-            [.init("new or changed rows", changed.count), .init("unchanged rows", same.count), .init("removed rows", gone.count)],
-            isNews: isNews, bad: bad, remarks: remarks, account: account, stored: [])
-        outcome.matrix = preview.matrix(norms)
-        outcome.withdrawn = totals.withdrawn
-        outcome.questions = questions(totals, answers: answers)
+        if isForOthers {
+            remarks.append(Sentence("The school has none of the table's classes: %@", absentNames))
+        } else if isWhole, !isNews {
+            remarks.append(Sentence("All of this is so already."))
+        }
+        let noted: [HoursDifference] = HoursDifference.noted(in: table.account)
+        let differences: [HoursDifference] = noted + totals.differences
+        remarks += differences.prefix(Self.shownDifferences).map(\.sentence)
+        if differences.count > Self.shownDifferences { remarks.append(Sentence("Further totals differ too.")) }
+        let changes: [ListOutcome.Count] = [
+            .init("new or changed subjects, by class and subgroup", changed.count), .init("unchanged subjects", same.count),
+            .init("removed subjects", gone.count),
+        ]
+        var outcome: ListOutcome = ListOutcome(changes, isNews: isNews, bad: bad, remarks: remarks, account: account, stored: [])
+        outcome.rowCount = Set(table.rows.map(\.line)).count + table.damage.count
+        outcome.matrix = preview.matrix(norms, differences: differences)
+        outcome.withdrawn = totals.withdrawn + noted.prefix(Self.shownDifferences).map(\.sentence)
+        outcome.questions = isForOthers ? [] : questions(totals, answers: answers)
         return outcome
+    }
+
+    private var absentNames: String {
+        absent.withoutRepeats.sorted { (Int($0.prefix(while: \.isNumber)) ?? 0, $0) < (Int($1.prefix(while: \.isNumber)) ?? 0, $1) }
+            .joined(separator: ", ")
     }
 
     private func questions(_ totals: ListedTotals, answers: [String: String]) -> [ListQuestion] {
         let merged: ListQuestion = ListQuestion(
             "merged", Sentence("These subjects share their hours with the row above, and get none: %@", Self.list(mergedRows)),
             among: [.init("skip", Sentence("Leave these hours out"))], answers: answers)
-        return [mergedRows.isEmpty ? nil : merged, HoursSums.question(about: totals.differences, of: "list", answers: answers)].compactMap(
-            \.self)
+        let names: String = absentNames
+        let lacking: ListQuestion = ListQuestion(
+            "absent \(names.prefix(300))", Sentence("The school lacks these classes: %@. If that is a slip, correct the file.", names),
+            among: [.init("skip", Sentence("Load without these classes"))], answers: answers)
+        let asked: [ListQuestion?] = [
+            HoursDifference.question(about: totals.differences, of: "list", answers: answers), mergedRows.isEmpty ? nil : merged,
+            absent.isEmpty ? nil : lacking,
+        ]
+        return asked.compactMap(\.self) + meanings.questions
     }
 
     /// Returns the lessons in two weeks that have no subject yet, by class.
     private mutating func read(remainders totals: ListedTotals) -> [UUID: Int] {
         var found: [UUID: Int] = [:]
+        let unnamed: [CurriculumItem] = items.filter { meanings.meaning(of: $0.subject, in: $0.classes) == .remainder }
+        let ids: Set<UUID> = Set(unnamed.map(\.id))
+        items.removeAll { ids.contains($0.id) }
+        for id in Set(unnamed.flatMap(\.classes)) where counts[id] != nil {
+            found[id] = CurriculumItem.halfHours(ofPupilIn: unnamed.filter { $0.classes.contains(id) })
+        }
         for remainder in totals.remainders {
             guard let classes = ListedClasses(classes: context.groups.classes).read(remainder.classes) else {
                 mistakes += [
@@ -111,9 +146,21 @@ struct ImportCurriculum {
                 ]
                 continue
             }
-            for id in classes.joined() where counts[id] != nil { found[id, default: 0] += remainder.halfHours }
+            absent += classes.absent
+            for id in classes.sets.joined() where counts[id] != nil { found[id, default: 0] += remainder.halfHours }
         }
         return found
+    }
+
+    /// Reads the rows with their names as they stand, and again if the answers or proposals give some name another meaning.
+    private mutating func readRows(answers: [String: String]) -> [ListOutcome.BadRow] {
+        var first: ImportCurriculum = self
+        let bad: [ListOutcome.BadRow] = first.readRows()
+        let found: SubjectMeanings = SubjectMeanings(
+            first.items, replaced: Set(first.counts.keys), lessons: first.curricular, context, answers: answers)
+        if found.isEmpty { self = first }
+        meanings = found
+        return found.isEmpty ? bad : readRows()
     }
 
     private mutating func readRows() -> [ListOutcome.BadRow] {
@@ -157,9 +204,12 @@ struct ImportCurriculum {
     }
 
     private mutating func read(_ row: Table.Row, teacher: String) throws(Refusal) {
-        guard let sets = ListedClasses(classes: context.groups.classes).read(row["class"]) else {
+        guard let named = ListedClasses(classes: context.groups.classes).read(row["class"]) else {
             throw Refusal(why: Sentence("The school has no class «%@».", row["class"]))
         }
+        absent += named.absent
+        let sets: [[UUID]] = named.sets
+        guard !sets.isEmpty else { return }
         guard let halfHours = CurriculumItem.halfHours(row["hours"]) else {
             throw Refusal(why: Sentence("Write whole or half hours up to %@, such as 3 or 0.5.", "\(CurriculumItem.maximumHours)"))
         }
@@ -173,12 +223,14 @@ struct ImportCurriculum {
         for set in sets where set.count == 1 { counts[set[0], default: 0] += 0 }
         guard halfHours > 0 else { return account.skip(row: row.line, cells: row.cells, why: Sentence("It has no hours.")) }
         let meant: String? = index.said[.init(kind: .subject, text: row["subject"])].flatMap { $0.isEmpty ? nil : $0 }
-        let subject: String = subjects.adopt(meant ?? row["subject"])
+        let name: String = subjects.adopt(meant ?? row["subject"])
         let group: String = ["весь класс", "все", "-", "—"].contains(row["group"].folded) ? "" : row["group"]
         let shares: [String] = group.isEmpty ? teacher.components(separatedBy: "/") : [teacher.replacing("/", with: ",")]
         if shares.count > 1 { account.guess(Sentence("Teachers with a slash between them get a subgroup each.")) }
         let ownRooms: [String] = row["rooms"].components(separatedBy: "/")
         for classes in sets {
+            var subject: String = name
+            if case .subject(let same) = meanings.meaning(of: name, in: classes) { subject = same }
             for (place, share) in shares.enumerated() {
                 let listed: [String] = CurriculumItem.names(in: ownRooms.count == shares.count ? ownRooms[place] : row["rooms"])
                 let bare: CurriculumItem = CurriculumItem(
@@ -298,7 +350,7 @@ struct ImportCurriculum {
         return sentences.filter { $0.values != [""] }
     }
 
-    private func warnings(_ changed: [CurriculumItem], gone: [CurriculumItem]) -> [Sentence] {
+    private func warnings(_ changed: [CurriculumItem]) -> [Sentence] {
         let known: Set<String> = Set(context.subjects)
         let founded: [CurriculumItem] = changed.filter { !$0.groupTitle.isEmpty && $0.groups.contains { context.groups.part($0) == nil } }
         let whole: [CurriculumItem] = items.filter(\.groupTitle.isEmpty)
@@ -309,9 +361,25 @@ struct ImportCurriculum {
             Sentence("These subjects are new to the school. Check that none is another name of one that it has: %@", Self.list(fresh)),
             Sentence("These subgroups will be created with the timetable: %@", Self.list(founded.map(title))),
             Sentence("The hours of several teachers add up here. If they teach subgroups, fill in «Подгруппа»: %@", Self.list(shared)),
-            Sentence("Not in the table, and so removed: %@", Self.list(gone.map(title))),
         ]
         return sentences.filter { $0.values != [""] }
+    }
+
+    /// Names the removed items by subject. A subgroup is named only where its class keeps the subject.
+    private func removals(_ gone: [CurriculumItem], new: [CurriculumItem]) -> [Sentence] {
+        let kept: [String: Set<UUID>] = Dictionary(grouping: new, by: \.subject).mapValues { Set($0.flatMap(\.classes)) }
+        let texts: [String] = Dictionary(grouping: gone, by: \.subject).sorted { $0.key < $1.key }.map { subject, own in
+            let learners: [String] = context.groups.classes.flatMap { record -> [String] in
+                let titles: [String] = own.filter { $0.classes.contains(record.id) }.map(\.groupTitle)
+                let keeps: Bool = kept[subject]?.contains(record.id) == true
+                return titles.map { record.name.compact + (keeps && !$0.isEmpty ? " «\($0)»" : "") }
+            }
+            return "\(subject) (\(learners.withoutRepeats.joined(separator: ", ")))"
+        }
+        // The value of a sentence has a bounded length.
+        return stride(from: 0, to: texts.count, by: 8).map {
+            Sentence("Not in the table, and so removed: %@", texts[$0...].prefix(8).joined(separator: "; "))
+        }
     }
 
     private static func list(_ names: [String]) -> String {

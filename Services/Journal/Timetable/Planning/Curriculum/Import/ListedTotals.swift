@@ -7,7 +7,7 @@ import Tables
 struct ListedTotals {
     /// The lessons in two weeks that have no subject yet, by the cell that names their classes.
     private(set) var remainders: [(classes: String, halfHours: Int, line: Int)] = []
-    private(set) var differences: [HoursSums.Difference] = []
+    private(set) var differences: [HoursDifference] = []
     /// The table reader's doubts about totals that agree after all. It knows neither subgroups nor «4+1».
     private(set) var withdrawn: [Sentence] = []
 
@@ -28,7 +28,8 @@ struct ListedTotals {
                 byClass[last]?.pass(.total, hours: [], line: total.line)
                 whole.pass(.total, hours: hours, line: total.line)
                 differences += whole.differences.dropFirst(known).filter { $0.line == total.line }.map {
-                    HoursSums.Difference(line: $0.line, schoolClass: last, stated: $0.stated, read: $0.read)
+                    HoursDifference(
+                        line: $0.line, schoolClass: byClass[last]?.agrees($0.read) == true ? last : "", stated: $0.stated, read: $0.read)
                 }
                 compared.append(total.line)
             }
