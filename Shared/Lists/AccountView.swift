@@ -32,9 +32,9 @@ public struct AccountView: Encodable, Sendable {
     let beyond: String?
 
     public init(_ account: CellAccount, _ visit: Visit) {
-        let unused: [Item] = account.groups.map { Self.item($0, visit) }
+        let unused: [Item] = account.groups.map { Self.item($0, of: account, visit) }
         let guesses: [Item] = account.repeatedGuesses.map { guess in
-            let sentences: [Sentence] = [guess.sentence, guess.likewise].compactMap(\.self)
+            let sentences: [Sentence] = [account.worded(guess.sentence), guess.likewise].compactMap(\.self)
             return Item(place: nil, excerpt: nil, why: sentences.map { visit.tr($0) }.joined(separator: " "))
         }
         parts = [
@@ -44,15 +44,15 @@ public struct AccountView: Encodable, Sendable {
         beyond = account.more > 0 ? visit.tr("Further places that were not used or were guessed: %@.", account.more) : nil
     }
 
-    private static func item(_ group: CellAccount.Group, _ visit: Visit) -> Item {
+    private static func item(_ group: CellAccount.Group, of account: CellAccount, _ visit: Visit) -> Item {
         let first: CellAccount.Entry = group.entries[0]
         let excerpt: String? = first.excerpt.isEmpty ? nil : first.excerpt
         guard group.entries.count > 1 else {
-            return Item(place: visit.tr(group.place), excerpt: excerpt, why: visit.tr(first.why))
+            return Item(place: visit.tr(group.place), excerpt: excerpt, why: visit.tr(account.worded(first.why)))
         }
-        let places: [Each.Place] = group.entries.map { Each.Place(name: visit.tr($0.place), content: $0.excerpt) }
+        let places: [Each.Place] = group.entries.map { Each.Place(name: visit.tr(account.worded($0.place)), content: $0.excerpt) }
         return Item(
-            place: visit.tr(group.place), excerpt: nil, why: visit.tr(first.why),
+            place: visit.tr(group.place), excerpt: nil, why: visit.tr(account.worded(first.why)),
             each: Each(summary: visit.tr("What stands there"), places: places))
     }
 }

@@ -9,7 +9,7 @@ struct AnnouncedTotals {
         case part, block, sheet, file
     }
 
-    typealias Comparison = (RunningTotals) -> [(stated: Decimal, read: Decimal)]
+    typealias Comparison = (RunningTotals) -> [ComparedTotal]
 
     private struct Total {
         let row: Int
@@ -18,7 +18,7 @@ struct AnnouncedTotals {
         let compare: Comparison
         var agrees: Bool = false
         /// The smallest difference found so far.
-        var nearest: (stated: Decimal, read: Decimal)?
+        var nearest: ComparedTotal?
     }
 
     private var totals: [Total] = []
@@ -54,7 +54,7 @@ struct AnnouncedTotals {
 
     func noteDifferences(in account: inout CellAccount) {
         for total in totals where !total.agrees {
-            if let (stated, read) = total.nearest { account.compareTotal(row: total.row, of: total.sheet, stated: stated, read: read) }
+            if let nearest = total.nearest { account.compareTotal(row: total.row, of: total.sheet, nearest) }
         }
     }
 }

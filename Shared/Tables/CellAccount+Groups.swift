@@ -31,7 +31,7 @@ extension CellAccount {
             if index == joined.count { joined.append([]) }
             joined[index].append(entry)
         }
-        return joined.map { Group(place: Self.place(of: $0), entries: $0) }
+        return joined.map { Group(place: worded(place(of: $0)), entries: $0) }
     }
 
     /// The guesses, of which those that differ only in their row are one. Totals that disagree come first.
@@ -61,15 +61,19 @@ extension CellAccount {
     }
 
     /// Names each place of a group once, and the sheet once where all of its rows are on one.
-    private static func place(of entries: [Entry]) -> Sentence {
+    private func place(of entries: [Entry]) -> Sentence {
+        if entries.count > 1, entries[0].place.text == "Sheet «%@»" { return place(ofSheets: entries.flatMap(\.place.values)) }
         var seen: Set<Sentence> = []
         let places: [Sentence] = entries.map(\.place).filter { seen.insert($0).inserted }
         let first: Sentence = places[0]
         guard places.count > 1 else { return first }
         if places.allSatisfy({ $0.values.count == 2 && $0.values.first == first.values.first }) {
-            return Sentence("Sheet «%@», rows %@", first.values[0], list(places.map { $0.values[1] }))
+            return Sentence("Sheet «%@», rows %@", first.values[0], Self.list(places.map { $0.values[1] }))
         }
-        return plural(of: first, names: list(places.map(name(of:)))) ?? first
+        if isOfDocument == true, places.contains(where: { $0.values.count == 2 && Self.title(ofTable: $0.values[0]) == nil }) {
+            return Sentence("Rows in several tables: %@", "\(places.count)")
+        }
+        return Self.plural(of: first, names: Self.list(places.map(Self.name(of:)))) ?? first
     }
 
     /// Names several places of one kind; nil for a kind that is never joined.

@@ -17,11 +17,13 @@ public struct CellAccount: Sendable, Codable, Equatable {
     public private(set) var guesses: [Sentence] = []
     /// How many did not fit under the ``limit``.
     public private(set) var more = 0
+    /// True for a text document, whose sheets a page calls tables.
+    var isOfDocument: Bool?
     /// An index of ``guesses``, since every row of a long list may repeat one. It is not stored.
     private var guessed: Set<Sentence> = []
 
     private enum CodingKeys: String, CodingKey {
-        case unused, guesses, more
+        case unused, guesses, more, isOfDocument
     }
 
     public init() {}
@@ -96,6 +98,7 @@ public struct CellAccount: Sendable, Codable, Equatable {
 
     /// Adds what another account has and this one has not.
     public mutating func add(_ other: CellAccount) {
+        isOfDocument = isOfDocument ?? other.isOfDocument
         let known = Set(unused)
         let named = Set(unused.map(\.place))
         // A list that is kept without its unknown columns finds them empty when it is read again.

@@ -58,6 +58,7 @@ struct DOCXDocument {
         guard document.prose.allSatisfy(\.canBeKept) else { throw TableLimits.cannotBeKept }
         account.skip(Sentence("Text outside the tables"), cells: document.prose, why: Sentence("Only tables are read."))
         if hasDeletions { account.guess(Sentence("The document has tracked changes. It is read as if all were accepted.")) }
+        account.isOfDocument = true
         return document.sheets
     }
 

@@ -114,7 +114,7 @@ struct RowReader {
                 let isAbove: Bool = rows.count == rowsBeforeBlock
                 if isAbove { announced.add(row: row.number, of: name, after: running) { $0.compare(row.cells, label: label, in: shape) } }
                 let compared = isAbove ? [] : running.compare(row.cells, label: label, in: shape)
-                account.skipTotal(row: row.number, of: name, cells: row.cells, compared: compared)
+                account.skipTotal(row: row.number, of: name, cells: row.cells, figures: compared)
             case .title(let values):
                 if let key = kind.blockClass?.key, values[key] != nil {
                     announced.reach(.block, with: running)

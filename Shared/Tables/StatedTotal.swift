@@ -63,21 +63,27 @@ extension CellAccount {
     public mutating func skipTotal(
         row: Int, of sheet: String = "", cells: [String], compared: [(stated: Decimal, read: Decimal)]
     ) {
-        guard let (stated, read) = compared.first(where: { $0.stated != $0.read }) else {
+        skipTotal(row: row, of: sheet, cells: cells, figures: compared.map { ComparedTotal($0.stated, $0.read) })
+    }
+
+    /// Records a total of which some numbers may be money.
+    public mutating func skipTotal(row: Int, of sheet: String = "", cells: [String], figures: [ComparedTotal]) {
+        guard let differing = figures.first(where: \.differs) else {
             let agrees = Sentence("It is a total. It agrees with what was read.")
-            return skip(row: row, of: sheet, cells: cells, why: compared.isEmpty ? Sentence("It is a total.") : agrees)
+            return skip(row: row, of: sheet, cells: cells, why: figures.isEmpty ? Sentence("It is a total.") : agrees)
         }
         skip(row: row, of: sheet, cells: cells, why: Sentence("It is a total. It differs from what was read."))
-        compareTotal(row: row, of: sheet, stated: stated, read: read)
+        compareTotal(row: row, of: sheet, differing)
     }
 
     /// Notes a difference between a number that a row states and what was read, and nothing else about that row.
     public mutating func compareTotal(row: Int, of sheet: String = "", stated: Decimal, read: Decimal) {
-        guard stated != read else { return }
-        guess(
-            Sentence(
-                Self.differingTotal,
-                sheet.isEmpty ? "\(row)" : "\(row) («\(sheet)»)", CellValue.decimal.shown("\(stated)"),
-                CellValue.decimal.shown("\(read)")))
+        compareTotal(row: row, of: sheet, ComparedTotal(stated, read))
+    }
+
+    mutating func compareTotal(row: Int, of sheet: String, _ total: ComparedTotal) {
+        guard total.differs else { return }
+        let place: String = sheet.isEmpty ? "\(row)" : "\(row) («\(sheet)»)"
+        guess(Sentence(Self.differingTotal, place, total.shown(total.stated), total.shown(total.read)))
     }
 }

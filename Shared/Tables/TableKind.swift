@@ -44,6 +44,15 @@ public struct TableKind: Sendable {
 
         var isNumber: Bool { if case .number = value { true } else { false } }
 
+        /// Whether it holds roubles.
+        var isMoney: Bool {
+            switch value {
+            case .balance: true
+            case .decimal: ["сумма", "цена", "долг"].contains(where: title.hasPrefix)
+            default: false
+            }
+        }
+
         /// Whether it holds dates, perhaps with a time or within a term.
         var holdsDays: Bool {
             switch value {

@@ -69,6 +69,23 @@ import Testing
         expectEqual(places, ["Sheet «5А», rows 1, 2", "Sheet «5А», row 3", "Rows 4 («5А»), 4 («5Б»)"])
     }
 
+    @Test(
+        "A document has tables, which are counted where they are many or have no titles",
+        arguments: [
+            (["Вариант 1"], "Table «Вариант 1»"), (["Таблица 2"], "Table 2"), (["-27 августа: День кино."], "A table without a title"),
+            (["А", "Б"], "Tables «А», «Б»"), (["А", "общего образования"], "Other tables: 2"), (["А", "Б", "В", "Г"], "Other tables: 4"),
+        ] as [([String], String)])
+    func unusedTables(names: [String], place: String) throws {
+        let document: Data = SampleBook.docx(SampleBook.wordTable(SampleBook("Название;Автор\nЛес;Ким").sheets[0].rows))
+        var account: CellAccount = CellAccount()
+        account.add(try TableFile(document, name: "list.docx").accountOfGrids)
+        for name in names { account.skip(Sheet(name: name, rows: [Sheet.Row(number: 1, cells: ["55"])]), why: Sentence("a")) }
+        let stored: CellAccount = try JSONDecoder().decode(CellAccount.self, from: JSONEncoder().encode(account))
+        expectEqual(stored.groups.map(\.place.description), [place])
+        for name in ["Вариант 1", "общего образования"] { account.skip(row: 1, of: name, cells: ["55"], why: Sentence("b")) }
+        expectEqual(account.groups.last?.place.description, "Rows in several tables: 2")
+    }
+
     @Test("A total may count the filled cells of a column that it names") func filledCells() throws {
         let kind = TableKind(
             "meals", [.init("name", "ФИО", value: .line), .init("category", "категория", "льгота", value: .line)])

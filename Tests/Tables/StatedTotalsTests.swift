@@ -30,7 +30,8 @@ import Testing
         "A last row is compared in its count and in its sum",
         arguments: [
             ("Итого 2 платежа на сумму 1 246,50 руб.", []), ("Итого 3 платежа на сумму 1 246,50 руб.", ["4", "3", "2"]),
-            ("Итого 2 платежа на сумму 1246 руб. 50 коп.", []), ("Всего платежей: 2 на сумму 1300", ["4", "1300", "1246,5"]),
+            ("Итого 2 платежа на сумму 1246 руб. 50 коп.", []),
+            ("Всего платежей: 2 на сумму 1300", ["4", "1\u{a0}300,00\u{a0}₽", "1\u{a0}246,50\u{a0}₽"]),
             ("Total: 2 1246.50", []), ("Total: 5 1246.50", ["4", "5", "2"]), ("Итого;2;1246.50", []), ("Итого;3;1246.50", ["4", "3", "2"]),
             ("Итого платежей: 3;;1246.50", ["4", "3", "2"]), ("Итого 2 шт.;;1246.50", []),
         ] as [(String, [String])])
@@ -42,8 +43,15 @@ import Testing
         let sound: String = "Количество платежей: 2\n" + Self.head + "Итого;;1246.50\n" + Self.paid
         try expectEqual(differences(SampleBook(sound), as: Self.payments), [])
         let cut: String = "Количество платежей: 3\n" + Self.head + "Итого;;1300\n" + Self.paid
-        try expectEqual(differences(SampleBook(cut), as: Self.payments), [["1", "3", "2"], ["3", "1300", "1246,5"]])
+        try expectEqual(
+            differences(SampleBook(cut), as: Self.payments), [["1", "3", "2"], ["3", "1\u{a0}300,00\u{a0}₽", "1\u{a0}246,50\u{a0}₽"]])
         try expectEqual(differences(SampleBook("Всего учащихся: 120\n" + Self.head + Self.paid), as: Self.payments), [])
+    }
+
+    @Test("A differing balance is written as money, and a count beside it is not") func money() throws {
+        let kind: TableKind = TableKind("balances", [.init("full_name", "ФИО", value: .line), .init("sum", "остаток", value: .balance)])
+        let book: SampleBook = SampleBook("ФИО;Остаток\nБелова Анна;100\nГромов Пётр;-128\nИтого;500\nВсего человек: 3")
+        try expectEqual(differences(book, as: kind), [["4", "500,00\u{a0}₽", "−28,00\u{a0}₽"], ["5", "3", "2"]])
     }
 
     @Test("The number of pupils in a title is compared with its own class, and not with another of that size") func titles() throws {

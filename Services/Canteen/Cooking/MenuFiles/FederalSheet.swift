@@ -196,8 +196,8 @@ struct FederalSheet {
         let price: Decimal? = Totals.number(in: cell("price_rub", row))
         let side: SideRow? = SideRow(row.cells) ?? SideRow(section: row.cells)
         if let label = labels.first(where: Totals.isLabel) {
-            let compared: [(stated: Decimal, read: Decimal)] = Totals.isPart(label) ? [] : sums.compare { cell($0, row) }
-            account.skipTotal(row: row.number, of: name, cells: row.cells, compared: compared)
+            let compared: [ComparedTotal] = Totals.isPart(label) ? [] : sums.compare { cell($0, row) }
+            account.skipTotal(row: row.number, of: name, cells: row.cells, figures: compared)
             sums.beginPart()
         } else if let side, side == .numbering || price == nil {
             account.skip(row: row.number, of: name, cells: row.cells, why: side.why)

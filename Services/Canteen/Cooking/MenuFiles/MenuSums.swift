@@ -33,15 +33,16 @@ struct MenuSums {
     /// Returns each number of a total beside what was read for it.
     ///
     /// The form shows nutrients rounded and adds them up unrounded, so each dish may be off by half a unit.
-    func compare(_ cell: (String) -> String) -> [(stated: Decimal, read: Decimal)] {
-        var compared: [(stated: Decimal, read: Decimal)] = Totals.number(in: cell("price_rub")).map { [($0, prices.read(for: $0))] } ?? []
+    func compare(_ cell: (String) -> String) -> [ComparedTotal] {
+        var compared: [ComparedTotal] =
+            Totals.number(in: cell("price_rub")).map { [ComparedTotal($0, prices.read(for: $0), isMoney: true)] } ?? []
         for key in Self.nutrients {
             guard let stated = Totals.number(in: cell(key)), stated != 0 else { continue }
             let parts: [(sum: Decimal, slack: Decimal)] = ([State()] + beginnings).map { start in
                 ((whole.sums[key] ?? 0) - (start.sums[key] ?? 0), Decimal(whole.dishes - start.dishes + 1) / 2)
             }
             let nearest: Decimal = parts.map(\.sum).min { abs($0 - stated) < abs($1 - stated) } ?? 0
-            compared.append((stated, parts.contains { abs($0.sum - stated) <= $0.slack } ? stated : nearest))
+            compared.append(ComparedTotal(stated, parts.contains { abs($0.sum - stated) <= $0.slack } ? stated : nearest))
         }
         return compared
     }

@@ -108,6 +108,8 @@ import Testing
         }
         try expect(said("401").contains("It agrees with what was read."))
         try expect(said("520").contains("says 520, but what was read comes to 400"))
+        let dear: String = Self.account(try Self.read(SampleBook(Self.cycle + "1;1;Обед;;Щи;250;90;24\n;;;;Итого;250;90;30")))
+        expect(dear.contains("says 30,00\u{a0}₽, but what was read comes to 24,00\u{a0}₽"))
     }
 
     @Test("Days counted through the cycle fall into weeks of five or six days") func countedDays() throws {
