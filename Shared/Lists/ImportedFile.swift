@@ -19,7 +19,7 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     /// The unused and guessed cells of the original file, where only its known columns are stored.
     let account: CellAccount?
     /// The answers to the preview's questions, by their keys.
-    var answers: [String: String] = [:]
+    public internal(set) var answers: [String: String] = [:]
 
     /// Stores a file for its preview and returns its identifier.
     ///

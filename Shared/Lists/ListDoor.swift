@@ -209,7 +209,7 @@ public struct ListDoor: Sendable {
         let inputs = ListInputs(self)
         var endpoint = ImportEndpoint(path, parameter: "list", permission, file: inputs.file)
         endpoint.query = inputs.about
-        if reading.asking != nil { endpoint.loadInputs = ListQuestion.answers }
+        if reading.asking != nil { endpoint.loadInputs = ListQuestion.inputs }
         if let chosen = inputs.about {
             endpoint.uploadInputs = about?.unchosen == nil ? inputs.file.and(chosen) : inputs.file.and(chosen.conditional)
         } else if reading.unpacking != nil {

@@ -83,8 +83,8 @@ struct ListImporter: TableImporter {
     func load(_ list: ImportedList, _ visit: Visit) async throws -> Answer {
         /// Rolls back a list for which the page offers no button, if the request is sent anyway.
         struct NothingToLoad: Error {}
-        if door.reading.asking != nil, try await !visit.formReader().rows(of: ListQuestion.answers).isEmpty {
-            return try await keepAnswers(about: list, visit)
+        if door.reading.asking != nil, try await !list.takeAnswers(visit, database, asking: { try await questions(about: $0, visit) }) {
+            return .seeOther(endpoint.address(of: list.id, at: try visit.uuid(endpoint.ownerParameter)))
         }
         let rows = try await table(list, visit).rows.count
         return try await loadInBackground(list, rows: rows, visit) { [self] done in
@@ -132,13 +132,9 @@ struct ListImporter: TableImporter {
         return try .importSheet(sheet, named: "example")
     }
 
-    /// Stores the answers that a form gives, and leads to the preview that follows them.
-    private func keepAnswers(about list: ImportedList, _ visit: Visit) async throws -> Answer {
+    private func questions(about list: ImportedList, _ visit: Visit) async throws -> [ListQuestion] {
         let (table, asked) = try await tableAndQuestions(list, visit)
-        let questions: [ListQuestion] = asked + (try await outcome(of: list, table, visit).questions ?? [])
-        let answers: [String: String] = try ListQuestion.read(questions, from: try await visit.formReader())
-        try await database.transaction { try list.keep(answers: answers, in: $0) }
-        return .seeOther(endpoint.address(of: list.id, at: try visit.uuid(endpoint.ownerParameter)))
+        return asked + (try await outcome(of: list, table, visit).questions ?? [])
     }
 
     private func question(_ visit: Visit) async throws -> ColumnQuestion {

@@ -162,6 +162,8 @@ public struct ImportedListPage: Page {
     private(set) var questions: [Field] = []
     /// Whether the list cannot be loaded before a question is answered.
     private(set) var awaitsAnswer: Bool = false
+    /// What the button that loads sends with the answers; nil without questions.
+    private(set) var digest: String?
 
     /// The preview or the result of a list that has routes of its own, because it is no table or belongs to something else than a school.
     ///
@@ -215,7 +217,7 @@ public struct ImportedListPage: Page {
         // Only a table's refused rows come back as a file.
         bad = cells.prefix(table == nil ? CellAccount.limit : Self.shownLines).map { cell in
             Line(
-                number: cell.line, place: visit.tr(table?.place(ofLine: cell.line) ?? Sentence("Row %@", "\(cell.line)")),
+                number: cell.line, place: visit.tr(whole.worded(table?.place(ofLine: cell.line) ?? Sentence("Row %@", "\(cell.line)"))),
                 subject: cell.subject?.isEmpty == false ? cell.subject : nil, column: cell.column, value: cell.value,
                 why: visit.tr(cell.why))
         }
@@ -247,6 +249,7 @@ public struct ImportedListPage: Page {
     /// Shows questions, and takes away the button that loads while one is open.
     mutating func ask(_ asked: [ListQuestion], _ form: FormRenderer) {
         questions = asked.map { $0.field(form) }
+        digest = ListQuestion.digest(of: asked)
         awaitsAnswer = asked.contains(where: \.isOpen)
         mayTake = mayTake && !awaitsAnswer
     }

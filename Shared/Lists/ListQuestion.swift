@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 public import Tables
-import Web
+public import Web
 
 /// Something that a file leaves open. Its preview asks it, and the list cannot be loaded without an answer.
 public struct ListQuestion: Sendable, Codable, Equatable {
@@ -17,6 +17,10 @@ public struct ListQuestion: Sendable, Codable, Equatable {
 
     /// The field of each question. An empty one takes the answer back.
     static let answers: Input<String> = Input.line("answer-{row}", maximumLength: 100).or("")
+    /// The button that loads a list with questions. It sends the ``digest(of:)`` of the answers that its preview followed.
+    static let take: Input<String> = Input.line("take", maximumLength: 100).or("")
+    /// The fields that questions add to the form that loads.
+    public static var inputs: any Inputs { answers.and(take) }
     private static let root: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
     /// The answer is stored with the upload under this key.
@@ -45,7 +49,12 @@ public struct ListQuestion: Sendable, Codable, Equatable {
     /// The field is called by a hash, because a key may have any characters.
     var input: Input<String> { Self.answers.row(UUID.derived(from: Self.root, key).text) }
 
-    func field(_ form: FormRenderer) -> Field {
+    /// Identifies the reading of a file that some questions and their answers give.
+    public static func digest(of questions: [ListQuestion]) -> String {
+        UUID.derived(from: root, questions.map { "\($0.key)=\($0.value ?? "")" }.joined(separator: "\n")).text
+    }
+
+    public func field(_ form: FormRenderer) -> Field {
         let visit: Visit = form.visit
         return form.field(
             input, value, among: choices.map { (value: $0.value, title: visit.tr($0.title)) },

@@ -227,6 +227,39 @@ import Testing
         }
     }
 
+    @Test("TT-2: the button that loads sends the answers, and loads only what its preview showed") func changedAnswer() async throws {
+        let now: Date = Date()
+        let year: PlanningYear = PlanningYear(of: SchoolZone.moscow.day(of: now))
+        try await story(at: now) { [self] deputy in
+            func bring(_ book: SampleBook) async throws -> (address: String, field: String, choices: [String]) {
+                let sent: Browser.Seen = try await deputy.post(
+                    root + "/curriculum-lists", ["about": "\(year.number)"], file: "file", named: "план.xlsx", book.xlsx)
+                let address: String = try #require(sent.location)
+                let select = try #require(try await deputy.get(address).body.firstMatch(of: /name="(answer-[^"]+)"(.*?)<\/select>/))
+                return (address, String(select.1), select.2.matches(of: /value="([^"]+)"/).map { String($0.1) })
+            }
+            func button(_ page: String) throws -> String {
+                String(try #require(page.firstMatch(of: /form="answers" name="take" value="([^"]+)"/)).1)
+            }
+            let differing = try await bring(SampleBook("Предмет;5Б\nМатематика;5\nМузыка;1\nИтого;9"))
+            try await expect(deputy.post(differing.address, [differing.field: ""]).body.contains("Выберите из списка."))
+
+            let (address, field, choices) = try await bring(
+                SampleBook([
+                    .init("Вариант 1", "Предмет;5Б\nМатематика;5\nМузыка;1"), .init("Вариант 2", "Предмет;5Б\nМатематика;6\nМузыка;2"),
+                ]))
+            try #require(choices.count >= 2)
+            try await expectEqual(deputy.post(address, [field: choices[0]]).status, .seeOther)
+            let first: String = try button(await deputy.get(address).body)
+            // A second press of the same button loads nothing either.
+            for _ in 1...2 { try await expect(deputy.post(address, [field: choices[1], "take": first]).body.contains("ответ изменился")) }
+            try await expectEqual(rows(of: fifth[1], on: year.last), [])
+            let second: String = try button(await deputy.get(address).body)
+            try await expectEqual(deputy.post(address, [field: choices[1], "take": second]).status, .seeOther)
+            try await expectEqual(rows(of: fifth[1], on: year.last), ["Мат 6", "Муз 2"])
+        }
+    }
+
     // The upload page offers its years by the machine's clock.
     @Test("TT-2: lists and grids are imported whole or not at all, and the XLSX reads back") func tables() async throws {
         let now: Date = Date()
