@@ -1,4 +1,5 @@
 import Foundation
+import Lists
 import Support
 import Tables
 import Testing
@@ -87,7 +88,19 @@ import Testing
         try expectEqual(read(rows + "\nИтого;6").lines.count, 6)
         try expectEqual(read("№;Тема;Часов\n1;Дроби;3\n2;Доли;1\n3;Сравнение;2").lines.count, 6)
         let byChance: PlanFile = try read(rows + "\nУглы;2\nЛучи;2\nКруг;2")
-        expect(byChance.lines.count == 12 && says(byChance, "only a sum: 2."))
+        expect(byChance.lines.count == 12 && byChance.questions.map(\.proposed) == ["lessons"])
+    }
+
+    @Test("rows that are numbered as equals are asked about, and the likelier reading is proposed") func askedSum() throws {
+        let text: String = "№;Тема урока;Кол-во часов\n1;Дроби;3\n2;Сложение дробей;1\n3;Вычитание дробей;2"
+        let plan: PlanFile = try read(text)
+        expectEqual(topics(plan), ["Сложение дробей", "Вычитание дробей", "Вычитание дробей"])
+        expect(plan.questions.map(\.isOpen) == [true] && !says(plan, "is expected"))
+        let six: PlanFile = try PlanFile(Data(text.utf8), name: "план.csv", grade: 7, answers: ["sum 2": "lessons"])
+        expect(six.lines.count == 6 && six.questions.map(\.isOpen) == [false] && six.account.guesses.isEmpty)
+        for settled in [text + "\n;Итого;6", text + "\n;Итого;3", "№;Тема;Часов\n1;Дроби;3\n4;Доли;1\n5;Углы;2"] {
+            try expectEqual(read(settled).questions, [])
+        }
     }
 
     @Test("the further rows of one topic divide the hours of its first row") func ownRows() throws {
@@ -158,7 +171,8 @@ import Testing
     @Test("lesson numbers divide merged hours, and hours that may be a sum are pointed out") func dividedHours() throws {
         let book: SampleBook = SampleBook("№;Тема;Часов\n1-2;Дроби;3\n3;Доли", merges: ["C2:C3"])
         expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Дроби", "Доли"])
-        try expect(says(read("№;Тема;Часов\n1;Дроби;3\n2;Доли;1\n3;Сравнение;2"), "only a sum: 2."))
+        try expectEqual(read("№;Тема;Часов\n1;Дроби;3\n2;Доли;1\n3;Сравнение;2").questions.map(\.key), ["sum 2"])
+        try expect(says(read("№;Тема;Часов\n1;Дроби;3\n2;Доли;1\n3;;2"), "Row 2 has as many hours as the rows under it"))
     }
 
     @Test("what we fill in is said: a lesson for empty hours, a section's name for its topic") func filled() throws {

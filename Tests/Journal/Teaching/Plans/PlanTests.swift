@@ -65,6 +65,32 @@ import Web
         Desk(browser: try await school.reader(person ?? school.biologist, client), group: school.schoolClass, subject: "Биология")
     }
 
+    @Test("KT-1: a possible section is asked about, and a changed answer is previewed before the plan is taken") func question()
+        async throws
+    {
+        let school = School()
+        try await school.open()
+        try await school.serve { [self] client in
+            let desk: Desk = try await history(school, client)
+            let text: String = "№\tТема\tЧасов\n1\tДроби\t3\n2\tСложение дробей\t1\n3\tВычитание дробей\t2"
+            let address: String = try #require(try await desk.browser.post(desk.address("/new"), ["text": text]).location)
+            func button(_ page: String) throws -> String { String(try #require(page.firstMatch(of: /name="take" value="([^"]+)"/)).1) }
+            let asking: String = try await desk.browser.get(address).body
+            expect(asking.contains("Уроков в плане: 3.") && !asking.contains("Принять план"))
+            let field: String = String(try #require(asking.firstMatch(of: /name="(answer-[^"]+)"/)).1)
+            var form: [String: String] = ["plan": String(address.suffix(36)), field: "section"]
+            try await expectEqual(desk.send("/preview", form), .seeOther)
+            form["take"] = try button(await desk.browser.get(address).body)
+            form[field] = "lessons"
+            let again: String = try await desk.browser.post(desk.address("/preview"), form).body
+            expect(again.contains("Уроков в плане: 6.") && again.contains("ответ изменился"))
+            form["take"] = try button(again)
+            try await expectEqual(desk.send("/preview", form), .seeOther)
+            let count: Int? = try await school.database.read { try $0.first("select count(*) from plan_line", as: Int.self) }
+            expectEqual(count, 6)
+        }
+    }
+
     @Test("JR-12: a plan's control work is listed and printed without being typed; a typed one nearby replaces it")
     func controlWork() async throws {
         let school = School()

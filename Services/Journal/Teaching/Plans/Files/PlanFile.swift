@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Lists
 import Tables
 
 /// A lesson plan parsed from a file or a pasted table (KT-1), with a record of what was skipped or guessed.
@@ -14,6 +15,14 @@ struct PlanFile: Sendable {
     private(set) var sums: PlanSums = .marked
     /// How many lessons stand under such topics.
     var summedLessons: Int = 0
+    /// The topics that may be such sums and were read as lessons.
+    var possibleSums: [PossibleSum] = []
+    /// The rows that are sums by an answer or a proposal.
+    private(set) var chosenSums: Set<String> = []
+    /// The rows that were read as sections because of their hours.
+    var takenSums: Set<String> = []
+    /// What the file leaves open. ``lines`` follow the answers, or else the proposals.
+    private(set) var questions: [ListQuestion] = []
 
     private static let maximumRows = 3000
     /// The maximum number of characters read from a cell.
@@ -27,8 +36,10 @@ struct PlanFile: Sendable {
     /// - Parameters:
     ///   - name: of the file; nil for a pasted text.
     ///   - grade: chooses among the sheets of a workbook.
-    static func read(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen) async throws -> PlanFile {
-        try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade, chosen: chosen) }
+    static func read(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen, answers: [String: String]) async throws
+        -> PlanFile
+    {
+        try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade, chosen: chosen, answers: answers) }
     }
 }
 
@@ -36,7 +47,8 @@ extension PlanFile {
     /// A sheet that is read, with its columns where it has no head.
     private typealias Source = (sheet: Sheet, name: String, columns: PlanColumns?)
 
-    init(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen = [:]) throws(FileRefused) {
+    init(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen = [:], answers: [String: String] = [:]) throws(FileRefused)
+    {
         self.chosen = chosen
         if let name, name.lowercased().hasSuffix(".rtf") {
             throw FileRefused(
@@ -50,8 +62,23 @@ extension PlanFile {
         } else {
             sources = try self.sources(in: file, grade: grade)
         }
-        self = try likeliestReading(sources)
+        self = try answeredReading(sources, answers: answers)
         guard !lines.isEmpty else { throw FileRefused(Sentence("There is no topic below the head of the table.")) }
+    }
+
+    /// Asks about each possible sum that can be read as a section, and points out the others.
+    private func answeredReading(_ sources: [Source], answers: [String: String]) throws(FileRefused) -> PlanFile {
+        let likeliest: PlanFile = try likeliestReading(sources)
+        let open: [PossibleSum] = likeliest.possibleSums
+        guard !open.isEmpty else { return likeliest }
+        let sections: Set<String> = try reading(sources, sums: likeliest.sums, chosen: open).takenSums
+        let asked: [PossibleSum] = open.filter { sections.contains($0.row) }
+        let chosen: [PossibleSum] = asked.filter { $0.question(answers: answers).value == PossibleSum.section }
+        var file: PlanFile = likeliest
+        if !chosen.isEmpty { file = try reading(sources, sums: likeliest.sums, chosen: chosen) }
+        file.questions = asked.map { $0.question(answers: answers) }
+        for sum in open where !sections.contains(sum.row) { file.account.guess(sum.note) }
+        return file
     }
 
     /// Decides whether topics are the sums of the rows under them.
@@ -75,9 +102,10 @@ extension PlanFile {
         return own.totals.differing <= plain.totals.differing ? own : plain
     }
 
-    private func reading(_ sources: [Source], sums: PlanSums) throws(FileRefused) -> PlanFile {
+    private func reading(_ sources: [Source], sums: PlanSums, chosen: [PossibleSum] = []) throws(FileRefused) -> PlanFile {
         var file: PlanFile = self
         file.sums = sums
+        file.chosenSums = Set(chosen.map(\.row))
         var table = PlanTable(into: file)
         for source in sources { try table.read(source.sheet, name: source.name, columns: source.columns) }
         try table.finish()

@@ -44,13 +44,17 @@ extension PlanTable {
     /// Notes a topic of three hours or more that the next rows repeat or add up to, although nothing marks it as their sum.
     mutating func doubtHours(of row: Sheet.Row, before following: ArraySlice<Sheet.Row>) {
         guard let hours = PlanWords.hours(cell(.hours, of: row)), hours > 2, numbers(of: row)?.count ?? 1 == 1 else { return }
+        // Lesson 4 below three hours that begin with lesson 1 is a further lesson.
+        if let first = numbers(of: row)?.range?.lowerBound, following.first.flatMap(numbers)?.range?.lowerBound == first + hours { return }
         var sum: Int = 0
+        var parts: [String] = []
         for next in following.prefix(min(hours, 40)) {
             let topic: String = cell(.topic, of: next)
+            parts.append(topic)
             guard let own = PlanWords.hours(cell(.hours, of: next)), own < hours || topic.isEmpty, StatedTotal(next.cells) == nil
             else { return }
             sum += own
-            if sum == hours { possibleSums.append(place(row)) }
+            if sum == hours { possibleSums.append(PossibleSum(row: place(row), topic: cell(.topic, of: row), hours: hours, parts: parts)) }
             if sum >= hours { return }
         }
     }

@@ -19,18 +19,22 @@ extension PlanTable {
         guard let hours = PlanWords.hours(cell(.hours, of: row)), hours > 1 else { return false }
         let isHeading: Bool = PlanWords.looksLikeSection(cell(.topic, of: row))
         let isLikely: Bool = file.sums == .likely && hours > 2 && !isNumberedOn(from: number, in: following.first { !$0.isEmpty })
+        let isChosen: Bool = file.chosenSums.contains(place(row))
         var below: [Int] = []
         var last: Int = row.number
         for next in following.lazy.filter({ !$0.isEmpty }).prefix(hours + 1) {
             let topic: String = cell(.topic, of: next)
             guard !topic.isEmpty, !PlanWords.isTotal(topic), !PlanWords.looksLikeSection(topic), side(next) == nil else { break }
             let isSubordinate: Bool = isHeading || number != nil && numbers(of: next) == nil
-            guard isSubordinate || (isLikely || file.sums == .any) && below.reduce(0, +) < hours else { break }
+            guard isSubordinate || (isLikely || isChosen || file.sums == .any) && below.reduce(0, +) < hours else { break }
             below.append(PlanWords.hours(cell(.hours, of: next)) ?? 1)
             last = next.number
         }
         guard below.count > 1, below.reduce(0, +) == hours else { return false }
         lastSummed = last
+        file.takenSums.insert(place(row))
+        // A section that is numbered like its lessons leaves a gap in their numbers.
+        if let own = number?.range?.upperBound, following.first.flatMap(numbers)?.range?.lowerBound == own + 1 { expected = [own + 1] }
         file.summedLessons += hours
         file.account.guess(Sentence("Row %@ is taken as a section: its hours are those of the rows under it.", place(row)))
         return true

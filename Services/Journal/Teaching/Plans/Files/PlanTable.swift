@@ -31,7 +31,7 @@ struct PlanTable {
     /// The last row that the merged hours of the latest lesson cover.
     var lastSharing: Int = 0
     /// The rows whose hours may be those of the rows under them.
-    var possibleSums: [String] = []
+    var possibleSums: [PossibleSum] = []
     /// The last row of the current table that has a topic.
     private var lastTopic: Int = 0
 
@@ -159,11 +159,7 @@ struct PlanTable {
         if announced.count == 1, let total = announced.first, [total.hours, total.lessons.count].contains(file.lines.count) {
             file.totals.whole = file.totals.whole ?? total.hours
         }
-        if !possibleSums.isEmpty, file.totals.whole != file.lines.count, file.totals.parts == 0 || file.totals.differing > 0 {
-            let rows: String = possibleSums.prefix(12).joined(separator: ", ") + (possibleSums.count > 12 ? "…" : "")
-            file.account.guess(
-                Sentence("These rows have as many hours as the rows under them, and both count. Delete any that is only a sum: %@.", rows))
-        }
+        if file.totals.whole != file.lines.count, file.totals.parts == 0 || file.totals.differing > 0 { file.possibleSums = possibleSums }
         guard !withoutHours.isEmpty else { return }
         let rows: String = withoutHours.prefix(12).joined(separator: ", ") + (withoutHours.count > 12 ? "…" : "")
         file.account.guess(Sentence("Where the hours are empty, one lesson is taken. Rows: %@.", rows))

@@ -18,6 +18,9 @@ struct PlanForms {
         let inputs = PlanInputs.taking
         let (id, line, others) = try await visit.formReader().read(inputs.plan, inputs.line, inputs.others)
         let waiting = try await PlanImporter(database: database).waiting(id, visit)
+        if let (upload, file) = waiting, try await !upload.takeAnswers(visit, database, asking: { _ in file.questions }) {
+            return .seeOther(try await database.read { try PlannedBook(visit, in: $0) }.previewAddress(id))
+        }
         return try await database.transaction { tx in
             let planned = try PlannedBook(visit, isChanging: true, in: tx)
             // The plan has its upload's identifier, so the same form sent twice stores it once.

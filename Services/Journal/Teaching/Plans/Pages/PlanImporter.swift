@@ -99,12 +99,12 @@ struct PlanImporter: UploadReceiver {
     }
 
     private func read(_ upload: ImportedList, for planned: PlannedBook) async throws -> PlanFile {
-        try await read(upload.content, name: upload.about == Self.pasted ? nil : upload.fileName, for: planned)
+        try await read(upload.content, name: upload.about == Self.pasted ? nil : upload.fileName, answers: upload.answers, for: planned)
     }
 
-    private func read(_ content: Data, name: String?, for planned: PlannedBook) async throws -> PlanFile {
+    private func read(_ content: Data, name: String?, answers: [String: String] = [:], for planned: PlannedBook) async throws -> PlanFile {
         let scope = planned.scope
         let chosen = try await database.read { try ColumnNames.of(scope.school, in: $0) }.said(of: PlanColumns.kind)
-        return try await PlanFile.read(content, name: name, grade: scope.grade, chosen: chosen)
+        return try await PlanFile.read(content, name: name, grade: scope.grade, chosen: chosen, answers: answers)
     }
 }

@@ -39,6 +39,12 @@ struct PlanPreviewPage: Page {
     let columns: String?
     let account: AccountView?
     let lines: PlanRows
+    let alarm: String?
+    let questions: [Field]
+    /// Whether the plan cannot be taken before a question is answered.
+    let awaitsAnswer: Bool
+    /// What the button that takes the plan sends with the answers; nil without questions.
+    let digest: String?
 }
 
 extension PlanPreviewPage {
@@ -64,11 +70,18 @@ extension PlanPreviewPage {
         address = planned.previewAddress(id)
         plan = id
         (shortage, note) = PlanPage.fit(of: course, in: planned.book, year, visit)
+        let asked: [ListQuestion] = file?.questions ?? []
+        alarm = errors?["form"]
+        questions = asked.map { $0.field(form) }
+        awaitsAnswer = asked.contains(where: \.isOpen)
+        digest = asked.isEmpty ? nil : ListQuestion.digest(of: asked)
+        // A line that was chosen in another reading of the file is another topic now.
+        let startForm: FormRenderer = form.ifSent(errors?["form"] == nil)
         self.start = start.nextLesson.flatMap { lesson in
             guard start.next > 0 else { return nil }
             let hint = start.match.map { visit.tr("Found by the topic «%@» in the gradebook.", String($0.topic.prefix(80))) }
             let isOver = start.line > read.count
-            return form.field(
+            return startForm.field(
                 inputs.line, isOver ? nil : start.line,
                 among: read.enumerated().map { (value: $0 + 1, title: "\($0 + 1). \($1.topic.prefix(70))") },
                 blank: isOver ? visit.tr("none: the plan is over") : nil,

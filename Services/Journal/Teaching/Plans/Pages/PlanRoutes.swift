@@ -27,7 +27,7 @@ package enum PlanRoutes {
             try await PlanPreviewPage(for: $0, database)
         }
         book.form(
-            preview, .enterLessons, about: group, inputs: PlanInputs.taking.and(subject.inQuery),
+            preview, .enterLessons, about: group, inputs: PlanInputs.taking.and(subject.inQuery).and(ListQuestion.inputs),
             again: { try await PlanPreviewPage(for: $0, database, errors: $1) }
         ) { try await forms.take($0) }
         book.markImport(from: preview, database)
