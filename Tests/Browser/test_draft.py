@@ -24,7 +24,7 @@ def test_a_moved_lesson_stays_pinned_through_a_stopped_run(visitor, demo, size):
     place = pinned.evaluate(cell)
 
     page.get_by_text("Первый день и настройки").click()
-    page.get_by_label("Что важнее").select_option("best")
+    page.get_by_label("Цель расчёта").select_option("best")
     with page.expect_navigation():
         page.get_by_role("button", name="Составить").click()
     # Sent beside the page, which must notice the end by itself, whether or not the run has finished first.

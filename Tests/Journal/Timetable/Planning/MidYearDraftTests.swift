@@ -29,6 +29,53 @@ import Testing
         try await school.database.transaction { try change.save(school: school.school, by: school.director, at: Date(), in: $0) }
     }
 
+    @Test("a timetable that needs no mending is offered a convenient week, and a run that moves nothing says so")
+    func nothingToMend() async throws {
+        try await DraftSchool.story { own in
+            let school: School = own.school
+            func body() async throws -> String { try await own.deputy.get(own.address).body }
+            let (best, keep): (String, String) = ("value=\"best\" selected", "value=\"keep\" selected")
+            try await own.send(own.root + "/planning/curriculum/proposal")
+            // The first run mends whatever the school's timetable breaks.
+            try await own.compose(["aim": "keep"])
+            if try await own.page().draft?.isInForce == false { try await own.take() }
+            try await own.compose(["aim": "keep"])
+            let unmoved: String = try await body()
+            for text in ["не переставлен.", "Выбрать цель «Удобная неделя»", best, "name=\"near\"", "с облегчённым днём:"] {
+                #expect(unmoved.contains(text), "\(text)")
+            }
+            expect(unmoved.contains("Занятый сервер считает в несколько раз дольше") && !unmoved.contains("до минуты"))
+            expect(unmoved.contains("В удобной неделе порядок уроков") && unmoved.contains("/planning/norms#priority"))
+            try await expect(own.deputy.get(own.root + "/planning/norms").body.contains("id=\"priority\""))
+
+            try await own.send(own.address + "/present", ["from": DraftSchool.monday.iso])
+            try await expect(!own.sheet().draft.keepsPresent)
+            try await own.send(own.address + "/present", ["from": DraftSchool.monday.iso, "aim": "best", "near": "yes"])
+            let history: String = try #require(try await own.page().cells.flatMap(\.lessons).first { $0.subject == "История" }).id
+            try await own.send(own.address + "/move", ["lesson": history, "hour": "2/4"])
+            let moved: String = try await body()
+            expect(moved.contains(keep) && !moved.contains("не переставлен.") && !moved.contains("Выбрать цель"))
+
+            _ = try await Self.copy(own)
+            try await own.plan(school.schoolClass, "Алгебра", "1", own.namesake)
+            try await expect(body().contains(keep))
+        }
+    }
+
+    @Test("an hour at which mathematics would end the day is offered with a warning")
+    func warnedOffer() async throws {
+        try await DraftSchool.story { own in
+            try await own.send(own.root + "/planning/curriculum/proposal")
+            try await own.plan(own.school.schoolClass, "Геометрия", "1", own.namesake)
+            _ = try await Self.copy(own)
+            let sheet: DraftWeek = try await own.sheet()
+            let lesson: Int = try #require(sheet.week.lessons.firstIndex { $0.subject == "Геометрия" })
+            let targets: [DraftSchool.Page.Target] = try await own.page("&lesson=\(sheet.ids[lesson].text)").cells.compactMap(\.target)
+            let last: DraftSchool.Page.Target = try #require(targets.first { $0.hour == "2/5" })
+            expect(last.button != nil && last.drawback?.contains("математика будет последним уроком") == true)
+        }
+    }
+
     @Test("the preview warns of a substitute who gets a lesson at the hour of the substitution")
     func busySubstitute() async throws {
         try await DraftSchool.story { own in

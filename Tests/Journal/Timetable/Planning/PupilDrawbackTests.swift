@@ -70,6 +70,29 @@ import Testing
         expectEqual(sketch.check.pupils[0].drawbacks.map(\.weekdays), [[1], [4], [2, 3]])
     }
 
+    @Test("A move names the drawbacks that it brings, and not those that the class has already")
+    func moves() throws {
+        var sketch: WeekSketch = WeekSketch(grades: [7])
+        sketch.add([11], "Maths") { $0.core = .mathematics }
+        sketch.add([12], "Art")
+        sketch.add([21], "Sport") { $0.isSport = true }
+        sketch.add([22, 41], "History")
+        sketch.add([23], "Music")
+        sketch.add([51], "Geometry") { $0.core = .mathematics }
+        func drawbacks(moving lesson: Int, to code: Int) throws -> [PupilDrawback.Kind] {
+            let moves: [WeekMove] = sketch.week.freePlaces(for: lesson, in: sketch.week.presentPlacement)
+            return try #require(moves.first { $0.hour == WeekSketch.hour(code) }).drawbacks
+        }
+        try expectEqual(drawbacks(moving: 0, to: 12), [.mathematicsLast])
+        // The lesson that leaves the end of a day makes another one the last.
+        try expectEqual(drawbacks(moving: 1, to: 42), [.mathematicsLast])
+        try expectEqual(drawbacks(moving: 0, to: 22), [.sportBeforeCore])
+        try expectEqual(drawbacks(moving: 4, to: 31), [.adjacentDays])
+        try expectEqual(drawbacks(moving: 5, to: 42), [])
+        sketch.week.lessons[1].weeks = try #require(WeekMask("10"))
+        try expectEqual(drawbacks(moving: 5, to: 42), [])
+    }
+
     @Test("Mathematics and Russian are found in the spellings that schools use")
     func names() {
         for name in ["Математика", "Алгебра и начала анализа", "ГЕОМЕТРИЯ", "Вероятность и статистика", "Мат-ка"] {

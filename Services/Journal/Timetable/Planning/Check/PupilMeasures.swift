@@ -27,6 +27,8 @@ struct PupilMeasures: Sendable, Equatable {
     let id: UUID
     /// Those of the worst week for each kind, in the order of the kinds.
     private(set) var drawbacks: [PupilDrawback] = []
+    /// Those of every week of the cycle.
+    private(set) var drawbacksOfAnyWeek: Set<PupilDrawback> = []
     /// The hours of mathematics, the hours of sport, and the subjects of two hours.
     private(set) var totals: [PupilDrawback.Kind: Int] = [:]
 
@@ -47,6 +49,7 @@ struct PupilMeasures: Sendable, Equatable {
                 }
             }
             drawbacks += tallies.max { $0.found.count < $1.found.count }?.found ?? []
+            drawbacksOfAnyWeek.formUnion(tallies.flatMap(\.found))
             totals[kind] = tallies.map(\.among).max()
         }
     }

@@ -9,6 +9,8 @@ struct WeekMove: Sendable, Equatable {
     let findings: [WeekFinding]
     /// The lessons that its pupils had at that hour, and that take its old place.
     var swapped: [Int] = []
+    /// The kinds of pupils' drawbacks that the move would bring. A move to an hour that is not free is not measured.
+    var drawbacks: [PupilDrawback.Kind] = []
 
     /// Whether pupils, teachers and a room are free then. The move may still leave a window or make a day too long.
     var isFree: Bool { !findings.contains(where: \.kind.isConflict) }
@@ -43,6 +45,14 @@ private struct BundleMover {
     typealias Hour = SchoolWeek.Hour
     typealias Sitting = WeekIndex.Sitting
 
+    /// A drawback with subjects in place of its lessons, so that it stays the same when two lessons of one subject swap places.
+    private struct DrawbackSite: Hashable {
+        let kind: PupilDrawback.Kind
+        let schoolClass: UUID
+        let weekdays: [Int]
+        let subjects: Set<Int>
+    }
+
     let index: WeekIndex
     private let bundle: [Int]
     /// The other bundles that have some of its pupils.
@@ -52,6 +62,7 @@ private struct BundleMover {
     private let rules: [ClassRules]
     /// The figure of each finding that those classes have before the move, by its site.
     private let known: [WeekFinding: Double]
+    private let knownDrawbacks: Set<DrawbackSite>
 
     init?(_ lesson: Int, in placement: WeekPlacement, _ index: WeekIndex) {
         let bundles: [[Int]] = index.week.bundles
@@ -68,6 +79,7 @@ private struct BundleMover {
         let classes: Set<UUID> = Set((bundle + rivals.joined()).flatMap { index[$0].classes })
         rules = index.week.classes.filter { classes.contains($0.id) }.map { ClassRules($0, index) }
         known = Dictionary(rules.flatMap { $0.findings(sittings) }.map { ($0.site, $0.actual) }, uniquingKeysWith: max)
+        knownDrawbacks = Self.drawbacks(of: rules, sittings)
     }
 
     func move(to hour: Hour) -> WeekMove {
@@ -85,11 +97,27 @@ private struct BundleMover {
         let classes: Set<UUID> = Set(moved.flatMap { index[$0].classes })
         var found: [WeekFinding] = LessonRules(index: index, placement: placement).findings(of: moved)
         found += ResourceRules(index: index, sittings: near).findings
-        found += rules.filter { classes.contains($0.schoolClass.id) }.flatMap { $0.findings(all) }
+        let touched: [ClassRules] = rules.filter { classes.contains($0.schoolClass.id) }
+        found += touched.flatMap { $0.findings(all) }
         let added: [WeekFinding] = WeekFinding.merged(found.filter { $0.kind.isRule && $0.kind != .pinMoved }).filter { finding in
             finding.kind.isConflict ? finding.lessons.contains(where: moved.contains) : finding.actual > known[finding.site] ?? -1
         }
-        return WeekMove(hour: hour, placement: placement, findings: added, swapped: swaps.map(\.lesson))
+        var move: WeekMove = WeekMove(hour: hour, placement: placement, findings: added, swapped: swaps.map(\.lesson))
+        guard move.isFree else { return move }
+        let brought: Set<DrawbackSite> = Self.drawbacks(of: touched, all).subtracting(knownDrawbacks)
+        move.drawbacks = PupilDrawback.Kind.allCases.filter { kind in brought.contains { $0.kind == kind } }
+        return move
+    }
+
+    private static func drawbacks(of classes: [ClassRules], _ sittings: [[Sitting]]) -> Set<DrawbackSite> {
+        let sites: [DrawbackSite] = classes.flatMap { rules in
+            PupilMeasures(rules, sittings).drawbacksOfAnyWeek.map { drawback in
+                DrawbackSite(
+                    kind: drawback.kind, schoolClass: drawback.schoolClass, weekdays: drawback.weekdays,
+                    subjects: Set(drawback.lessons.map { rules.index.subjects[$0] }))
+            }
+        }
+        return Set(sites)
     }
 
     /// Whether a move gives some group another subject or teacher at some hour.

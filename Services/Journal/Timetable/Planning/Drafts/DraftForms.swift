@@ -30,7 +30,7 @@ struct DraftForms: Sendable {
         book.live(path + "/progress", .manageTimetable, about: school) { try RunProgress.live($0, database, pages) }
         let settings: any Inputs = DraftInputs.from.and(DraftInputs.keepsPresent, DraftInputs.owner, PlanningYear.input)
         form("", settings.and(DraftInputs.seconds, DraftInputs.seed, Input.anyway), compose)
-        form("/present", settings, copyPresent)
+        form("/present", settings.and(DraftInputs.staysNear), copyPresent)
         let draft: any Inputs = DraftInputs.version.and(DraftInputs.ofYear)
         form("/move", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.hour, GridInputs.axis), move)
         form("/pins", draft.and(DraftInputs.owner, DraftInputs.lesson, DraftInputs.pinned, GridInputs.axis), pin)
@@ -66,6 +66,7 @@ struct DraftForms: Sendable {
             let sheet: DraftWeek = try begin(reader, visit, in: tx)
             try refuseDuringRun(visit, in: tx)
             var draft: TimetableDraft = sheet.draft
+            if try reader.read(DraftInputs.staysNear) { draft.keepsPresent = true }
             draft.change(to: DraftPlaces(sheet.week.presentPlacement, pins: [], in: sheet.week))
             guard !draft.places.isEmpty else { throw FieldErrors(DraftInputs.from, visit.tr("No timetable holds on this day yet.")) }
             try draft.save(in: tx)

@@ -14,12 +14,15 @@ enum DraftInputs {
     static let from: Input<Day> = Input<Day>.day("from", .tr("Holds from")).within(days: 0...400)
         .explained(.tr("Today or a later day of this school year or the next."))
     static let keepsPresent: Input<Bool> = Input.choice(
-        "aim", .tr("What matters more"),
+        "aim", .tr("Aim of composing"),
         among: [("best", false, .tr("A convenient week")), ("keep", true, .tr("Moving as few lessons as possible"))]
     ).or(false)
+    /// Makes a copy of the present timetable a draft that moves few lessons, whichever aim the form shows.
+    static let staysNear: Input<Bool> = Input.choice("near", among: [("yes", true, nil), ("no", false, nil)]).or(false)
+    /// The limit is processor time, so that a busy server gives an equally good timetable.
     static let seconds: Input<Int> = Input.choice(
         "seconds", .tr("Computing time"),
-        among: [("10", 10, .tr("up to 10 seconds")), ("60", 60, .tr("up to a minute")), ("300", 300, .tr("up to 5 minutes"))]
+        among: [("10", 10, .tr("about 10 seconds")), ("60", 60, .tr("about a minute")), ("300", 300, .tr("about 5 minutes"))]
     ).or(60)
     /// A program may fix the seed. The page sends none, so that each run gives another variant.
     static let seed: Input<Int?> = Input.whole("seed", in: 0...1_000_000_000).optional

@@ -33,6 +33,8 @@ struct DraftPage: Page {
     struct Shown: Encodable, Sendable {
         let heading: String
         let summary: String
+        /// Whether it was to move few lessons and moved none, while the other aim has something to improve.
+        let suggestsOtherAim: Bool
         let isBroken: Bool
         let version: String
         /// Whether the timetable has exactly these lessons on the draft's first day.
@@ -72,8 +74,17 @@ struct DraftPage: Page {
             return days.contains { sheet.draft.from < $0 && $0 <= sheet.draft.year.last }
         }
 
-        var isInForce: Bool {
-            let own: Set<ReplaceLines.NewLine> = Set(sheet.lines)
+        var isInForce: Bool { holds(sheet.placement) }
+
+        /// Whether the timetable fits the curriculum, the rules and the pins, so that moving few lessons would give it back unchanged.
+        var needsNoMending: Bool {
+            let present: WeekPlacement = sheet.week.presentPlacement
+            return sheet.pins.allSatisfy { sheet.placement[$0] == present[$0] } && holds(present)
+                && WeekCheck(sheet.week, present).brokenRules.isEmpty
+        }
+
+        private func holds(_ placement: WeekPlacement) -> Bool {
+            let own: Set<ReplaceLines.NewLine> = Set(sheet.lines(at: placement))
             let byGroup: [UUID: [TimetableLine]] = Dictionary(grouping: lines, by: \.group)
             return own.count == lines.count && own.allSatisfy { byGroup[$0.group]?.contains(where: $0.isSame) ?? false }
         }
@@ -94,7 +105,7 @@ struct DraftPage: Page {
     private(set) var noCurriculum: String?
     let curriculum: String
     let wishes: String
-    /// Says whether pupils or teachers come first.
+    /// Says whether pupils or teachers come first in a convenient week.
     let priority: String
     let norms: String
     let progress: RunProgress?
@@ -105,6 +116,10 @@ struct DraftPage: Page {
     let fields: [Field]
     /// Whether there is a timetable from which a draft can begin.
     let mayCopy: Bool
+    /// Whether the form proposes a convenient week because moving few lessons would change nothing.
+    let proposesOtherAim: Bool
+    /// Whether the settings are unfolded although there is a draft.
+    private(set) var opensSettings: Bool = false
 
     static func address(
         _ school: UUID, _ year: PlanningYear, owner: UUID? = nil, lesson: UUID? = nil, by axis: GridAxis? = nil, paper: GridPaper? = nil
@@ -134,14 +149,17 @@ struct DraftPage: Page {
         wishes = Routes.address("/journal/schools/{school}/planning/wishes", school, query: ["year": year.number])
         priority =
             sheet.week.norms.putsTeachersFirst
-            ? visit.tr("Teachers' windows matter more than the order of pupils' lessons.")
-            : visit.tr("The order of pupils' lessons matters more than teachers' windows.")
+            ? visit.tr("In a convenient week, teachers' windows matter more than the order of pupils' lessons.")
+            : visit.tr("In a convenient week, the order of pupils' lessons matters more than teachers' windows.")
         norms = NormsPage.address(school)
         progress = read.run.flatMap { RunProgress($0, visit) }
         mayCopy = sheet.week.lessons.contains { $0.present != nil && $0.pinned == nil }
+        proposesOtherAim = isInstalled && mayCopy && sheet.draft.keepsPresent && progress == nil && read.needsNoMending
+        let keepsPresent: Bool = sheet.draft.keepsPresent && !proposesOtherAim
+        let timeHint: String = visit.tr("A busy server takes several times as long. If nothing is left to improve, composing ends sooner.")
         fields = [
-            form.field(DraftInputs.from, sheet.draft.from), mayCopy ? form.field(DraftInputs.keepsPresent, sheet.draft.keepsPresent) : nil,
-            isInstalled ? form.field(DraftInputs.seconds, 60) : nil,
+            form.field(DraftInputs.from, sheet.draft.from), mayCopy ? form.field(DraftInputs.keepsPresent, keepsPresent) : nil,
+            isInstalled ? form.field(DraftInputs.seconds, 60, hint: timeHint) : nil,
         ].compactMap(\.self)
         guard progress == nil else { return }
         guard !sheet.curriculum.isEmpty else {
@@ -161,6 +179,7 @@ struct DraftPage: Page {
             let axis: GridAxis = sent?[GridInputs.axis] ?? visit.query(GridInputs.axis) ?? .schoolClass
             draft = Self.shown(read, owner: sent?[DraftInputs.owner] ?? visit.query(DraftInputs.owner), by: axis, words)
         }
+        opensSettings = alarm != nil || proposesOtherAim || draft?.suggestsOtherAim == true
         guard draft?.chosen == nil else { return }
         // A draft that keeps every rule proves that nothing is in the way.
         if draft?.isBroken != false || isOfSettings {
@@ -226,6 +245,7 @@ struct DraftPage: Page {
         }
         return Shown(
             heading: visit.tr("Draft from %@", visit.format.date(sheet.draft.from, thisYear: visit.today.year)), summary: summary(words),
+            suggestsOtherAim: sheet.draft.keepsPresent && movesNothing(words) && words.check.score.inconveniences.contains { $0 > 0 },
             isBroken: !words.check.brokenRules.isEmpty, version: sheet.draft.version.text, isInForce: read.isInForce,
             mayPreview: !read.isInForce || read.changesLater, changedClasses: changedClasses,
             mayUndo: sheet.draft.earlierPlaces != nil, unplaced: list { sheet.placement[$0] == nil },
@@ -245,12 +265,18 @@ struct DraftPage: Page {
             report: CheckReport(words.check, words.sentences))
     }
 
+    /// Whether there is a present timetable, and every lesson of it keeps its hour in the draft.
+    private static func movesNothing(_ words: DraftWords) -> Bool {
+        words.check.score.movedLessons == 0 && words.sheet.week.lessons.contains { $0.present != nil && $0.pinned == nil }
+    }
+
     private static func summary(_ words: DraftWords) -> String {
         let visit: Visit = words.visit
         let score: WeekCheck.Score = words.check.score
         let classes: Int = words.check.classes.count
         let warnings: Int = words.check.findings.count { !$0.kind.isRule }
         let sentences: [String?] = [
+            movesNothing(words) ? visit.tr("No lesson has moved from its hour in the present timetable.") : nil,
             words.check.brokenRules.isEmpty ? visit.tr("Every lesson has a place, and no rule is broken.") : nil,
             score.unplaced == 0 ? nil : visit.tr("Lessons still without a place: %@.", score.unplaced),
             score.brokenRules == 0 ? nil : visit.tr("Rules broken: %@.", score.brokenRules),

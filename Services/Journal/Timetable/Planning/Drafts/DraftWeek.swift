@@ -84,7 +84,9 @@ struct DraftWeek: Sendable {
     func bundled(_ lessons: [Int]) -> [Int] { Array(week.bundles.filter { $0.contains(where: lessons.contains) }.joined()) }
 
     /// The timetable lines of the placed lessons: two for a double.
-    var lines: [ReplaceLines.NewLine] {
+    var lines: [ReplaceLines.NewLine] { lines(at: placement) }
+
+    func lines(at placement: WeekPlacement) -> [ReplaceLines.NewLine] {
         week.lessons.enumerated().flatMap { index, lesson -> [ReplaceLines.NewLine] in
             guard let place = placement[index] else { return [] }
             return (0..<lesson.length).map { place.hour.number + $0 }.filter { $0 <= 14 }.map { number in

@@ -58,10 +58,19 @@ struct DraftWords {
 
     func target(_ move: WeekMove) -> DraftGrid.Target {
         let findings: [WeekFinding] = move.isFree ? move.findings : Array(move.findings.filter(\.kind.isConflict).prefix(1))
+        let warnings: [String] = findings.map(brief).withoutRepeats + move.drawbacks.map(warning)
         let button: String = move.swapped.isEmpty ? visit.tr("Move here") : visit.tr("Swap them")
         return DraftGrid.Target(
             hour: "\(move.hour.weekday)/\(move.hour.number)", name: name(move.hour), button: move.isFree ? button : nil,
-            drawback: findings.isEmpty ? nil : findings.map(brief).withoutRepeats.joined(separator: ", "))
+            drawback: warnings.isEmpty ? nil : warnings.joined(separator: ", "))
+    }
+
+    private func warning(of drawback: PupilDrawback.Kind) -> String {
+        switch drawback {
+        case .mathematicsLast: visit.tr("mathematics becomes the last lesson")
+        case .sportBeforeCore: visit.tr("sport comes before mathematics or Russian")
+        case .adjacentDays: visit.tr("a two-hour subject falls on adjacent days")
+        }
     }
 
     /// Returns a lesson's subgroup and weeks, where it has them.
