@@ -26,7 +26,8 @@ extension ImportedFile {
             let remaining: [ListQuestion] = changed.isEmpty ? questions : try await asking(answered)
             for question in remaining where given[question.key] == "" { errors[question.input] = visit.tr("Choose one.") }
         }
-        if isLoading, !changed.isEmpty || reader[ListQuestion.take] != ListQuestion.digest(of: questions) {
+        let isReadOtherwise: Bool = questions.contains { question in given[question.key].map { $0 != question.value } ?? false }
+        if isLoading, isReadOtherwise || reader[ListQuestion.take] != ListQuestion.digest(of: questions) {
             errors["form"] = visit.tr("Nothing is loaded yet: an answer has changed, and the file was read again. Check the result.")
         }
         try errors.throwIfAny()

@@ -3,7 +3,7 @@ import Kernel
 public import Tables
 public import Web
 
-/// Something that a file leaves open. Its preview asks it, and the list cannot be loaded without an answer.
+/// Something that a file leaves open. Its preview asks it, and the list cannot be loaded without a required answer.
 public struct ListQuestion: Sendable, Codable, Equatable {
     public struct Choice: Sendable, Codable, Equatable {
         public let value: String
@@ -31,9 +31,15 @@ public struct ListQuestion: Sendable, Codable, Equatable {
     public let proposed: String?
     /// The stored answer; nil while there is none among the choices.
     public let answer: String?
+    /// Whether loading waits for an answer. Otherwise the file is loaded by the proposed choice.
+    public let isRequired: Bool
 
     /// - Parameter answers: the upload's stored answers.
-    public init(_ key: String, _ label: Sentence, among choices: [Choice], proposed: String? = nil, answers: [String: String]) {
+    public init(
+        _ key: String, _ label: Sentence, among choices: [Choice], proposed: String? = nil, isRequired: Bool = true,
+        answers: [String: String]
+    ) {
+        self.isRequired = isRequired
         self.key = key
         self.label = label
         self.choices = choices
@@ -41,7 +47,7 @@ public struct ListQuestion: Sendable, Codable, Equatable {
         answer = choices.first { $0.value == answers[key] }?.value
     }
 
-    public var isOpen: Bool { answer == nil }
+    public var isOpen: Bool { isRequired && answer == nil }
 
     /// The choice by which the file is read for now.
     public var value: String? { answer ?? proposed }

@@ -277,6 +277,9 @@ import Testing
             try await load("Предмет;5Б\nФизическая культура;2\nНа усмотрение гимназии;3") { $0 == "new" ? "remainder" : "new" }
             try await expectEqual(rows(of: fifth[1], on: year.last), ["Физ 2"])
             try await expectEqual(context(on: year.last).remainder(of: fifth[1]), 6)
+            // A program that answers nothing loads a new subject as it stands.
+            try await load("Предмет;5Б\nШахматы в лесу;1") { _ in nil }
+            try await expectEqual(rows(of: fifth[1], on: year.last), ["Шах 1"])
             try await expect(load("Предмет;8;9\nМузыка;1;1").contains("ни одного класса из таблицы: 8, 9"))
         }
     }

@@ -89,7 +89,8 @@ struct SubjectMeanings {
         let question: ListQuestion = ListQuestion(
             "subject \(doubt.name) = \(doubt.likeliest ?? "")",
             Sentence("«%@» is new to %@. What is it?", doubt.name, classes.map(\.name.compact).joined(separator: ", ")), among: choices,
-            proposed: doubt.likeliest.map(value) ?? (HoursLabel.isVague(doubt.name) ? "remainder" : "new"), answers: answers)
+            proposed: doubt.likeliest.map(value) ?? (HoursLabel.isVague(doubt.name) ? "remainder" : "new"), isRequired: false,
+            answers: answers)
         questions.append(question)
         let same: Meaning? = subjects.first { value($0) == question.value }.map(Meaning.subject)
         guard let meaning = question.value == "remainder" ? Meaning.remainder : same else { return }
