@@ -107,6 +107,7 @@ struct NotifierRoutes {
         book.form(
             "/notifier/subscription/number", .readMessages, about: .oneself, inputs: ConfirmPhone.code,
             again: { try await SubscriptionPage(for: $0, database, offered, errors: $1) }, { try await numbers.enter($0) })
+        book.post("/notifier/subscription/sms", .readMessages, about: .oneself) { try await numbers.chooseUrgent($0) }
         CopiesOfMessages.add(to: &book, database, pages)
         book.post("/notifier/devices", .readMessages, about: .oneself, inputs: ChooseDevices.inputs) { try await devices.add($0) }
         book.post("/notifier/devices/renewal", .readMessages, about: .oneself, inputs: ChooseDevices.renewalInputs) {

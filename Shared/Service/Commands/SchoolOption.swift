@@ -5,7 +5,7 @@ public import Postgres
 
 /// The option `--school` of the commands that act on one school.
 public struct SchoolOption: ParsableArguments, Sendable {
-    @Option(name: .customLong("school"), help: ArgumentHelp("The school's code or name, where there are several.", valueName: "school"))
+    @Option(name: .customLong("school"), help: ArgumentHelp("The school's code or full name, if there are several.", valueName: "school"))
     public var typed: String?
 
     public init() {}

@@ -82,6 +82,10 @@ struct SubscriptionPage: Page {
     let phoneNote: String?
     /// The profile's number and its confirmation; nil without a gateway or a number.
     let number: PhoneSection?
+    /// What comes through Kannel or SMS.RU; nil without such a sender, or without a number that may receive messages.
+    let texts: SMSSummary?
+    /// The difference between web push and the gateway; nil unless both are offered.
+    let legend: String?
     /// The user's push subscriptions; nil if web push is off.
     let devices: Devices?
     let done: String?
@@ -142,18 +146,11 @@ extension SubscriptionPage {
                         })
                 })
         }
-        let rhythm =
-            switch letter.rhythm {
-            case .daily: visit.tr("every day at %@", letter.sendAt.text)
-            case .weekly: visit.tr("once a week at %@", letter.sendAt.text)
-            case .both: visit.tr("every day and once a week at %@", letter.sendAt.text)
-            case .never: visit.tr("turned off")
-            }
         let kinds: [(about: UUID, kinds: [AlertKind])] =
             children.map { ($0.id, Self.kinds(of: $0, modules, sharings)) } + [(reader, AlertKind.ofOneself)]
         let presets: [Preset] = children.isEmpty ? [] : Self.presets(of: kinds, by: offered.all, choices, visit)
         self.init(
-            title: visit.tr("Notifications"), evening: children.isEmpty ? nil : rhythm, presets: presets,
+            title: visit.tr("Notifications"), evening: children.isEmpty ? nil : Self.rhythm(of: letter, visit), presets: presets,
             isOwnChoice: !presets.contains(where: \.isChosen),
             quietHours: "\(hours.from.hour):00–\(hours.until.hour):00",
             parts: children.map { child in
@@ -169,7 +166,26 @@ extension SubscriptionPage {
                 ? nil : stopped?.words(visit) ?? visit.tr("To get e-mails, add your address to your profile and confirm it."),
             phoneNote: hasPhone || number != nil || !offered.all.contains(.gateway)
                 ? nil : visit.tr("Add your phone number to your profile to get %@.", offered.gateway), number: number,
+            texts: offered.isLimited && hasPhone
+                ? SMSSummary(SMSChoice(of: reader, offered: kinds, allowed: smsKinds), choices, channel: offered.gateway, visit) : nil,
+            legend: Self.legend(offered, visit),
             devices: offered.all.contains(.push) ? key.map { Devices($0, devices, visit) } : nil, done: Self.done(visit))
+    }
+
+    private static func rhythm(of letter: LetterChoice, _ visit: Visit) -> String {
+        switch letter.rhythm {
+        case .daily: visit.tr("every day at %@", letter.sendAt.text)
+        case .weekly: visit.tr("once a week at %@", letter.sendAt.text)
+        case .both: visit.tr("every day and once a week at %@", letter.sendAt.text)
+        case .never: visit.tr("turned off")
+        }
+    }
+
+    private static func legend(_ offered: OfferedChannels, _ visit: Visit) -> String? {
+        guard offered.all.contains(.push), offered.all.contains(.gateway) else { return nil }
+        return visit.tr(
+            "«On your phone» means notifications over the internet, which you switch on below. «%@» means messages to your number.",
+            offered.gateway)
     }
 
     private static func number(

@@ -23,7 +23,8 @@ enum ContactAddress {
     static let emails: SQL = """
         (select \(ownEmail) as address, null::uuid as school_id where \(ownEmail) is not null
         union all
-        select a.email, a.school_id from information_application a where a.person_id = c.person_id and \(ownEmail) is null)
+        select a.email, a.school_id from information_application a
+        where a.person_id = c.person_id and a.email is not null and \(ownEmail) is null)
         """
 
     /// Whether the profile's number may receive messages; one that was only typed or listed may not (TX-1).

@@ -32,10 +32,10 @@ import Testing
             let closed: String = try await page()
             #expect(closed.contains(input("checkbox", .absences)) && !closed.contains(input("checkbox", .passages)))
             #expect(closed.contains(input("hidden", .passages)), "her tick survives saving")
-            try await expect(application().contains("в этой школе недоступно"))
+            try await expect(!application().contains("passages gateway"))
             try await school.allow(kinds: Set(SMSAllowance.allKinds))
             try await expect(page().contains(input("checkbox", .passages) + " checked"))
-            try await expect(!application().contains("в этой школе недоступно"))
+            try await expect(application().contains("value=\"passages gateway\" checked"))
         }
     }
 
@@ -90,6 +90,7 @@ import Testing
             try await school.send()
             try expectEqual(school.texts.map(\.phone), ["79990000715"])
             try expect(school.texts.allSatisfy { $0.text.contains(/[0-9]{6}/) && !$0.text.hasSuffix("…") && $0.text.utf16.count <= 70 })
+            try expect(school.texts.allSatisfy { $0.text.hasPrefix("Звонок: код ") })
             try await expect(school.allow().hasPrefix("1 of 0 "))
         }
     }
@@ -109,7 +110,10 @@ import Testing
                 let subjects: [String] = try await school.database.rows(
                     "select subject from letter where person_id = \(head.id)", as: String.self)
                 let page: String = try await school.browsers.of(head).get("/notifier/decisions").body
-                return (subjects.count { $0.contains("месячного лимита SMS") }, page.contains("месячного лимита SMS"))
+                expectEqual(page.contains("SMS в месяц. Когда лимит исчерпан, до конца месяца"), page.contains("лимит SMS на исходе"))
+                return (
+                    subjects.count { $0.contains("лимит SMS на исходе или исчерпан") }, page.contains("лимит SMS на исходе или исчерпан")
+                )
             }
             try await school.allow(limit: 10)
             try await expect(after(7) == (0, false))

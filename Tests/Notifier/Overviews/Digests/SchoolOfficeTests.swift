@@ -37,7 +37,7 @@ import Web
             let recorded = try await office.post(address, [("phone", "8 (916) 123-45-67"), ("email", "mama@example.org")] + on)
             expectEqual(recorded.location, "/notifier/applications?done=1")
             let list = try await office.get("/notifier/applications").body
-            expect(list.contains("+79161234567") && list.contains("mama@example.org") && list.contains(mother.name.full))
+            expect(list.contains("+7 916 123-45-67") && list.contains("mama@example.org") && list.contains(mother.name.full))
             try await expect(!other.get("/notifier/applications").body.contains("mama@example.org"))
 
             func reader() async throws -> String? {

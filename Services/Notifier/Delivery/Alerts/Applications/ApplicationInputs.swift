@@ -9,8 +9,8 @@ struct ApplicationInputs: Inputs {
         .converted(phoneError, read: { InformationApplication.phone($0) }, written: { $0 }).explained(phoneError)
     let email = Input.line(
         "email", .tr("E-mail"), maximumLength: 254,
-        hint: .tr("An address that the parent has confirmed in their account goes before this one.")
-    ).assisted(type: "email").converted(emailError, read: { EmailAddress($0)?.text }, written: { $0 }).explained(emailError)
+        hint: .tr("Needed only for e-mails. An address that the parent has confirmed in their account goes before this one.")
+    ).assisted(type: "email").converted(emailError, read: { EmailAddress($0)?.text }, written: { $0 }).explained(emailError).optional
     let day = Input.day("day", .tr("Date of the application")).within(days: -3660...0).explained(.tr("Choose a day up to today."))
     /// The values of the ticked ``ApplicationOption``s; a value that is not offered is ignored.
     let options = Input.line("on", maximumLength: 100).many

@@ -25,22 +25,10 @@ struct ApplicationPage: Page {
     let day: Field
     let wishes: [Box]
     let wrongWishes: String?
+    /// Says that the school limits the kinds of SMS; nil where no limit applies.
+    let limitNote: String?
     /// The dialog that ends the application; nil while there is none.
     let end: Confirmation?
-}
-
-/// A kind of alert and a channel that an application can switch on.
-struct ApplicationOption: Sendable, Equatable {
-    let kind: AlertKind
-    let channel: AlertChannel
-
-    var value: String { "\(kind.rawValue) \(channel.rawValue)" }
-
-    static func all(by channels: [AlertChannel]) -> [ApplicationOption] {
-        [AlertKind.passages, .meals].flatMap { kind in
-            channels.filter { $0 != .push }.map { ApplicationOption(kind: kind, channel: $0) }
-        }
-    }
 }
 
 extension ApplicationPage {
@@ -61,18 +49,16 @@ extension ApplicationPage {
             )
         }
         let on = form.reader?[inputs.options]
-        func isOn(_ option: ApplicationOption) -> Bool {
-            if let on { return on.contains(option.value) }
-            // Entry and exit are what one applies for.
-            guard read.known != nil else { return option.kind == .passages }
-            return read.children.contains { read.choices.isOn(option.kind, by: option.channel, for: person, about: $0.id) }
+        let offers: [UUID: ApplicationOffer] = try await database.read {
+            try ApplicationOffer.all(for: [person: read.children], offered, on: today, in: $0)
         }
-        let schools: [UUID] = read.children.map(\.schoolID)
-        let allowances: [UUID: SMSAllowance] = offered.isLimited ? try await database.read { try SMSAllowance.of(schools, in: $0) } : [:]
+        guard let offer = offers[person] else { throw Problem.notFound }
+        func isOn(_ option: ApplicationOption) -> Bool {
+            on?.contains(option.value) ?? offer.isTicked(option, read.choices, isFirst: read.known == nil)
+        }
         func title(_ option: ApplicationOption) -> String {
-            let isClosed: Bool = option.channel == .gateway && allowances.values.contains { !$0.kinds.contains(option.kind) }
-            let note: String = isClosed ? " (\(visit.tr("not offered by the school")))" : ""
-            return "\(visit.name(of: option.kind)), \(offered.name(of: option.channel, visit))\(note)"
+            let note: String = offer.isPartial(option) ? " (\(visit.tr("not for every child")))" : ""
+            return "\(visit.name(of: option.kind, among: offer.texts.offeredKinds)), \(offered.name(of: option.channel, visit))\(note)"
         }
         let address = Routes.address("/notifier/applications/{person}", person)
         self.init(
@@ -83,11 +69,13 @@ extension ApplicationPage {
             .joined(separator: "; "), address: address,
             phone: form.field(inputs.phone, read.known?.phone), email: form.field(inputs.email, read.known?.email),
             day: form.field(inputs.day, read.known?.day ?? today),
-            wishes: ApplicationOption.all(by: offered.all).map { option in
+            wishes: offer.options.map { option in
                 Box(
                     id: "on-\(option.kind.rawValue)-\(option.channel.rawValue)", value: option.value,
                     title: title(option), isTicked: isOn(option))
             }, wrongWishes: errors[inputs.options],
+            limitNote: offered.isLimited
+                ? visit.tr("What is not listed for %@ is not sent that way. The system's operator can allow more.", offered.gateway) : nil,
             end: read.known == nil
                 ? nil
                 : Confirmation(

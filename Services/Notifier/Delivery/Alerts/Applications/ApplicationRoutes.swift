@@ -15,7 +15,7 @@ struct ApplicationRoutes: Sendable {
         let database = database
         let offered = offered
         book.page("/notifier/applications", .managePeople, about: .anySchool, inputs: ApplicationsPage.query) {
-            try await ApplicationsPage(for: $0, database)
+            try await ApplicationsPage(for: $0, database, offered)
         }
         book.page("/notifier/applications/{person}", .managePeople, about: .anySchool) {
             try await ApplicationPage(for: $0, database, offered)
@@ -30,20 +30,23 @@ struct ApplicationRoutes: Sendable {
         let person = try visit.uuid("person")
         let inputs = Self.inputs
         let (phone, email, day, on) = try await visit.formReader().read(inputs.phone, inputs.email, inputs.day, inputs.options)
-        let options = ApplicationOption.all(by: offered.all)
-        try await database.transaction { tx in
-            let applicants = try Applicants(for: visit, in: tx)
-            guard let children = try applicants.children(of: [person], in: tx)[person] else { throw Problem.notFound }
-            for school in Set(children.map(\.schoolID)).sorted() {
+        let isSilent: Bool = try await database.transaction { tx in
+            let children: [UUID: [ChildRecord]] = try Applicants(for: visit, in: tx).children(of: [person], in: tx)
+            guard let own = children[person], let offer = try ApplicationOffer.all(for: children, offered, on: visit.today, in: tx)[person]
+            else { throw Problem.notFound }
+            if email == nil, offer.options.contains(where: { $0.channel == .email && on.contains($0.value) }) {
+                throw FieldErrors(inputs.email, visit.tr("Write the address, or untick the e-mails below."))
+            }
+            for school in Set(own.map(\.schoolID)).sorted() {
                 let application = InformationApplication(personID: person, schoolID: school, email: email, phone: phone, day: day)
                 try application.record(by: visit.viewer.personID, in: tx)
             }
             try AlertChoices.choose(
-                children.flatMap { child in
-                    options.map { (child: child.id, kind: $0.kind, channel: $0.channel, isOn: on.contains($0.value)) }
-                }, for: person, in: tx)
+                offer.ticks.map { (child: $0.about, kind: $0.option.kind, channel: $0.option.channel, isOn: on.contains($0.option.value)) },
+                for: person, in: tx)
+            return try offered.isLimited && offer.texts.chosen(in: AlertChoices(of: [person], in: tx)).isEmpty
         }
-        return .seeOther("/notifier/applications?done=1")
+        return .seeOther(isSilent ? "/notifier/applications?done=no-sms" : "/notifier/applications?done=1")
     }
 
     private func end(_ visit: Visit) async throws -> Answer {

@@ -67,26 +67,37 @@ struct Applicants: Sendable {
 extension ApplicationsPage {
     struct Query: Inputs {
         let words = Input.search(.tr("Surname of the child or the parent"))
-        /// Whether an application has just ended, or was recorded.
-        let hasEnded = Input<Bool>.choice("done", among: [(text: "1", value: false, title: nil), (text: "end", value: true, title: nil)])
+        let done: Input<Done> = Input.choice("done", of: Done.allCases)
+    }
+
+    /// What has just happened to an application.
+    enum Done: String, CaseIterable {
+        case recorded = "1"
+        case recordedWithoutSMS = "no-sms"
+        case ended = "end"
     }
 
     static let query = Query()
     private static let maximumFound = 50
 
-    init(for visit: Visit, _ database: Database) async throws {
+    init(for visit: Visit, _ database: Database, _ offered: OfferedChannels) async throws {
         let search = Search(Self.query.words, for: visit)
         let words = search.words
         let today = visit.today
-        let read = try await database.read { tx -> (found: [UUID], all: [InformationApplication], people: Correspondents) in
+        let read = try await database.read {
+            tx -> (found: [UUID], all: [InformationApplication], people: Correspondents, silent: Set<UUID>) in
             let applicants = try Applicants(for: visit, in: tx)
             let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.maximumFound))
             // One paper that holds for several schools of the reader stands there once.
             var seen: Set<[String]> = []
             let made = try InformationApplication.all(at: applicants.schools, in: tx)
             let children = try applicants.children(of: made.map(\.personID), in: tx)
-            let all = made.filter { children[$0.personID] != nil && seen.insert([$0.personID.text, $0.email, $0.phone]).inserted }
-            return (found, all, try Correspondents(of: Set(found + all.map(\.personID)), at: applicants.schools, on: today, in: tx))
+            let all = made.filter { children[$0.personID] != nil && seen.insert([$0.personID.text, $0.email ?? "", $0.phone]).inserted }
+            let people = try Correspondents(of: Set(found + all.map(\.personID)), at: applicants.schools, on: today, in: tx)
+            guard offered.all.contains(.gateway) else { return (found, all, people, []) }
+            let choices: AlertChoices = try AlertChoices(of: Array(children.keys), in: tx)
+            let offers: [UUID: ApplicationOffer] = try ApplicationOffer.all(for: children, offered, on: today, in: tx)
+            return (found, all, people, Set(offers.filter { $0.value.texts.chosen(in: choices).isEmpty }.keys))
         }
         func row(_ person: UUID, _ note: String) -> Row {
             Row(name: read.people.name(person, visit), note: note, address: Routes.address("/notifier/applications/{person}", person))
@@ -96,7 +107,9 @@ extension ApplicationsPage {
             row(
                 one.personID,
                 [
-                    read.people.what(one.personID, visit), visit.format.date(one.day, thisYear: today.year), one.phone, one.email,
+                    read.people.what(one.personID, visit), visit.format.date(one.day, thisYear: today.year),
+                    PhoneNumber.spaced(one.phone), one.email,
+                    read.silent.contains(one.personID) ? visit.tr("gets no %@", offered.gateway) : nil,
                 ].compactMap(\.self).joined(separator: " · "))
         }
         let empty: StateBlock? =
@@ -108,8 +121,13 @@ extension ApplicationsPage {
             title: visit.tr("Applications to be informed"),
             words: search.field, found: found,
             hasFound: !found.isEmpty, rows: rows, hasRows: !rows.isEmpty, empty: empty,
-            done: visit.query(Self.query.hasEnded).map {
-                $0 ? visit.tr("The application has ended.") : visit.tr("The application is recorded.")
+            done: visit.query(Self.query.done).map { done in
+                switch done {
+                case .recorded: visit.tr("The application is recorded.")
+                case .recordedWithoutSMS:
+                    visit.tr("The application is recorded. No %@ will be sent, because none is ticked.", offered.gateway)
+                case .ended: visit.tr("The application has ended.")
+                }
             })
     }
 }

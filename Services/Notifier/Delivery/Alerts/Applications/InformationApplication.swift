@@ -9,7 +9,8 @@ import Postgres
 struct InformationApplication: Sendable, Equatable {
     let personID: UUID
     let schoolID: UUID
-    let email: String
+    /// Nil if the family has applied for no e-mail.
+    let email: String?
     /// +7 and ten digits.
     let phone: String
     let day: Day
@@ -48,7 +49,7 @@ struct InformationApplication: Sendable, Equatable {
             """)
         try Self.forgetOfBefore(personID, in: tx)
         // Whoever comes with an address wants letters there.
-        try ReturnedAddresses.forget(personID, at: [schoolID], in: tx)
+        if email != nil { try ReturnedAddresses.forget(personID, at: [schoolID], in: tx) }
     }
 
     static func end(of person: UUID, at schools: Set<UUID>, in tx: borrowing Transaction) throws {

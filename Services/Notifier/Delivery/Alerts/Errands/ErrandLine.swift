@@ -43,10 +43,8 @@ struct ErrandLine: Sendable, Equatable {
             action = words.tr("Write the menu")
             address = Routes.address("/canteen/kitchen/day", query: ["day": first.day])
         case .smsLimit:
-            title = words.tr("The school has used %@ of its monthly limit of SMS or more", "\(SMSMonth.warningShare)\u{A0}%")
-            text = words.tr(
-                "The limit is %@ through %@. Beyond it only absences and confirmation codes are sent. The system's operator can raise it.",
-                first.counts.first ?? 0, day)
+            title = words.tr("The monthly limit of SMS is nearly or fully used")
+            text = Self.limitText(first.counts.first ?? 0, lastDay: day, words)
             action = words.tr("Notifications")
             address = "/notifier/subscription"
         case .visitor:
@@ -98,6 +96,15 @@ struct ErrandLine: Sendable, Equatable {
                 address = Routes.address("/journal/classes/{class}/control-works", first.classID?.text ?? "")
             }
         }
+    }
+
+    /// Explains a school's limit of SMS in words that hold both before and after it is reached.
+    private static func limitText(_ limit: Int, lastDay: String, _ words: Words) -> String {
+        [
+            words.tr("The school may send %@ SMS a month.", limit),
+            words.tr("Once they are used, only SMS of absences and confirmation codes go until the month ends on %@.", lastDay),
+            words.tr("E-mails go as usual. The system's operator can raise the limit."),
+        ].joined(separator: " ")
     }
 
     private static func gap(_ errand: StaffErrand, _ words: Words) -> String {

@@ -35,7 +35,12 @@ struct ConfirmPhone: Sendable {
         try requireGateway()
         let code: String = try await visit.formReader().read(Self.code)
         let entry: PhoneCodes.Entry = try await database.transaction { tx in
-            try PhoneCodes.enter(code, by: visit.viewer.personID, at: visit.now, in: tx)
+            let reader: UUID = visit.viewer.personID
+            // A form that is sent again must not bring back ticks that were removed since.
+            let isNew: Bool = try PhoneStanding.of(reader, at: visit.now, in: tx)?.isConfirmed == false
+            let entry: PhoneCodes.Entry = try PhoneCodes.enter(code, by: reader, at: visit.now, in: tx)
+            if entry == .confirmed, isNew, offered.isLimited { try SMSChoice.chooseUrgentIfNone(for: visit, in: tx) }
+            return entry
         }
         switch entry {
         case .confirmed: return .seeOther("/notifier/subscription?saved=number")
@@ -43,6 +48,13 @@ struct ConfirmPhone: Sendable {
         case .wrong(0): throw FieldErrors(Self.code, visit.tr("The code is wrong, and no attempts are left. Ask for a new code."))
         case .wrong(let left): throw FieldErrors(Self.code, visit.tr("The code is wrong. Attempts left: %@.", left))
         }
+    }
+
+    /// Ticks the urgent kinds that the school may send by SMS.
+    func chooseUrgent(_ visit: Visit) async throws -> Answer {
+        guard offered.isLimited else { throw Problem(.conflict, "Choose these messages in the detailed settings") }
+        try await database.transaction { try SMSChoice.chooseUrgentIfNone(for: visit, in: $0) }
+        return .seeOther("/notifier/subscription?saved=1")
     }
 
     private func requireGateway() throws {

@@ -6,12 +6,21 @@ import Web
 
 /// The number in a person's profile, and how far it is confirmed (TX-1).
 struct PhoneStanding: Sendable, Equatable {
+    /// What has become of the message with a code.
+    enum CodeFate: String, Sendable {
+        case queued, sent, refused
+        /// An attempt has failed, and another follows.
+        case delayed
+        /// The sender's answer was lost, so the message may have gone.
+        case unknown
+    }
+
     let phone: String
     let isConfirmed: Bool
     /// Whether the number received messages before codes existed, and so still does.
     let isCarriedOver: Bool
-    /// Whether a code was asked for and can still be entered.
-    let awaitsCode: Bool
+    /// The fate of the code that can still be entered; nil without one.
+    let code: CodeFate?
     /// The numbers in the person's applications, which receive their schools' messages until this one may.
     let signedFor: [String]
 
@@ -21,7 +30,14 @@ struct PhoneStanding: Sendable, Equatable {
             """
             select c.phone, p.confirmed_at is not null as is_confirmed,
                 p.person_id is not null and p.confirmed_at is null as is_carried_over,
-                exists (select from phone_code k where k.person_id = c.person_id and \(PhoneCodes.isLive(at: now))) as awaits_code,
+                (select case
+                        when g.state = 'sent' then 'sent'
+                        when g.id is null or (g.ended_at is not null and g.maybe_sent > 0) then 'unknown'
+                        when g.ended_at is not null then 'refused'
+                        when g.last_error is not null then 'delayed'
+                        else 'queued' end
+                    from phone_code k left join ping g on g.id = k.id
+                    where k.person_id = c.person_id and \(PhoneCodes.isLive(at: now)) order by k.asked_at desc limit 1) as code_fate,
                 array(select distinct a.phone from information_application a where a.person_id = c.person_id order by 1) as signed_for
             from contact c left join confirmed_phone p on p.person_id = c.person_id and p.phone = c.phone
             where c.person_id = \(person) and c.phone is not null
@@ -29,7 +45,7 @@ struct PhoneStanding: Sendable, Equatable {
         ) { row in
             try PhoneStanding(
                 phone: row["phone"], isConfirmed: row["is_confirmed"], isCarriedOver: row["is_carried_over"],
-                awaitsCode: row["awaits_code"], signedFor: row["signed_for"])
+                code: row["code_fate", as: String?.self].flatMap(CodeFate.init(rawValue:)), signedFor: row["signed_for"])
         }.first
     }
 

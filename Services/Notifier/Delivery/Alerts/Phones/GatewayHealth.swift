@@ -21,8 +21,11 @@ enum GatewayHealth {
                 order by try_after desc limit 1
                 """, as: Int.self, String.self)
             let all: [String] = faults + waiting.map { count, reason in "\(count) wait: \(reason); look at the gateway and its settings" }
-            guard !all.isEmpty else { return "it takes them" }
-            throw NotReady(all.joined(separator: "; "))
+            guard all.isEmpty else { throw NotReady(all.joined(separator: "; ")) }
+            let sent: [Bool] = try await parts.database.rows(
+                "select true from ping where ended_at > now() - interval '1 day' and channel = 'gateway' and state = 'sent' limit 1",
+                as: Bool.self)
+            return sent.isEmpty ? "none was sent within a day" : "it takes them"
         }
     }
 

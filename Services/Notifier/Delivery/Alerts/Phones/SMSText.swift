@@ -31,7 +31,7 @@ enum SMSText {
 
     /// Returns what a queued ping says. One that has no short text of its own only names its kind.
     static func of(_ ping: Ping, _ words: Words) -> String {
-        fitted(ping.smsText ?? (ping.isCode ? "\(ping.title): \(ping.text)" : general(ping.kind, words)))
+        fitted(ping.smsText ?? (ping.isCode ? "\(ping.title): \(words.afterName(ping.text))" : general(ping.kind, words)))
     }
 
     /// Returns nil for every fact that is not known to be harmless, such as a term at risk or a teacher's free text.
