@@ -40,6 +40,8 @@ public struct Spreadsheet: Sendable {
     let widths: [Double]
     /// The row that stays in sight and is printed on every page; nil for a form.
     let titleRow: Int?
+    /// How many of the first columns stay in sight, together with the row of titles.
+    public var frozenColumns: UInt16 = 0
 
     /// The file's type, for the answer that carries it.
     public static let type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

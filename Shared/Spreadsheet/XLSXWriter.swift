@@ -44,7 +44,7 @@ struct XLSXWriter {
         worksheet_set_landscape(sheet)
         worksheet_set_paper(sheet, 9)  // A4
         if let row = source.titleRow.map({ UInt32($0) }) {
-            worksheet_freeze_panes(sheet, row + 1, 0)
+            worksheet_freeze_panes(sheet, row + 1, source.frozenColumns)
             worksheet_repeat_rows(sheet, row, row)
             worksheet_fit_to_pages(sheet, 1, 0)
         }
