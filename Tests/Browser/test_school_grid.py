@@ -13,6 +13,8 @@ def test_the_deputy_head_finds_a_free_hour_by_keyboard_and_prints_the_school(vis
     fits(page)
     classes = page.locator(".school-grid thead a").all_inner_texts()
     assert len(classes) > 10
+    expect(page.locator(".school-grid thead th", has_text="4 «А»")).to_contain_text("2-я смена")
+    expect(page.locator(".school-grid thead th", has_text="5 «А»")).not_to_contain_text("смена")
     page.locator(".school-grid td a").first.focus()
     column = "document.activeElement.closest('td').cellIndex"
     first = page.evaluate(column)
@@ -21,6 +23,8 @@ def test_the_deputy_head_finds_a_free_hour_by_keyboard_and_prints_the_school(vis
     with page.expect_navigation():
         page.keyboard.press("Enter")
     expect(page.locator(".school-grid [aria-current]").first).to_be_focused()
+    expect(page.locator("[data-grid-back]")).to_be_in_viewport()
+    expect(page.locator(".school-grid thead .hour")).to_be_in_viewport()
     with page.expect_navigation():
         page.keyboard.press("Escape")
     expect(page.locator(".school-grid .target")).to_have_count(0)
@@ -31,6 +35,7 @@ def test_the_deputy_head_finds_a_free_hour_by_keyboard_and_prints_the_school(vis
     with page.expect_navigation():
         free.press("Enter")
     expect(page.get_by_label("Урок", exact=True)).to_have_value(number)
+    expect(page.get_by_role("button", name="Сохранить", exact=True)).to_be_focused()
 
     # The sizes are in points.
     for paper, width in [("A3", 842), ("A4", 595)]:
@@ -38,7 +43,8 @@ def test_the_deputy_head_finds_a_free_hour_by_keyboard_and_prints_the_school(vis
         with page.expect_navigation():
             page.get_by_role("link", name=f"Листы {paper}").click()
         assert page.locator(".school-grid thead a").all_inner_texts() == classes
+        page.evaluate("document.fonts.ready.then(() => null)")
         sheets = re.findall(rb"/MediaBox\s*\[0 0 ([\d.]+)", page.pdf(prefer_css_page_size=True))
         assert all(abs(float(one) - width) < 2 for one in sheets)
         tables = page.locator(".school-grid table").count()
-        assert tables <= len(sheets) <= 3 * tables
+        assert len(sheets) == tables

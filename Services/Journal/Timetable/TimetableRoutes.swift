@@ -43,7 +43,9 @@ package enum TimetableRoutes {
             }
         }
         lead("/journal/home-periods") { HomePeriodsPage.address($0) }
-        lead("/journal/school-year") { Routes.address("/journal/schools/{school}/school-year", $0) }
+        lead("/journal/school-year") {
+            Routes.address("/journal/schools/{school}/school-year", $0, query: ["part": SchoolYearPart.bells.rawValue], fragment: "bells")
+        }
         lead("/journal/planning") { PlanningStep.curriculum.address($0) }
     }
 

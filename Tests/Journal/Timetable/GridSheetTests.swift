@@ -2,6 +2,7 @@ import Foundation
 import Kernel
 import Spreadsheet
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -38,7 +39,8 @@ import Testing
             }
         }
         let name: PersonName = PersonName(surname: "Ветрова", given: "Анна", patronymic: "Петровна")
-        return PlacedLessons(heading: "", classes: classes, names: Dictionary(teachers.map { ($0, name) }) { $1 }, lessons: lessons)
+        return PlacedLessons(
+            heading: "Расписание с 10 декабря", classes: classes, names: Dictionary(teachers.map { ($0, name) }) { $1 }, lessons: lessons)
     }
 
     @Test("A seeded week by classes is read back with every class, group, teacher, room and week", arguments: 0..<25)
@@ -73,5 +75,18 @@ import Testing
         expectEqual(SchoolGrid.cut(Array(1...31), atMost: 10).map(\.count), [7, 8, 8, 8])
         expectEqual(Array(SchoolGrid.cut(Array(1...31), atMost: 6).joined()), Array(1...31))
         expectEqual(SchoolGrid.cut([Int](), atMost: 0), [])
+    }
+
+    @Test("A grade is parted between sheets only if no sheet holds it") func grades() {
+        func cut(_ grades: [Int], _ limit: Int) -> [[Int]] { SchoolGrid.cut(grades, atMost: limit, keepingTogether: { $0 }) }
+        expectEqual(cut([1, 1, 2, 2, 2, 3, 3, 4], 6), [[1, 1, 2, 2, 2], [3, 3, 4]])
+        expectEqual(cut([1, 2, 2, 2, 2, 2, 2, 3], 4), [[1, 2, 2, 2], [2, 2, 2, 3]])
+        expectEqual(cut([], 0), [])
+    }
+
+    @Test("The days and the lessons' numbers stay in sight") func frozen() throws {
+        let file: Data = try GridSheet.week(week(seed: 1, teachers: [])) { _, _ in "" }.xlsx()
+        let sheet: Data = try #require(try Archive(file)?.content(of: "xl/worksheets/sheet1.xml"))
+        expect(String(decoding: sheet, as: UTF8.self).contains("xSplit=\"2\" ySplit=\"3\""))
     }
 }

@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -23,6 +24,7 @@ import Testing
             let label: String?
             let link: String?
             let hour: String?
+            let drawback: String?
         }
         struct Cell: Decodable {
             let lessons: [Lesson]
@@ -30,7 +32,10 @@ import Testing
         }
         struct Row: Decodable { let cells: [Cell] }
         struct Weekday: Decodable { let rows: [Row] }
-        struct Column: Decodable { let title: String }
+        struct Column: Decodable {
+            let title: String
+            let shift: String?
+        }
         struct Sheet: Decodable {
             let columns: [Column]
             let weekdays: [Weekday]
@@ -109,6 +114,8 @@ import Testing
             expect(!free.contains { $0.contains("weekday=1&number=2") })
             let target: String = try #require(free.first { $0.contains("weekday=4&number=2") })
             let form: String = try await own.deputy.get(target).body
+            let words: String = form.replacing("\u{A0}", with: " ")
+            expect(words.contains("Перенос: понедельник, 1-й урок → четверг, 2-й урок") && form.contains("btn--main\" autofocus"))
             expect(form.contains("value=\"\(Self.monday.iso)\"") && form.contains("by=class"))
             let back: String = try await own.send(
                 "\(target.prefix { $0 != "?" })?by=class",
@@ -118,23 +125,67 @@ import Testing
         }
     }
 
-    @Test("A day shows a cancelled lesson struck out") func day() async throws {
+    @Test("A free hour of the week warns if the move leaves pupils a window or a day without its first lesson") func windows() async throws
+    {
+        try await DraftSchool.story { own in
+            let lines: [ReplaceLines.NewLine] = ["Алгебра", "История", "Физика"].enumerated().map { index, subject in
+                .init(group: own.school.schoolClass, weekday: 1, number: index + 1, subject: subject, rooms: [], teachers: [])
+            }
+            try await own.school.database.transaction { tx in
+                _ = try ReplaceLines(school: own.school.school, homes: [:], newLines: lines, from: Self.monday).run(
+                    at: Self.monday - 3, in: tx)
+            }
+            let lessons: [Grid.Lesson] = try await Self.grid(Self.week + "class", own).lessons
+            let window: String = "будет окно у учеников"
+            let cases: [(lesson: Int, hour: String, drawback: String?)] = [
+                (2, "weekday=1&number=5", window), (2, "weekday=2&number=1", nil), (1, "weekday=2&number=1", window),
+                (0, "weekday=1&number=4", "день без первого урока"),
+            ]
+            for (lesson, hour, drawback) in cases {
+                let targets: [Grid.Target] = try await Self.grid(#require(lessons[lesson].link), own).cells.compactMap(\.target)
+                expectEqual(targets.filter { $0.link?.contains(hour) == true }.map(\.drawback), [drawback], "\(lesson) to \(hour)")
+            }
+        }
+    }
+
+    @Test("A printed sheet names the school and the first day") func printing() async throws {
+        try await DraftSchool.story { own in
+            try await Self.fill(own)
+            let page: String = try await own.deputy.get(Self.week + "class&paper=a4").body.replacing("\u{A0}", with: " ")
+            expect(page.contains(". Расписание с 23 ноября. По классам</td>"))
+            let sheets: [Grid.Sheet] = try await Self.grid(Self.week + "class&paper=a4", own).sheets
+            expectEqual(sheets.flatMap(\.weekdays).map(\.rows.count), [2, 1, 1])
+            expectEqual(sheets.flatMap(\.columns).map(\.shift), [nil, nil])
+        }
+    }
+
+    @Test("A day shows a cancelled lesson struck out, and its change leads back to the grid") func day() async throws {
         try await DraftSchool.story { own in
             try await Self.fill(own)
             let address: String = "/journal/timetable?by=class&day=\(Self.monday.iso)"
             let first: String? = try await Self.grid(address, own).lessons.first?.link
-            try await own.send(#require(first) + "/cancellation")
+            let link: String = try #require(first)
+            let cancellation: String = link.replacing("?", with: "/cancellation?")
+            let page: String = try await own.deputy.get(link).body
+            expect(page.contains("action=\"\(link)\"") && page.contains(cancellation))
+            let back: String = try await own.send(cancellation)
+            expect(back.hasPrefix("/journal/timetable?") && back.contains("by=class&day=\(Self.monday.iso)&saved=1#at-"), "\(back)")
+            let grid: String = try await own.deputy.get(address).body.replacing("\u{A0}", with: " ")
+            expect(grid.contains("aria-current=\"true\">23 ноября, с заменами"))
             let lessons: [Grid.Lesson] = try await Self.grid(address, own).lessons
             expectEqual(lessons.map(\.isOff), [true, false])
             expectEqual(lessons.map(\.note), ["отменён", nil])
         }
     }
 
-    @Test("The week's XLSX by classes changes nothing and asks nothing when it is imported") func readBack() async throws {
+    @Test("The week's XLSX by classes changes nothing and asks nothing when it is imported; the other files are refused") func readBack()
+        async throws
+    {
         try await DraftSchool.story { own in
             try await Self.fill(own)
             let school: UUID = own.school.school
             let file: FileTimetable = try await FileTimetable(own.deputy.bytes(own.root + "/timetable.xlsx?as-of=\(Self.monday.iso)"))
+            expectEqual(file.account.unused.map(\.excerpt), [])
             try await own.school.database.read { tx in
                 let matched: MatchedTimetable = try MatchedTimetable(file, NameIndex(school, in: tx), school: school, in: tx)
                 expectEqual(matched.unknown, [:])
@@ -144,7 +195,8 @@ import Testing
                 expectEqual([change.kept.count, change.added.count, change.ended.count], [4, 0, 0])
             }
             for query in ["by=teacher", "by=room", "day=\(Self.monday.iso)"] {
-                try await expect(own.deputy.bytes(own.root + "/timetable.xlsx?" + query).starts(with: Data("PK".utf8)), "\(query)")
+                let other: Data = try await own.deputy.bytes(own.root + "/timetable.xlsx?" + query)
+                #expect(throws: FileTimetable.Refused.foreign(ExportedGrid.refusal), "\(query)") { try FileTimetable(other) }
             }
         }
     }
@@ -166,13 +218,15 @@ import Testing
             expect(back.hasSuffix("by=teacher#at-\(lesson)"))
             try await expect(own.deputy.get(Self.withoutFragment(back)).body.contains("закреплён"))
             let file: FileTimetable = try await FileTimetable(own.deputy.bytes(own.address + ".xlsx"))
+            expectEqual(file.account.unused.map(\.excerpt), [])
             expectEqual(file.lessons.filter { $0.subject == "Алгебра" }.map { "\($0.weekday)/\($0.number)" }, ["1/2", "4/1"])
         }
     }
 
     @Test("The entries of «Все разделы» lead to the school's quarantine, bells and composer") func entries() async throws {
         try await DraftSchool.story { own in
-            for (entry, page) in [("home-periods", "home-periods"), ("school-year", "school-year"), ("planning", "planning/curriculum")] {
+            let bells: String = "school-year?part=bells#bells"
+            for (entry, page) in [("home-periods", "home-periods"), ("school-year", bells), ("planning", "planning/curriculum")] {
                 try await expectEqual(own.deputy.get("/journal/" + entry).location, "\(own.root)/\(page)")
             }
         }

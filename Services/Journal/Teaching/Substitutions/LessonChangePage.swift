@@ -16,6 +16,8 @@ struct LessonChangePage: Page {
     let note: ChangeNote?
     let address: String
     let back: String
+    /// Whether the user came from the whole school's grid, to which the page and its forms then lead back.
+    let isFromGrid: Bool
     let fields: [Field]
     let subjects: [String]
     /// Other hours of the day that are free for it.
@@ -60,8 +62,13 @@ extension LessonChangePage {
         when = "\(visit.format.longDate(day)), \(hour)"
         usual = slot.change?.was.map(planner.words)
         note = ChangeNote(slot, on: day, visit)
-        address = Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson)
-        back = Routes.address("/journal/schools/{school}/substitutions", school, query: ["day": day])
+        let axis: GridAxis? = visit.query(GridInputs.axis)
+        isFromGrid = axis != nil
+        address = Routes.address(
+            "/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson, query: ["by": axis?.rawValue])
+        back =
+            axis.map { TimetableOverview.address(school, by: $0, day: day, at: lesson) }
+            ?? Routes.address("/journal/schools/{school}/substitutions", school, query: ["day": day])
         fields = LessonFieldsOfDay(planner, present, meeting, form).all
         subjects = planner.subjects(inYearWith: day)
         let isCancelled = slot.change?.isCancelled ?? false
@@ -70,8 +77,8 @@ extension LessonChangePage {
         hours.swaps.removeAll { $0.1.contains(where: cells.hasMarks) }
         func link(_ number: Int, _ title: String, swap: String? = nil) -> LinkRow.Link {
             let address = Routes.address(
-                "/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson, query: ["number": number, "swap": swap],
-                fragment: "lesson")
+                "/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson,
+                query: ["number": number, "swap": swap, "by": axis?.rawValue], fragment: "lesson")
             return .init(title, address)
         }
         free = hours.free.isEmpty ? nil : LinkRow(visit.tr("Free hours of the day"), hours.free.map { link($0, visit.tr("lesson %@", $0)) })
@@ -95,7 +102,7 @@ extension LessonChangePage {
         absences =
             hasMarks || cells.absences == 0
             ? nil : visit.tr("Moving the lesson or changing its subject clears its absences and late arrivals (%@).", cells.absences)
-        let target: Target = Target(title: title, school: school, day: day, lesson: lesson)
+        let target: Target = Target(title: title, school: school, day: day, lesson: lesson, axis: axis)
         cancelling = isCancelled || hasMarks ? nil : Self.cancelling(target, cells, visit)
         restoring = slot.change.flatMap { Self.restoring($0, target, cells, hasMarks: hasMarks, visit) }
     }
@@ -106,6 +113,7 @@ extension LessonChangePage {
         let school: UUID
         let day: Day
         let lesson: UUID
+        let axis: GridAxis?
     }
 
     /// Returns the sentences that name what a change clears.
@@ -125,7 +133,8 @@ extension LessonChangePage {
         return Confirmation(
             id: "cancel", button: visit.tr("Cancel the lesson"), heading: target.title, sentence: sentences.joined(separator: " "),
             action: Routes.address(
-                "/journal/schools/{school}/substitutions/{day}/{lesson}/cancellation", target.school, target.day, target.lesson),
+                "/journal/schools/{school}/substitutions/{day}/{lesson}/cancellation", target.school, target.day, target.lesson,
+                query: ["by": target.axis?.rawValue]),
             decision: visit.tr("Cancel the lesson"))
     }
 
@@ -148,7 +157,8 @@ extension LessonChangePage {
         return Confirmation(
             id: "restore", button: visit.tr("As in the timetable"), heading: target.title, sentence: sentences.joined(separator: " "),
             action: Routes.address(
-                "/journal/schools/{school}/substitutions/{day}/{lesson}/return", target.school, target.day, target.lesson),
+                "/journal/schools/{school}/substitutions/{day}/{lesson}/return", target.school, target.day, target.lesson,
+                query: ["by": target.axis?.rawValue]),
             decision: visit.tr("Take the change back"))
     }
 

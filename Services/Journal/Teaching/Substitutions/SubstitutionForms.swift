@@ -202,7 +202,7 @@ struct SubstitutionForms {
             try keep(changes, planner.school, visit, in: tx)
             return edit.place.day
         }
-        return try Self.back(visit, held)
+        return try Self.backToGrid(visit) ?? Self.back(visit, held)
     }
 
     /// The changes that join the lesson to another group's or separate it again; nil when that field is unchanged.
@@ -234,7 +234,7 @@ struct SubstitutionForms {
             try keep(meeting.changes(on: day.day, edit), planner.school, visit, in: tx)
             return day.day
         }
-        return try Self.back(visit, day)
+        return try Self.backToGrid(visit) ?? Self.back(visit, day)
     }
 
     /// Adds a one-off lesson that is not in the timetable.
@@ -277,6 +277,12 @@ struct SubstitutionForms {
         do { try change(changes, school, visit, in: transaction) } catch ChangeLessons.Refused.hasMarks {
             throw FieldErrors(["marks": visit.tr("There are marks in this lesson: it has been held.")])
         }
+    }
+
+    /// Leads to the whole school's grid in which a lesson's change began; nil if it began elsewhere.
+    private static func backToGrid(_ visit: Visit) throws -> Answer? {
+        guard let axis: GridAxis = visit.query(GridInputs.axis), let day = Day(try visit.parameter("day")) else { return nil }
+        return .seeOther(try TimetableOverview.address(visit.uuid("school"), by: axis, day: day, at: visit.uuid("lesson"), isSaved: true))
     }
 
     private static func back(_ visit: Visit, _ day: Day) throws -> Answer {

@@ -64,16 +64,18 @@ package enum SubstitutionRoutes {
         let lessonAgain = { @Sendable (visit: Visit, errors: FieldErrors) in
             try await LessonChangePage(for: visit, database, errors: errors)
         }
-        book.page(lesson, .manageTimetable, about: school, inputs: LessonEdit.inputs.number.and(SubstitutionForms.changed.swap)) {
-            try await LessonChangePage(for: $0, database)
-        }
+        let query: any Inputs = LessonEdit.inputs.number.and(SubstitutionForms.changed.swap, GridInputs.axis)
+        book.page(lesson, .manageTimetable, about: school, inputs: query) { try await LessonChangePage(for: $0, database) }
+        let grid: any Inputs = GridInputs.axis.inQuery
         // A group's meeting keeps its subject and its time, so its form needs neither.
         let edit: LessonEdit.Fields = LessonEdit.inputs
         let changed: any Inputs = SubstitutionForms.changed.and(edit.subject.and(edit.day, edit.number).conditional, Input.askedSubject)
-        book.form(lesson, .manageTimetable, about: school, inputs: changed, again: lessonAgain) {
+        book.form(lesson, .manageTimetable, about: school, inputs: changed.and(grid), again: lessonAgain) {
             try await forms.edit($0)
         }
-        book.form(lesson + "/cancellation", .manageTimetable, about: school, again: lessonAgain) { try await forms.cancel($0) }
-        book.form(lesson + "/return", .manageTimetable, about: school, again: lessonAgain) { try await forms.restore($0) }
+        book.form(lesson + "/cancellation", .manageTimetable, about: school, inputs: grid, again: lessonAgain) {
+            try await forms.cancel($0)
+        }
+        book.form(lesson + "/return", .manageTimetable, about: school, inputs: grid, again: lessonAgain) { try await forms.restore($0) }
     }
 }

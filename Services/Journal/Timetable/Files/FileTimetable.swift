@@ -110,13 +110,14 @@ struct FileTimetable: Codable, Sendable, Equatable {
         }
         let sheets: [Sheet]
         do { sheets = try file.grids() } catch { throw .foreign(error.sentence) }
+        guard !sheets.contains(where: ExportedGrid.isForReading) else { throw .foreign(ExportedGrid.refusal) }
         if file.form == .text, let sheet = sheets.first, UntisFile.isOne(sheet) {
             self = try UntisFile.read(sheet)
             return
         }
         var grids: [(sheet: Sheet, grid: Grid?)] = []
         var count = 0
-        let charts: [RowsBesideLessons] = sheets.map { RowsBesideLessons($0) }
+        let charts: [RowsBesideLessons] = sheets.map { RowsBesideLessons(ExportedGrid.withoutHeading($0)) }
         for sheet in charts.map(\.chart) {
             grids.append((sheet, try Self.grid(of: sheet)))
             count += grids.last?.grid?.lessons.count ?? 0

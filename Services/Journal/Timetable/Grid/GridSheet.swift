@@ -37,7 +37,7 @@ enum GridSheet {
             .with(.contentDisposition, "attachment; filename=\"\(name)-\(axis.rawValue).xlsx\"")
     }
 
-    /// Returns a week by classes as ``HallGrid`` reads it back. It is Russian in every language, as the parser's words are.
+    /// Returns a week by classes as ``HallGrid`` reads it back. Its table is Russian in every language, as the parser's words are.
     static func week(_ source: PlacedLessons, teacher spelling: (UUID, PersonName) -> String) -> Spreadsheet {
         let columns: [PlacedLessons.Column] = source.classes.map { .init(owner: .schoolClass($0.id), title: HallWords.title(of: $0.name)) }
         var texts: [HallCell.Part: String] = [:]
@@ -53,7 +53,7 @@ enum GridSheet {
             texts[part] = text
             return text
         }
-        return sheet(named: "Расписание", heading: "Расписание уроков", sides: ["День", "Урок"], columns, rows)
+        return sheet(named: ExportedGrid.sheetName, heading: source.heading, sides: ExportedGrid.sides, columns, rows)
     }
 
     private static func forReading(_ source: PlacedLessons, by axis: GridAxis, _ visit: Visit) -> Spreadsheet {
@@ -66,7 +66,8 @@ enum GridSheet {
             ([lesson.subject] + source.details(of: lesson, by: axis, visit) + lesson.notes).joined(separator: "\n")
         }
         let sides: [String] = [visit.tr("Day")] + (hasShifts ? [""] : []) + [visit.tr("Lesson")]
-        return sheet(named: visit.tr("Timetable"), heading: source.heading, sides: sides, columns, rows)
+        let note: String = visit.format.language == .russian ? ExportedGrid.readingNote.russian : ExportedGrid.readingNote.english
+        return sheet(named: visit.tr("Timetable"), heading: source.heading, note: note, sides: sides, columns, rows)
     }
 
     /// - Parameter text: returns the cell of a lesson, given all lessons of its column and hour.
@@ -86,10 +87,13 @@ enum GridSheet {
         return rows
     }
 
-    private static func sheet(named name: String, heading: String, sides: [String], _ columns: [PlacedLessons.Column], _ rows: [TableRow])
-        -> Spreadsheet
-    {
-        let titles: [TableColumn] = sides.map { TableColumn($0) } + columns.map { TableColumn($0.title, width: 24) }
-        return Spreadsheet(name: name, heading: heading, table: DataTable(columns: titles, rows: rows))
+    private static func sheet(
+        named name: String, heading: String, note: String? = nil, sides: [String], _ columns: [PlacedLessons.Column], _ rows: [TableRow]
+    ) -> Spreadsheet {
+        let titles: [TableColumn] = sides.map { TableColumn($0) } + columns.map { TableColumn($0.fullTitle, width: 24) }
+        let facts: [(String, TableCell)] = note.map { [($0, .empty)] } ?? []
+        var sheet: Spreadsheet = Spreadsheet(name: name, heading: heading, facts: facts, table: DataTable(columns: titles, rows: rows))
+        sheet.frozenColumns = UInt16(clamping: sides.count)
+        return sheet
     }
 }

@@ -4,7 +4,7 @@ import Web
 
 /// The lessons of a whole school in a week, on a day or in a draft, from which a grid and its file are laid out.
 struct PlacedLessons: Sendable {
-    /// A row of the grid. Only the grids of teachers and rooms tell shifts apart.
+    /// A row of the grid. Only the grids of teachers and rooms have separate rows for each shift.
     struct Hour: Sendable, Hashable {
         let weekday: Int
         var shift: Int = 1
@@ -47,6 +47,12 @@ struct PlacedLessons: Sendable {
         /// ``TimetableChoice/nobody`` for the lessons without a teacher or a room.
         let owner: TimetableChoice
         let title: String
+        /// A class's grade, whose columns are printed together.
+        var grade: Int?
+        /// Names a class's shift, unless that is always the first.
+        var shift: String?
+
+        var fullTitle: String { [title, shift].compactMap(\.self).joined(separator: "\n") }
     }
 
     let heading: String
@@ -75,7 +81,9 @@ struct PlacedLessons: Sendable {
         let hasRest: Bool = all.contains { owners(of: $0, by: axis) == [.nobody] }
         switch axis {
         case .schoolClass:
-            return classes.map { Column(owner: .schoolClass($0.id), title: $0.name.text) }
+            return classes.map { id, name in
+                Column(owner: .schoolClass(id), title: name.text, grade: name.grade, shift: shifts(of: id, visit))
+            }
         case .teacher:
             let people: [(id: UUID, name: PersonName)] = Set(all.flatMap(\.teachers)).compactMap { id in names[id].map { (id, $0) } }
             let counts: [String: Int] = Dictionary(people.map { ($0.name.initials, 1) }, uniquingKeysWith: +)
@@ -88,6 +96,19 @@ struct PlacedLessons: Sendable {
             return rooms.map { Column(owner: .room($0), title: $0) }
                 + (hasRest ? [Column(owner: .nobody, title: visit.tr("Without a room"))] : [])
         }
+    }
+
+    /// Returns `2-я смена`, with the weekdays if the class has another shift on the others; nil for the first shift.
+    private func shifts(of schoolClass: UUID, _ visit: Visit) -> String? {
+        // A joint lesson has the shift of its first class.
+        let own: [Hour] = lessons.filter { $0.classes == [schoolClass] }.map(\.hour)
+        let hours: [Hour] = own.isEmpty ? lessons.filter { $0.classes.contains(schoolClass) }.map(\.hour) : own
+        let byShift: [Int: [Hour]] = Dictionary(grouping: hours, by: \.shift)
+        let words: [String] = byShift.filter { $0.key > 1 }.sorted { $0.key < $1.key }.map { shift, hours in
+            let days: [String] = Set(hours.map(\.weekday)).sorted().map { visit.format.weekday(number: $0) }
+            return visit.tr("Shift %@", shift) + (byShift.count > 1 ? ": " + days.joined(separator: ", ") : "")
+        }
+        return words.isEmpty ? nil : words.joined(separator: "; ")
     }
 
     func row(_ hour: Hour, by axis: GridAxis) -> Hour { axis == .schoolClass ? Hour(weekday: hour.weekday, number: hour.number) : hour }

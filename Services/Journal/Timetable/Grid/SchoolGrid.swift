@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Web
@@ -39,14 +40,20 @@ struct SchoolGrid: Encodable, Sendable {
         let title: String
         /// The page with this column's week alone.
         let link: String?
+        /// Names a class's shift, unless that is always the first.
+        let shift: String?
     }
 
     /// The whole grid on the screen, or the columns of one printed sheet.
     struct Sheet: Encodable, Sendable {
         let columns: [Column]
         let weekdays: [Weekday]
+        /// The number of its columns, with those of the day and the hour.
+        let span: Int
     }
 
+    /// The school's name, for the title of each printed page.
+    let schoolName: String?
     let caption: String
     let axis: String
     let axes: LinkRow
@@ -67,10 +74,11 @@ struct SchoolGrid: Encodable, Sendable {
     ///   - address: returns the address of the same lessons with other columns or paper.
     ///   - page: returns the address of one column's own page.
     init(
-        _ source: PlacedLessons, by axis: GridAxis, file: String, _ visit: Visit, address: (GridAxis, GridPaper?) -> String,
-        page: (TimetableChoice) -> String?
+        _ source: PlacedLessons, of school: UUID, by axis: GridAxis, file: String, _ visit: Visit,
+        address: (GridAxis, GridPaper?) -> String, page: (TimetableChoice) -> String?
     ) {
         let paper: GridPaper? = visit.query(GridInputs.paper)
+        schoolName = visit.schools.first { $0.id == school }?.name
         caption = "\(source.heading). \(axis.title(visit))"
         self.axis = axis.rawValue
         axes = LinkRow(
@@ -99,8 +107,18 @@ struct SchoolGrid: Encodable, Sendable {
         let days: [(key: Int, value: [PlacedLessons.Hour])] = Dictionary(grouping: source.rows(by: axis), by: \.weekday)
             .sorted { $0.key < $1.key }
         let all: [PlacedLessons.Column] = days.isEmpty ? [] : source.columns(by: axis, visit)
-        sheets = Self.cut(all, atMost: paper?.columns ?? all.count).map { columns in
-            let weekdays: [Weekday] = days.map { weekday, hours in
+        let limit: Int = paper?.columns ?? all.count
+        let parts: [[PlacedLessons.Column]] =
+            axis == .schoolClass ? Self.cut(all, atMost: limit, keepingTogether: \.grade) : Self.cut(all, atMost: limit)
+        sheets = parts.map { columns in
+            let weekdays: [Weekday] = days.compactMap { weekday, ofSchool -> Weekday? in
+                let used: [PlacedLessons.Hour] = ofSchool.filter { hour in columns.contains { cells[hour]?[$0.owner] != nil } }
+                // A printed sheet ends each shift of a day with the last lesson of its own columns.
+                let isShortened: Bool = paper != nil && source.chosen == nil
+                let hours: [PlacedLessons.Hour] = ofSchool.filter { hour in
+                    !isShortened || used.contains { $0.shift == hour.shift && $0.number >= hour.number }
+                }
+                guard !hours.isEmpty else { return nil }
                 let hasShifts: Bool = hours.contains { $0.shift > 1 }
                 let rows: [Row] = hours.enumerated().map { index, hour in
                     let begins: Bool = hasShifts && (index == 0 || hours[index - 1].shift != hour.shift)
@@ -110,8 +128,29 @@ struct SchoolGrid: Encodable, Sendable {
                 }
                 return Weekday(name: visit.format.weekday(number: weekday), span: rows.count + 1, rows: rows)
             }
-            return Sheet(columns: columns.map { Column(title: $0.title, link: page($0.owner)) }, weekdays: weekdays)
+            let titles: [Column] = columns.map { Column(title: $0.title, link: page($0.owner), shift: $0.shift) }
+            return Sheet(columns: titles, weekdays: weekdays, span: columns.count + 2)
         }
+    }
+
+    /// Cuts columns into as few and as narrow sheets as possible. Neighbours with one key are parted only if no sheet holds them all.
+    static func cut<Element>(_ columns: [Element], atMost limit: Int, keepingTogether key: (Element) -> Int?) -> [[Element]] {
+        var runs: [[Element]] = []
+        for column in columns {
+            if let last = runs.last?.last, key(last) == key(column) { runs[runs.count - 1].append(column) } else { runs.append([column]) }
+        }
+        let blocks: [[Element]] = runs.flatMap { cut($0, atMost: limit) }
+        func pack(_ width: Int) -> [[Element]] {
+            blocks.reduce(into: []) { (sheets: inout [[Element]], block: [Element]) in
+                if let last = sheets.last, last.count + block.count <= width {
+                    sheets[sheets.count - 1] += block
+                } else {
+                    sheets.append(block)
+                }
+            }
+        }
+        let fewest: Int = pack(limit).count
+        return pack(stride(from: 1, to: limit, by: 1).first { pack($0).count == fewest } ?? limit)
     }
 
     /// Cuts columns into as few sheets as possible, whose widths differ by at most one column.

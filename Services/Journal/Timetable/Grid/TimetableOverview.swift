@@ -43,16 +43,18 @@ struct TimetableOverview: Encodable, Sendable {
         visit.query(GridInputs.asOf) ?? timetable.firstUntouchedDay(at: visit.now, in: visit.zone)
     }
 
-    /// Returns the links to the week, to today and to the draft.
-    private static func views(_ school: UUID, by axis: GridAxis, isOfDay: Bool, _ visit: Visit) -> LinkRow {
+    /// Returns the links to the week, to today, to another day if that is shown, and to the draft.
+    private static func views(_ school: UUID, by axis: GridAxis, day: Day?, _ visit: Visit) -> LinkRow {
         let draft: String = Routes.address("/journal/schools/{school}/planning/draft", school, query: ["by": axis.rawValue])
-        return LinkRow(
-            visit.tr("The whole school"),
-            [
-                .init(visit.tr("Week"), address(school, by: axis), isCurrent: !isOfDay),
-                .init(visit.tr("Today, with substitutions"), address(school, by: axis, day: visit.today), isCurrent: isOfDay),
-                .init(visit.tr("The draft of a timetable"), draft),
-            ])
+        var links: [LinkRow.Link] = [
+            .init(visit.tr("Week"), address(school, by: axis), isCurrent: day == nil),
+            .init(visit.tr("Today, with substitutions"), address(school, by: axis, day: visit.today), isCurrent: day == visit.today),
+        ]
+        if let day, day != visit.today {
+            let title: String = visit.tr("%@, with substitutions", visit.format.date(day, thisYear: visit.today.year))
+            links.append(.init(title, address(school, by: axis, day: day), isCurrent: true))
+        }
+        return LinkRow(visit.tr("The whole school"), links + [.init(visit.tr("The draft of a timetable"), draft)])
     }
 
     init(_ timetable: SchoolTimetable, _ classes: [ClassRecord], _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -65,17 +67,18 @@ struct TimetableOverview: Encodable, Sendable {
         if day == nil, let lesson = source.lessons.first(where: { $0.id == visit.query(GridInputs.line) }),
             let line = try TimetableLine.find(lesson.id, school: school, in: tx)
         {
-            source.choose(line, try LineClashes(timetable, from: first, in: tx), by: axis, visit)
+            let subjects: SubjectSettings = try SubjectSettings.of(school: school, in: tx)
+            source.choose(line, try LineClashes(timetable, from: first, in: tx), subjects, by: axis, visit)
             chosen = Chosen(
                 name: ([lesson.subject] + source.details(of: lesson, by: .room, visit)).joined(separator: " · "),
                 advice: source.targets.isEmpty
                     ? visit.tr("At every other hour its pupils, teachers or rooms are busy. Lessons can be swapped in a draft.")
-                    : visit.tr("Pupils, teachers and rooms have nothing else then. Choose one and save."),
+                    : visit.tr("Choose a free hour and save. Two lessons can be swapped in a draft."),
                 edit: Routes.address(
                     "/journal/schools/{school}/timetable-lines/{line}", school, line.id, query: ["by": axis.rawValue, "as-of": first]),
                 back: Self.address(school, by: axis, asOf: first, at: line.id))
         }
-        views = Self.views(school, by: axis, isOfDay: day != nil, visit)
+        views = Self.views(school, by: axis, day: day, visit)
         if let day {
             steps = Pager(
                 visit.tr("Day"), source.heading, before: Self.address(school, by: axis, day: day - 1), visit.tr("The day before"),
@@ -93,7 +96,8 @@ struct TimetableOverview: Encodable, Sendable {
         let file: String = Routes.address(
             "/journal/schools/{school}/timetable.xlsx", school, query: ["by": axis.rawValue, "as-of": asOf, "day": day])
         grid = SchoolGrid(
-            source, by: axis, file: file, visit, address: { Self.address(school, by: $0, asOf: asOf, day: day, paper: $1) },
+            source, of: school, by: axis, file: file, visit,
+            address: { Self.address(school, by: $0, asOf: asOf, day: day, paper: $1) },
             page: { owner in
                 owner == .nobody
                     ? nil : Routes.address("/journal/timetable", query: ["of": owner.text, "week": day ?? first, "school": school])

@@ -17,10 +17,10 @@ package struct LineClashes: Sendable {
     let timetable: SchoolTimetable
     /// The first day that is checked.
     let first: Day
-    private let lines: [TimetableLine]
+    let lines: [TimetableLine]
     private let individualHours: [GroupHour]
     /// The pupils of each subgroup, by group ID.
-    private let members: [UUID: Set<UUID>]
+    let members: [UUID: Set<UUID>]
     private let roomCapacities: [String: Int]
 
     /// - Parameter day: the first day to check; lines that ended before it are ignored.

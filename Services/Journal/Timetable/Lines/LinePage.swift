@@ -11,6 +11,8 @@ struct LinePage: Page {
     let section = "timetable"
     /// The lesson's weekday and number: `вторник, 3-й урок`.
     let when: String
+    /// From which hour to which the lesson moves, if the page was opened by the link of a free hour.
+    let move: String?
     let fields: [Field]
     let subjects: [String]
     let clash: String?
@@ -51,6 +53,10 @@ extension LinePage {
         let classes = planner.timetable.classes(of: line.group)
         title = "\(planner.who(line.group)) \(line.subject)"
         when = "\(visit.format.weekday(number: line.weekday)), \(visit.tr("lesson %@", line.number))"
+        let weekday: Int = visit.query(LineEdit.inputs.weekday) ?? line.weekday
+        let number: Int = visit.query(LineEdit.inputs.number) ?? line.number
+        let target: String = visit.tr("%@, lesson %@", visit.format.weekday(number: weekday), number)
+        move = errors != nil || (weekday, number) == (line.weekday, line.number) ? nil : visit.tr("Moving: %@ → %@", when, target)
         let blank: FormRenderer = FormRenderer(for: visit, typed: nil)
         let first: Day = Self.offeredDay(for: line, planner, visit)
         fields = LineFields(planner, clashes, line, of: classes, from: first, isEnding ? blank : form).all

@@ -1,4 +1,5 @@
 // The whole school's timetable by keyboard: arrows go from cell to cell, Tab passes the grid in one step, and Esc lets a lesson go.
+// It also keeps a chosen lesson in sight, and fits each sheet to its page.
 // Without this script every lesson is an ordinary link.
 "use strict";
 for (const grid of document.querySelectorAll(".school-grid")) {
@@ -20,6 +21,18 @@ for (const grid of document.querySelectorAll(".school-grid")) {
     });
   }
   named?.focus({ preventScroll: true });
+
+  // The browser scrolls a named lesson to the top of the window, which hides the columns' titles and what is said above the grid.
+  const frame = grid.closest(".grid-frame, section");
+  const reveal = () => {
+    if (!named || !frame || !(grid instanceof HTMLElement)) return;
+    grid.style.setProperty("--above", `${grid.getBoundingClientRect().top - frame.getBoundingClientRect().top}px`);
+    const [box, lesson] = [grid.getBoundingClientRect(), named.getBoundingClientRect()];
+    grid.scrollBy(lesson.left - box.left - (box.width - lesson.width) / 2, lesson.top - box.top - (box.height - lesson.height) / 2);
+    frame.scrollIntoView();
+  };
+  reveal();
+  addEventListener("load", reveal, { once: true });
 
   /**
    * Returns the next stop in the same row or column; nothing at the grid's edge.
@@ -47,3 +60,17 @@ for (const grid of document.querySelectorAll(".school-grid")) {
     next(from, event.key)?.focus();
   });
 }
+
+// Each sheet gets the largest type with which it fits one page. One that is too long even in the smallest type keeps the usual one.
+document.fonts.ready.then(() => {
+  for (const sheet of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".school-grid.paper table"))) {
+    // The page's height in millimetres, without its margins, the line with the date and a reserve for the printer's rounding.
+    const [height, largest] = sheet.closest(".paper-a3") ? [388, 9] : [267, 7.5];
+    let size = largest;
+    for (; size >= 6; size -= .5) {
+      sheet.style.setProperty("--type", `${size}pt`);
+      if (sheet.offsetHeight <= height * 96 / 25.4) break;
+    }
+    if (size < 6) sheet.style.removeProperty("--type");
+  }
+});

@@ -11,7 +11,7 @@ enum DraftOverview {
         let file: String = Routes.address(
             "/journal/schools/{school}/planning/draft.xlsx", draft.school, query: ["year": draft.year.number, "by": axis.rawValue])
         return SchoolGrid(
-            lessons(by: axis, chosen: chosen, words), by: axis, file: file, words.visit,
+            lessons(by: axis, chosen: chosen, words), of: draft.school, by: axis, file: file, words.visit,
             address: { DraftPage.address(draft.school, draft.year, by: $0, paper: $1) + "#week" },
             page: { owner in
                 switch owner {
