@@ -53,7 +53,10 @@
   const isBack = pressed?.path === location.pathname && Date.now() - pressed.at < patience;
   // A refused form leads to its first error, and another query without a word is another page.
   const hasError = document.querySelector("main [aria-invalid=true], main .wrong, main [role=alert]");
-  if (isBack && !hasError && (said || pressed.query === location.search)) {
+  // Only a paragraph may float. A panel holds something to copy or to open, so the reader is taken to it.
+  if (isBack && !hasError && said && !said.matches("p")) {
+    addEventListener("load", () => said.scrollIntoView({ block: "nearest" }), { once: true });
+  } else if (isBack && !hasError && (said || pressed.query === location.search)) {
     const isLed = Boolean(location.hash || document.querySelector("main [autofocus]"));
     const hold = () => {
       if (isLed) return;
