@@ -11,7 +11,8 @@ import Service
 struct RegisterDeviceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "register-device",
-        abstract: "Bring a device into service; prints its credentials as JSON, once.")
+        abstract: "Bring a device into service; prints its credentials as JSON, once.",
+        discussion: "For another maker's device it also prints the entry for a standalone bridge's file, on standard error.")
 
     @OptionGroup var options: ServiceOptions
     @Option(help: "Its name within the school: small Latin letters, digits, hyphens.") var name: String
@@ -66,7 +67,12 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     /// Registers the device, prints its credentials, and only then asks the broker: the password exists nowhere else.
     static func register(_ device: RegisterDevice, _ parts: Parts, print: (Data) throws -> Void) async throws {
         let outbox = parts.outbox
-        let credentials = try await parts.database.transaction { try device.run(in: $0, outbox: outbox) }
+        let (credentials, advice) = try await parts.database.transaction { tx in
+            let credentials: RegisterDevice.Credentials = try device.run(in: tx, outbox: outbox)
+            return (credentials, try Self.advice(on: device, credentials, in: tx))
+        }
+        // Programs read the JSON as the whole of standard output, or as the last line of both streams.
+        if let advice { try? FileHandle.standardError.write(contentsOf: Data(advice.utf8)) }
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         try print(encoder.encode(credentials) + Data("\n".utf8))
@@ -81,6 +87,22 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
                 "the device is registered; the running Access makes its user as soon as the broker's management answers",
                 metadata: ["error": "\(error)"])
         }
+    }
+
+    /// Returns the text for the installer of a device that has just been registered; nil if it needs no bridge.
+    static func advice(on new: RegisterDevice, _ credentials: RegisterDevice.Credentials, in tx: borrowing Transaction) throws -> String? {
+        guard new.settings.make != .own else { return nil }
+        let devices: [Device] = try Device.all(of: new.school, in: tx)
+        guard let device = devices.first(where: { $0.id == credentials.deviceID }) else { return nil }
+        var lines: [String] = [
+            "For a standalone bridge, copy this entry with its name below «devices:» in the bridge's file:",
+            BridgeFile.lines(of: device, password: credentials.password, at: new.broker),
+        ]
+        let other: Device? = Device.servers(of: .perco, among: devices).first { $0.id != device.id }
+        if let other, device.settings.make == .perco, device.settings.server == nil {
+            lines.append("Without --server it counts as another PERCo-Web server than that of \(other.ownName). Its page can change that.")
+        }
+        return lines.joined(separator: "\n") + "\n"
     }
 }
 

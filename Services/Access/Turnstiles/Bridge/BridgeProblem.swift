@@ -18,7 +18,7 @@ enum BridgeProblem: Sendable, Equatable {
         case .oldRecordsWithoutTime: "Old records with a reset clock were left out: %@."
         case .accessControlMode: "The terminal is in the mode A&C PUSH instead of T&A PUSH."
         case .unknownTable: "The terminal sends records of an unknown kind. They are not acknowledged."
-        case .unknownAccessPoint: "No device is registered for access point %@."
+        case .unknownAccessPoint: "The bridge does not know access point %@: it is not registered, or not in the bridge's file."
         case .full: "The terminal is full: some cards do not open."
         case .additionsRefused: "The device does not take some cards, so they do not open. Its memory may be full."
         case .removalsRefused: "The device does not remove some cards, so they may still open."

@@ -120,12 +120,14 @@ struct DeviceInputs: Inputs {
         }
         let serialLabels: [DeviceMake: String] = [.sigur: visit.tr("Access point"), .perco: visit.tr("Device number in PERCo-Web")]
         if make.has(.serial) { fields.append(form.field(serial, settings.serial, label: serialLabels[make])) }
-        let servers = others.filter { !$0.isEnded && $0.settings.make == make && $0.settings.server == nil && $0.id != device?.id }
+        let servers: [Device] = Device.servers(of: make, among: others).filter { $0.id != device?.id }
         if make == .perco {
             // A school seldom has two servers, so a new device joins the first.
             let chosen: String? = device == nil ? servers.first?.name : settings.server
             let choices: [(String?, String)] = servers.map { ($0.name, visit.tr("the same as that of %@", $0.ownName)) }
-            fields.append(form.field(server, chosen, among: choices, blank: visit.tr("its own"), label: visit.tr("PERCo-Web server")))
+            let hint: String = visit.tr("The turnstiles of one server share their card tasks.")
+            fields.append(
+                form.field(server, chosen, among: choices, blank: visit.tr("its own"), label: visit.tr("PERCo-Web server"), hint: hint))
         } else if make.has(.server) {
             let choices: [(String?, String)] = servers.map { ($0.name, visit.tr("as the device %@", $0.ownName)) }
             fields.append(form.field(server, settings.server, among: choices, blank: visit.tr("as this device")))

@@ -142,7 +142,9 @@ extension Visit {
         if health?.isListBehind == true { tags.append(.alarm(tr("has not confirmed its list"))) }
         if device.settings.keepsList, health?.lacksCards == true { tags.append(.alarm(tr("some cards are left out"))) }
         if device.settings.getsNoCards { tags.append(.wait(tr("gets no cards"))) }
-        if let server = device.settings.server, !others.contains(where: { $0.name == server && !$0.isEnded }) {
+        if let server = device.settings.server,
+            !Device.servers(of: device.settings.make, among: others).contains(where: { $0.name == server })
+        {
             tags.append(.alarm(tr("its server is out of service")))
         }
         switch health?.fault {

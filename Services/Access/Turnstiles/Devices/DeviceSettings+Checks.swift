@@ -16,6 +16,7 @@ extension DeviceSettings {
             switch error.constraint {
             case "device_serial_is_unique": Refused(setting: .serial, english: "Another terminal has this serial number.")
             case "device_access_point_is_unique": Refused(setting: .serial, english: "Another device is this access point of the server.")
+            case "device_perco_number_is_unique": Refused(setting: .serial, english: "Another turnstile of this server has this number.")
             default: nil
             }
         }
@@ -25,9 +26,10 @@ extension DeviceSettings {
     func check(for name: String, at school: UUID, in transaction: borrowing Transaction) throws {
         try check()
         guard let server else { return }
-        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == make && $0.name != name }
+        let all: [Device] = try Device.all(of: school, in: transaction)
+        let devices: [Device] = all.filter { !$0.isEnded && $0.settings.make == make && $0.name != name }
         try require(
-            devices.contains { $0.name == server && $0.settings.server == nil }, .server,
+            server != name && Device.servers(of: make, among: all).contains { $0.name == server }, .server,
             make == .perco
                 ? "Choose the first device of a PERCo-Web server of this school."
                 : "Choose a Sigur device of this school that signs in by itself.")
@@ -62,5 +64,15 @@ extension DeviceSettings {
 
     private func require(_ isRight: Bool, _ setting: Key, _ english: String) throws {
         guard isRight else { throw Refused(setting: setting, english: english) }
+    }
+}
+
+extension Device {
+    /// Returns the devices that stand for the servers of a make.
+    ///
+    /// Nobody signs in through PERCo-Web's first device, so a retired one counts while others of its server are in service.
+    static func servers(of make: DeviceMake, among devices: [Device]) -> [Device] {
+        let named: Set<String> = make == .perco ? Set(devices.filter { !$0.isEnded }.compactMap(\.settings.server)) : []
+        return devices.filter { $0.settings.make == make && $0.settings.server == nil && (!$0.isEnded || named.contains($0.name)) }
     }
 }

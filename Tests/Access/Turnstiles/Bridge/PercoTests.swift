@@ -152,6 +152,16 @@ import Testing
         expectEqual([cards(), cards(of: "yard")], [[], [601, 602]])
     }
 
+    @Test("a start waits quietly for the broker, but not for ever") func firstConnection() async {
+        let poller: PercoPoller = start { _ in false }
+        await poller.poll()
+        expectEqual(site.log.errors(with: Self.failed), [])
+        await expectEqual(poller.trouble, "the server has not been polled yet")
+        site.pass(seconds: 30)
+        await poller.poll()
+        expectEqual(site.log.errors(with: Self.failed), ["no device is connected to the broker"])
+    }
+
     @Test("GA-5: a server that is restored from a backup uses its numbers again, and its new events get new keys") func restored() async {
         store(90...90, ago: 86_400)
         store(1...3)

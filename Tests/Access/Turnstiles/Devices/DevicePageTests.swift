@@ -222,7 +222,10 @@ import Testing
                 ("yard", ["make": "sigur", "serial": "1", "server": "hall"], "serial"),
                 ("yard", ["make": "sigur", "serial": "3", "server": "gym"], "server"), ("hall", [:], "name"),
                 ("porch-2", ["make": "perco", "serial": "8", "server": "hall"], "server"),
+                ("porch-2", ["make": "perco", "serial": "7", "server": "porch"], "serial"),
                 ("porch-2", ["make": "perco", "serial": "8", "server": "porch"], nil),
+                ("porch-3", ["make": "perco", "serial": "8", "server": "porch"], "serial"),
+                ("annex", ["make": "perco", "serial": "8"], nil),
             ]
             for (name, form, wrong) in cases {
                 let answer = try await installer.post(devices, form.merging(["name": name, "place": "Вход"]) { $1 })
@@ -234,9 +237,30 @@ import Testing
             try await expect(installer.get(hall).body.contains("passages"))
             try await expectEqual(installer.post(hall, ["name": "lobby", "place": "Вход", "serial": "1"]).status, .seeOther)
             try await expectEqual(device("gym").settings.server, "lobby")
+            let second: String = "/access/devices/\(try await device("porch-2").id.text)"
+            let form: [String: String] = ["name": "porch-2", "place": "Крыльцо", "server": "porch", "serial": "7"]
+            try await expect(installer.post(second, form).body.contains("У другого турникета этого сервера такой же номер."))
+            _ = try await installer.post("/access/devices/\(try await device("porch").id.text)/end")
+            try await expectEqual(installer.post(second, form).status, .seeOther)
+            try await expect(!installer.get(devices).body.contains("его сервер выведен из работы"))
             _ = try await installer.post(hall + "/end")
             try await expect(installer.get(devices).body.contains("его сервер выведен из работы"))
         }
+    }
+
+    @Test("the command gives a bridge's entry under the name that the broker knows") func entry() async throws {
+        try await school.open()
+        func advice(_ name: String, at place: UUID, _ settings: DeviceSettings) async throws -> String? {
+            let new: RegisterDevice = RegisterDevice(school: place, name: name, place: "Вход", direction: nil, settings: settings)
+            return try await school.database.transaction { [school] tx in
+                try RegisterDeviceCommand.advice(on: new, new.run(in: tx, outbox: school.outbox), in: tx)
+            }
+        }
+        try await expectNil(advice("hall", at: .v7(), DeviceSettings()))
+        let first: String = try #require(try await advice("hall", at: school.school, DeviceSettings(make: .perco, serial: "7")))
+        expect(first.contains(/\n  hall-[0-9a-f]{6}:\n    make: perco\n    password: "[a-z0-9]{32}"\n/) && !first.contains("--server"))
+        let second: String = try #require(try await advice("yard", at: school.school, DeviceSettings(make: .perco, serial: "8")))
+        expect(second.contains("another PERCo-Web server than that of hall."))
     }
 
     @Test("few messages are kept, a fault outlasts signs of life, and their texts go after a day or with a card's holder")

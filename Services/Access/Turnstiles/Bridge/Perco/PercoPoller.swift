@@ -31,6 +31,8 @@ actor PercoPoller: ServiceLifecycle.Service {
     private static let longestPoll: TimeInterval = 45
     /// The pause after a refused password, which a server may count towards locking the operator out.
     private static let pauseAfterRefusal: Duration = .seconds(60)
+    /// How long after its start the bridge waits for the broker before a poll counts as failed.
+    private static let firstConnection: TimeInterval = 30
 
     private let client: PercoClient
     private let pause: Duration
@@ -41,6 +43,8 @@ actor PercoPoller: ServiceLifecycle.Service {
     private let isConnected: @Sendable (BridgedDevice) -> Bool
     /// Why the last poll failed; nil if it succeeded.
     private(set) var trouble: String? = "the server has not been polled yet"
+    /// Until when the first connection is awaited; nil once a device has connected.
+    private var quietUntil: Date?
 
     /// - Parameters:
     ///   - devices: those of the make PERCo-Web, which are all of one school.
@@ -56,6 +60,7 @@ actor PercoPoller: ServiceLifecycle.Service {
         self.logger = logger
         self.clock = clock
         self.isConnected = isConnected
+        quietUntil = clock() + Self.firstConnection
     }
 
     nonisolated var readiness: ReadinessCheck {
@@ -78,6 +83,8 @@ actor PercoPoller: ServiceLifecycle.Service {
     /// Publishes what is new in the server's log, and returns the pause before the next poll.
     @discardableResult
     func poll() async -> Duration {
+        if devices.contains(where: isConnected) { quietUntil = nil }
+        if let quietUntil, clock() < quietUntil { return min(pause, .seconds(1)) }
         do {
             try await publishNews()
             if trouble != nil { logger.info("PERCo-Web is being read") }
