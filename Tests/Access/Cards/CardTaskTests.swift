@@ -92,7 +92,8 @@ import Testing
             let mother: Browser = try await school.browser(client, school.mother)
             let lost = try await mother.post("/access/cards/\(try await mashasCard().text)/lost", [:])
             let warned: String = try await mother.get(try #require(lost.location)).body
-            #expect(warned.contains(Self.mayStillOpen) && warned.contains("«Вход gym», «Вход hall» (Sigur)"), "before any review")
+            #expect(
+                warned.contains(Self.mayStillOpen) && warned.contains("пока школа не") && !warned.contains("Вход gym"), "before any review")
             #expect(!warned.lowercased().contains(Self.opensNothing.lowercased()))
 
             try await expectTasks(["block \(Self.card)"])
@@ -115,6 +116,71 @@ import Testing
             let calm: String = try await familyPage(client)
             #expect(calm.contains(Self.opensNothing) && !calm.contains(Self.mayStillOpen))
             try await expect(!keeper.get("\(here)/inside").body.contains("card-tasks"))
+        }
+    }
+
+    @Test("a ticked task keeps its place as done, also for a card that has ended, and can be undone") func undo() async throws {
+        try await school.story { [self] client in
+            try await register()
+            try await set(.ended)
+            try await issue("0007000009", to: school.masha)
+            let block: CardTask = try #require(try await tasks().first)
+            let keeper: Browser = try await school.browser(client, school.gateGuard)
+            func rows(_ page: String) -> [String] { page.matches(of: /id="task-([^"]+)"/).map { String($0.1) } }
+            let before: String = try await keeper.get("\(here)/card-tasks").body
+            expect(rows(before).count == 2 && before.contains("Отметить блокировку") && !before.contains("card-tasks/undo"))
+            let form: [String: String] = ["list": block.list.text, "did": "blocked", "task": block.id.text, "page": "2"]
+            try await expectEqual(keeper.post("\(here)/card-tasks", form).location, "\(here)/card-tasks?page=2")
+            try await expectTasks(["allow 0007000009"])
+            let after: String = try await keeper.get("\(here)/card-tasks").body
+            expectEqual(rows(after), rows(before))
+            expect(after.contains("card-tasks/undo") && !after.contains("Отметить блокировку"))
+
+            let mother: Browser = try await school.browser(client, school.mother)
+            try await expectEqual(mother.post("\(here)/card-tasks/undo", form).status, .notFound)
+            for _ in 1...2 { _ = try await keeper.post("\(here)/card-tasks/undo", form) }
+            try await expectTasks(["block \(Self.card)", "allow 0007000009"])
+            try await expectEqual(rows(keeper.get("\(here)/card-tasks").body), rows(before))
+            try await expect(familyPage(client).contains(Self.mayStillOpen))
+        }
+    }
+
+    @Test("ticked tasks leave the page after a pause, but not by a tick on a page that still showed them") func pause() async throws {
+        try await school.open()
+        try await register()
+        try await set(.blocked)
+        try await issue("0007000009", to: school.masha)
+        let both: [CardTask] = try await tasks()
+        try await tick(Array(both.prefix(1)))
+        let later: Date = school.now + 3600
+        func shown() async throws -> [Bool] {
+            try await school.database.read { try CardTask.some(20, after: 0, at: school.school, withDoneAt: later, in: $0) }.map(\.isDone)
+        }
+        try await expectEqual(shown(), [false])
+        let last: CardTask = try #require(both.last)
+        let tick: TickCardTasks = TickCardTasks(
+            school: school.school, list: last.list, which: .one(last.id), opens: true, now: later, drawnAt: school.now)
+        try await school.database.transaction { try tick.run(in: $0) }
+        try await expectEqual(shown(), [true, true])
+    }
+
+    @Test("the page that answers an issue or a block shows its task, and the director reads who does it") func atOnce() async throws {
+        try await school.story { [self] client in
+            try await register()
+            let keeper: Browser = try await school.browser(client, school.gateGuard)
+            let cards: String = "/access/children/\(school.masha.text)/cards"
+            try await expectEqual(keeper.post(cards, ["number": "0007000009"]).location, cards)
+            let issued: String = try await keeper.get(cards).body
+            expect(issued.contains("Разрешить карты в Sigur: 1") && issued.contains(Self.mayNotOpen) && !issued.contains("Это делает"))
+            _ = try await keeper.post("/access/cards/\(try await mashasCard().text)/status", ["status": "blocked"])
+            try await expect(keeper.get(cards).body.contains("Заблокировать карты в Sigur: 1"))
+
+            let director: UUID = .v7()
+            let rights: RightsChanged = RightsChanged(
+                personID: director, version: 1, roles: [RoleHeld(schoolID: school.school, role: .director)], children: [])
+            try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
+            let inside: String = try await school.browser(client, director).get("\(here)/inside").body
+            expect(inside.contains("Это делает охранник, секретарь или куратор") && !inside.contains("\(here)/card-tasks"))
         }
     }
 
@@ -192,6 +258,8 @@ import Testing
         try await expectEqual(tasks().map(\.holder), [nil])
         try await tick(tasks())
         try await review()
+        try await expectEqual(school.database.rows("select count(*) from own_list_card", as: Int.self), [1])
+        try await review(at: school.now + CardTask.shownFor + CardTask.storedFor + 1)
         try await expectEqual(school.database.rows("select count(*) from own_list_card", as: Int.self), [0])
     }
 
@@ -241,24 +309,29 @@ import Testing
             try await expectTasks(["block \(Self.card)", "block \(Self.card)"])
             try await tick(tasks().filter { $0.list == sigur })
             let page: String = try await familyPage(client)
-            #expect(page.contains("«Вход yard» (yard)") && !page.contains("Sigur"))
+            #expect(page.contains(Self.mayStillOpen) && !page.contains(Self.opensNothing))
             _ = try await school.database.transaction { try RetireDevice(device: yard).run(in: $0, outbox: school.outbox) }
             try await expectTasks([])
             try await expect(familyPage(client).contains(Self.opensNothing))
         }
     }
 
-    @Test("a building's PERCo turnstiles share a task, which outlives the first of them") func perco() async throws {
+    @Test("the turnstiles of one PERCo-Web server share a task, which outlives the first of them") func perco() async throws {
         try await school.open()
         let make: DeviceMake = try #require(DeviceMake(rawValue: "perco"))
         let first: UUID = try await register("left", DeviceSettings(make: make, serial: "7"))
-        try await register("right", DeviceSettings(make: make, serial: "8"))
+        try await register("right", DeviceSettings(make: make, serial: "8", server: "left"))
         try await move()
         try await expectTasks(["block \(Self.card)"])
         _ = try await school.database.transaction { try RetireDevice(device: first).run(in: $0, outbox: school.outbox) }
         try await expectEqual(tasks().map(\.systemNumber), ["1234567"])
         let batches: [CardTask.Batch] = try await school.database.read { try CardTask.batches(at: school.school, in: $0) }
         expectEqual(batches.map { "\($0.system) \($0.places)" }, ["PERCo-Web «Вход right»"])
+        try await register("gym", DeviceSettings(make: make, serial: "9", server: "left"))
+        try await expectTasks(["block \(Self.card)"])
+        try await register("annex", DeviceSettings(make: make, serial: "8"))
+        let lists: [Int] = try await school.database.rows("select count(*) from own_list", as: Int.self)
+        expectEqual(lists, [2])
     }
 
     @Test("a start finds the blocks whose notes an older Access has taken") func start() async throws {
@@ -279,7 +352,7 @@ import Testing
             try await set(.blocked)
             try await expectTasks([])
             let page: String = try await school.browser(client, school.mother).get("/access/security?done=blocked").body
-            #expect(page.contains("Карта заблокирована: войти или купить что-нибудь по ней нельзя.") && !page.contains("(Sigur)"))
+            #expect(page.contains("Карта заблокирована: войти или купить что-нибудь по ней нельзя.") && !page.contains(Self.mayStillOpen))
         }
     }
 }

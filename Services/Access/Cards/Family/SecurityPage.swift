@@ -84,7 +84,7 @@ extension SecurityPage {
             )
         }
         title = visit.tr("Security")
-        let behind: [Card] = read.cards.values.joined().filter { read.gates.gates(behind: $0) != nil }
+        let behind: [Card] = read.cards.values.joined().filter { read.gates.isBehind($0) }
         done = visit.query(Self.done).map { done in
             done.words(visit, isBehind: behind.contains { ($0.status == .active) == (done == .opened) })
         }

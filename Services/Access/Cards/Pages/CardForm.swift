@@ -37,8 +37,9 @@ struct CardForm {
         let kind = reader[Self.inputs.kind] ?? .serviceCard
         let words: String
         do {
-            try await database.transaction { [outbox] tx in
+            try await database.transaction { [outbox, now = visit.now] tx in
                 _ = try AssignCard(person: child, number: number, written: written, kind: kind).run(in: tx, outbox: outbox)
+                try ReviewOwnLists.run(atSchoolOf: child, at: now, in: tx)
             }
             return .seeOther(Routes.address("/access/children/{child}/cards", child))
         } catch AssignCard.Refused.hasLeft {
@@ -72,18 +73,21 @@ struct CardForm {
     private func give(_ spare: UUID, to child: UUID, until: Day, _ visit: Visit) async throws {
         let outbox = outbox
         let today = visit.today
-        try await database.transaction { tx in
+        try await database.transaction { [now = visit.now] tx in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             try GiveTemporaryCard(person: child, school: record.schoolID, spare: spare, until: until, today: today)
                 .run(in: tx, outbox: outbox)
+            try ReviewOwnLists.run(atSchoolOf: child, at: now, in: tx)
         }
     }
 
     func change(_ visit: Visit) async throws -> Answer {
         let card = try visit.uuid("card")
         guard let status = try await visit.formReader()[Self.status] else { throw Problem.badRequest }
-        let changed = try await database.transaction { [outbox] in
-            try ChangeCard(card: card, status: status).run(in: $0, outbox: outbox)
+        let changed = try await database.transaction { [outbox, now = visit.now] tx in
+            let changed = try ChangeCard(card: card, status: status).run(in: tx, outbox: outbox)
+            if let changed { try ReviewOwnLists.run(atSchoolOf: changed.personID, at: now, in: tx) }
+            return changed
         }
         guard let changed else { throw Problem.notFound }
         return .seeOther(Routes.address("/access/children/{child}/cards", changed.personID))

@@ -28,7 +28,7 @@ struct ReviewLists {
             let zone = try Directory.zone(of: school, in: tx)
             let today = zone.day(of: now)
             let cards = try Admission.cards(of: school, in: tx) + Admission.cards(finishing: today, at: school, in: tx)
-            try ownLists.run(cards: cards, on: today, at: now, in: tx)
+            let forgetting: Date? = try ownLists.run(cards: cards, on: today, at: now, in: tx)
             // Without a list of ours too: by its number a card finds a school that its holder has left today.
             let users = try userNumbers(of: cards, in: tx)
             for (key, own) in formats.sorted(by: { $0.key < $1.key }) {
@@ -46,6 +46,7 @@ struct ReviewLists {
                     """)
             }
             expiry = cards.compactMap(\.validUntil).filter { $0 >= today }.min().map { zone.start(of: $0 + 1) }
+            expiry = [expiry, forgetting].compactMap(\.self).min()
         }
         // A day later than it could be, so that one review forgets a whole day's versions.
         try tx.pipeline([

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -14,6 +15,8 @@ struct ReviewOwnLists {
         var number: CardNumber
         var shouldOpen: Bool
         var opens: Bool?
+        /// Until when a ticked number is stored for the page of tasks.
+        var storedUntil: Date?
     }
 
     let school: UUID
@@ -28,13 +31,23 @@ struct ReviewOwnLists {
         gates = Dictionary(grouping: devices.filter { !$0.isEnded && $0.settings.decidesByOwnList }) { Self.list(of: $0, among: devices) }
     }
 
-    /// Returns the device that stands for a gate's list. The gates of one server share a list.
+    /// Returns the device that stands for a gate's list. The gates of one server share a list, even after the first of them is retired.
     private static func list(of gate: Device, among devices: [Device]) -> UUID {
-        let make: DeviceMake = gate.settings.make
-        if make.has(.keepsList) { return gate.id }
-        if make.has(.server) { return devices.first { $0.name == gate.settings.server }?.id ?? gate.id }
-        // PERCo's turnstiles name no server, so a building counts as having one. Its first device stands for it, even when retired.
-        return devices.filter { $0.settings.make == make && $0.buildingID == gate.buildingID }.map(\.id).min() ?? gate.id
+        devices.first { $0.name == gate.settings.server }?.id ?? gate.id
+    }
+
+    /// Reviews the lists of a pupil's school within the change of his card, so that the page that answers it shows the new task.
+    static func run(atSchoolOf pupil: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        guard let school = try Directory.child(pupil, in: tx)?.schoolID else { return }
+        let held: UUID? = try tx.first(
+            """
+            select school_id from list_school
+            where school_id = \(school) and exists (select from own_list where school_id = \(school)) for update
+            """, as: UUID.self)
+        guard held != nil else { return }
+        let today: Day = try Directory.zone(of: school, in: tx).day(of: now)
+        let cards: [Card] = try Admission.cards(of: school, in: tx) + Admission.cards(finishing: today, at: school, in: tx)
+        try ReviewOwnLists(school: school, devices: Device.all(of: school, in: tx)).run(cards: cards, on: today, at: now, in: tx)
     }
 
     /// Asks for a review of every school that may have such a gate, since an older Access takes notes of changes without making tasks.
@@ -54,7 +67,10 @@ struct ReviewOwnLists {
     }
 
     /// - Parameter cards: those that `Admission` knows at the school.
-    func run(cards: [Card], on today: Day, at now: Date, in tx: borrowing Transaction) throws {
+    /// - Returns: when a review has to forget a ticked number; nil if there is none.
+    @discardableResult
+    func run(cards: [Card], on today: Day, at now: Date, in tx: borrowing Transaction) throws -> Date? {
+        var due: [Date] = []
         for (list, own) in gates.sorted(by: { $0.key < $1.key }) {
             let revision: Int64? = try tx.first(
                 """
@@ -65,7 +81,8 @@ struct ReviewOwnLists {
                 returning revision
                 """, as: Int64.self)
             let stored: [Entry] = try entries(of: list, in: tx)
-            let wanted: [Entry] = Self.entries(for: cards, after: stored, isNewList: revision == 0, on: today)
+            let wanted: [Entry] = Self.entries(for: cards, after: stored, isNewList: revision == 0, on: today, at: now)
+            due += wanted.filter { $0.opens == false }.compactMap(\.storedUntil).filter { $0 > now }
             let before: [UUID: Entry] = Dictionary(stored.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
             let gone: [UUID] = Array(Set(before.keys).subtracting(wanted.map(\.id)))
             let changed: [Entry] = wanted.filter { before[$0.id] != $0 }
@@ -84,20 +101,24 @@ struct ReviewOwnLists {
             ])
         }
         if !isEmpty { GateNews.note([school], in: tx) }
+        return due.min()
     }
 
     private func entries(of list: UUID, in tx: borrowing Transaction) throws -> [Entry] {
-        try tx.records("select id, card_id, written, value, mask, should_open, opens from own_list_card where list_id = \(list)") { row in
+        try tx.records(
+            "select id, card_id, written, value, mask, should_open, opens, shown_until from own_list_card where list_id = \(list)"
+        ) { row in
             try Entry(
                 id: row["id"], card: row["card_id"], written: row["written"], number: CardTask.number(in: row),
-                shouldOpen: row["should_open"], opens: row["opens"])
+                shouldOpen: row["should_open"], opens: row["opens"],
+                storedUntil: row["shown_until", as: Date?.self].map { $0 + CardTask.storedFor })
         }
     }
 
     /// Returns what a list's entries become.
     ///
     /// - Parameter isNewList: whether the list is reviewed for the first time. The cards that work then are taken to be in it.
-    private static func entries(for cards: [Card], after stored: [Entry], isNewList: Bool, on today: Day) -> [Entry] {
+    private static func entries(for cards: [Card], after stored: [Entry], isNewList: Bool, on today: Day, at now: Date) -> [Entry] {
         var left: [UUID: Entry] = Dictionary(stored.map { ($0.card, $0) }, uniquingKeysWith: { first, _ in first })
         var wanted: [Entry] = []
         for card in cards {
@@ -115,7 +136,7 @@ struct ReviewOwnLists {
             wanted.append(entry)
         }
         let present: [Int: [Card]] = Dictionary(grouping: cards, by: \.number.low16)
-        for var entry in left.values where entry.opens != false {
+        for var entry in left.values where entry.opens != false || entry.storedUntil ?? now > now {
             // A number that has gone to somebody else has that card's task alone: two tasks could be done in the wrong order.
             guard !present[entry.number.low16, default: []].contains(where: { $0.number.matches(entry.number) }) else { continue }
             entry.shouldOpen = false
