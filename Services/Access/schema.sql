@@ -52,6 +52,8 @@ create index device_by_former_name on device (former_name) where former_name is 
 -- What a school's pages read.
 create index device_of_school on device (school_id);
 create unique index device_own_name_is_unique on device (school_id, coalesce(own_name, name));
+create unique index device_perco_number_is_unique on device (coalesce(settings ->> 'server', name), (settings ->> 'serial'))
+    where not ended and (settings ->> 'make') = 'perco';
 -- A ZKTeco terminal says nothing of itself but its serial number, and a Sigur server only the number of an access point.
 create unique index device_serial_is_unique on device ((settings ->> 'serial')) where not ended and (settings ->> 'make') = 'zkteco';
 create trigger list_of_changed_device after update of school_id, name, ended, settings on device
@@ -971,6 +973,8 @@ create table own_list_card (
     revision bigint not null,
     changed_at timestamptz not null,
     ticked_at timestamptz,
+    -- Until when the page of tasks shows a ticked task as done; null if it is not ticked.
+    shown_until timestamptz,
     constraint own_list_card_is_one unique (card_id, list_id)
 );
 create index own_list_card_of_list on own_list_card (list_id);

@@ -832,7 +832,8 @@ create index published_menu_of_day on published_menu (school_id, day);
 create table information_application (
     person_id uuid not null,
     school_id uuid not null,
-    email text not null,
+    -- The address in the application; null if the family has applied for no e-mail.
+    email text,
     phone text not null,
     applied_on date not null,
     -- The responsible employee who recorded it.
