@@ -39,7 +39,9 @@ import Web
                     """)
                 var wishes: [(child: UUID, kind: AlertKind, channel: AlertChannel, isOn: Bool)] = []
                 for child in [person.id] + person.children.map(\.id) {
-                    for kind in AlertKind.allCases where kind != .code { wishes += [(child, kind, .email, true), (child, kind, .push, true)] }
+                    for kind in AlertKind.allCases where kind != .code {
+                        wishes += [(child, kind, .email, true), (child, kind, .push, true)]
+                    }
                 }
                 try AlertChoices.choose(wishes, for: person.id, in: tx)
             }
