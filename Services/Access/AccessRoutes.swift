@@ -45,7 +45,7 @@ struct AccessRoutes {
         PassageForm(database: database, outbox: outbox).add(to: &book)
         GuardRoutes(parts: parts).add(to: &book)
         DeviceDesk(database: database, outbox: outbox, addresses: DeviceAddresses(parts), broker: broker, users: users).add(to: &book)
-        CardRoutes(parts: parts).add(to: &book)
+        CardRoutes(parts: parts, reviewLists: { try ReviewOwnLists.run(atSchoolOf: $0, at: $1, in: $2) }).add(to: &book)
         for door in [ListDoor.cards, .terminalUsers, .terminalLogs] { door.add(to: &book, database, outbox, pages) }
         FireRoutes(database: database).add(to: &book)
         EarlyLeaveRoutes(database: database).add(to: &book)
@@ -58,7 +58,9 @@ struct AccessRoutes {
             try await EntranceNeeds.page(for: $0, database)
         }
         book.page("/access/schools/{school}/year-change/line", .changeYear, about: ofSchool) { try await YearChangeLine(for: $0, database) }
-        book.file("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData, inputs: SchoolExport.year) { try await export.answer($0) }
+        book.file("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData, inputs: SchoolExport.year) {
+            try await export.answer($0)
+        }
         book.kept(WhatIsKept.book, of: "access", in: parts.database)
         book.askAgain(before: .get, "/access/schools/{school}/export.zip")
         return book

@@ -9,7 +9,7 @@ import Testing
     /// The tables that one statement may clean up, by the reason.
     private static let exempt: [String: [String]] = [
         "has a few rows, whatever the number of schools": [
-            "database_heartbeat", "database_history", "mail_pause", "sales_comparison", "signing_key",
+            "database_heartbeat", "database_history", "mail_pause", "sales_comparison", "signing_key", "sms_fault",
         ],
         "is trimmed by every write to it": ["directory_ended_session", "presence_try", "published_menu"],
         "is given the tills of one request": ["till"],

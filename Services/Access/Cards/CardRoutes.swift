@@ -10,6 +10,7 @@ import Web
 /// The routes of cards and their permissions.
 struct CardRoutes {
     let parts: Parts
+    let reviewLists: CardForm.ListReview
 
     func add(to book: inout RouteBook) {
         let database = parts.database
@@ -62,7 +63,7 @@ struct CardRoutes {
     }
 
     private func child(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let form = CardForm(database: database, outbox: outbox)
+        let form = CardForm(database: database, outbox: outbox, reviewLists: reviewLists)
         let child = RouteSubject.child(parameter: "child")
         book.page("/access/children/{child}/cards", .manageCards, about: child, inputs: CardsPage.done) {
             try await CardsPage(for: $0, database)

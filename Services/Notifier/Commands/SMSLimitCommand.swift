@@ -24,7 +24,9 @@ struct SMSLimitCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let (school, limit, kinds) = (school, limit, try kinds.map(Self.kinds(in:)))
+        let school = school
+        let limit: Int? = limit
+        let kinds: Set<AlertKind>? = try kinds.map(Self.kinds(in:))
         let report: String = try await withParts(of: NotifierService.self, options) { parts in
             let id: UUID = try await school.chosen(in: parts.database)
             let state: String = try await parts.database.transaction {

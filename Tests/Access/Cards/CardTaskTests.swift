@@ -16,7 +16,7 @@ import Testing
     private var here: String { "/access/schools/\(school.school.text)" }
     private static let card: String = SchoolWithLibrary.card
     private static let mayStillOpen: String = "ещё может открывать турникеты"
-    private static let mayNotOpen: String = "может не открывать турникеты"
+    private static let mayNotOpen: String = "Может не открывать турникеты"
     private static let opensNothing: String = "Войти или купить что-нибудь по ней нельзя"
 
     @discardableResult
@@ -92,15 +92,15 @@ import Testing
             let mother: Browser = try await school.browser(client, school.mother)
             let lost = try await mother.post("/access/cards/\(try await mashasCard().text)/lost", [:])
             let warned: String = try await mother.get(try #require(lost.location)).body
-            #expect(
+            expect(
                 warned.contains(Self.mayStillOpen) && warned.contains("пока школа не") && !warned.contains("Вход gym"), "before any review")
-            #expect(!warned.lowercased().contains(Self.opensNothing.lowercased()))
+            expect(!warned.lowercased().contains(Self.opensNothing.lowercased()))
 
             try await expectTasks(["block \(Self.card)"])
             let keeper: Browser = try await school.browser(client, school.gateGuard)
             for path in ["\(here)/inside", "\(here)/cards", "/access/children/\(school.masha.text)/cards"] {
                 let page: String = try await keeper.get(path).body
-                #expect(page.contains("Заблокировать карты в Sigur: 1") && page.contains("\(here)/card-tasks"), "\(path)")
+                expect(page.contains("Заблокировать карты в Sigur: 1") && page.contains("\(here)/card-tasks"), "\(path)")
             }
             let page: String = try await keeper.get("\(here)/card-tasks").body
             expect(page.contains(Self.card) && page.contains("Белова Маша") && page.contains("Sigur: 0012D687"))
@@ -114,7 +114,7 @@ import Testing
             for _ in 1...2 { try await expectEqual(keeper.post("\(here)/card-tasks", form).location, "\(here)/card-tasks") }
             try await expectTasks([])
             let calm: String = try await familyPage(client)
-            #expect(calm.contains(Self.opensNothing) && !calm.contains(Self.mayStillOpen))
+            expect(calm.contains(Self.opensNothing) && !calm.contains(Self.mayStillOpen))
             try await expect(!keeper.get("\(here)/inside").body.contains("card-tasks"))
         }
     }
@@ -309,7 +309,7 @@ import Testing
             try await expectTasks(["block \(Self.card)", "block \(Self.card)"])
             try await tick(tasks().filter { $0.list == sigur })
             let page: String = try await familyPage(client)
-            #expect(page.contains(Self.mayStillOpen) && !page.contains(Self.opensNothing))
+            expect(page.contains(Self.mayStillOpen) && !page.contains(Self.opensNothing))
             _ = try await school.database.transaction { try RetireDevice(device: yard).run(in: $0, outbox: school.outbox) }
             try await expectTasks([])
             try await expect(familyPage(client).contains(Self.opensNothing))
@@ -352,7 +352,7 @@ import Testing
             try await set(.blocked)
             try await expectTasks([])
             let page: String = try await school.browser(client, school.mother).get("/access/security?done=blocked").body
-            #expect(page.contains("Карта заблокирована: войти или купить что-нибудь по ней нельзя.") && !page.contains(Self.mayStillOpen))
+            expect(page.contains("Карта заблокирована: войти или купить что-нибудь по ней нельзя.") && !page.contains(Self.mayStillOpen))
         }
     }
 }

@@ -29,7 +29,7 @@ extension QuestionList {
 
     @Test("A text's counts of questions and points are compared, and are no questions") func totals() throws {
         let list: QuestionList = try QuestionList.read(
-            text: "Всего вопросов: 2\n\n1. Столица Перу?\n- Кито\n+ Лима\n- Богота\n\nИтого 1 балл\n")
+            text: "Всего вопросов: 2\n\n1. Столица Перу?\nа) Кито\n+б) Лима\nв) Богота\n\nИтого 1 балл\n")
         expectEqual(list.told, [Self.lima])
         expect(list.said.contains("row 1 says 2, but what was read comes to 1") && list.said.contains("It agrees"), "\(list.said)")
     }

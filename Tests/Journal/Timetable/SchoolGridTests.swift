@@ -76,7 +76,7 @@ import Testing
         let odd: WeekMask = try #require(WeekMask("10"))
         let lines: [ReplaceLines.NewLine] = [
             .init(group: home, weekday: 1, number: 1, subject: "Алгебра", rooms: ["21"], teachers: [school.biologist]),
-            .init(group: own.otherClass, weekday: 1, number: 2, subject: "Алгебра", rooms: ["21"], teachers: [school.biologist]),
+            .init(group: own.otherClass, weekday: 1, number: 2, subject: "Геометрия", rooms: ["21"], teachers: [school.biologist]),
             .init(group: joint, weekday: 2, number: 1, subject: "История", rooms: [], teachers: [school.classTeacher]),
             .init(
                 group: half, weekday: 3, number: 1, subject: "Труд", rooms: ["3", "Швейная"],
@@ -100,7 +100,7 @@ import Testing
             try await expect(!mother.get(Self.week + "class").body.contains("По кабинетам"))
             let classes: Grid = try await Self.grid(Self.week + "class", own)
             expectEqual(classes.titles, ["7 «А»", "7 «Б»"])
-            expectEqual(classes.lessons.map(\.subject), ["Алгебра", "Алгебра", "История", "История", "Труд"])
+            expectEqual(classes.lessons.map(\.subject), ["Алгебра", "Геометрия", "История", "История", "Труд"])
             try await expectEqual(Self.grid(Self.week + "room", own).titles, ["3", "21", "Швейная", "Без кабинета"])
             try await expectEqual(Self.grid(Self.week + "teacher", own).titles.count, 2)
 
@@ -121,7 +121,7 @@ import Testing
                 "\(target.prefix { $0 != "?" })?by=class",
                 ["from": Self.monday.iso, "weekday": "4", "number": "2", "subject": "Алгебра", "teacher": own.school.biologist.text])
             expect(back.hasPrefix("/journal/timetable?") && back.contains("#at-"))
-            try await expectEqual(Self.grid(back, own).lessons.map(\.subject), ["Алгебра", "История", "История", "Труд", "Алгебра"])
+            try await expectEqual(Self.grid(back, own).lessons.map(\.subject), ["Геометрия", "История", "История", "Труд", "Алгебра"])
         }
     }
 
@@ -204,8 +204,8 @@ import Testing
     @Test("A lesson of the draft is moved in the grid of teachers, which stays open") func draft() async throws {
         try await DraftSchool.story { own in
             try await Self.fill(own)
-            for home in [own.school.schoolClass, own.otherClass] {
-                try await own.plan(home, "Алгебра", "1", own.school.biologist, ["rooms": "21"])
+            for (home, subject) in [(own.school.schoolClass, "Алгебра"), (own.otherClass, "Геометрия")] {
+                try await own.plan(home, subject, "1", own.school.biologist, ["rooms": "21"])
             }
             try await own.send(own.address + "/present", ["from": Self.monday.iso])
             let link: String? = try await Self.grid(own.address + "?by=teacher", own).lessons.first?.link
@@ -219,7 +219,7 @@ import Testing
             try await expect(own.deputy.get(Self.withoutFragment(back)).body.contains("закреплён"))
             let file: FileTimetable = try await FileTimetable(own.deputy.bytes(own.address + ".xlsx"))
             expectEqual(file.account.unused.map(\.excerpt), [])
-            expectEqual(file.lessons.filter { $0.subject == "Алгебра" }.map { "\($0.weekday)/\($0.number)" }, ["1/2", "4/1"])
+            expectEqual(file.lessons.filter { $0.subject == "Алгебра" }.map { "\($0.weekday)/\($0.number)" }, ["4/1"])
         }
     }
 

@@ -9,6 +9,9 @@ import Web
 
 /// Handles the school's forms for a child's cards: assigning one, lending a temporary one, changing a status.
 struct CardForm {
+    /// Makes the guard's tasks for a change of a pupil's cards, within that change (GA-7).
+    typealias ListReview = @Sendable (_ pupil: UUID, _ now: Date, borrowing Transaction) throws -> Void
+
     struct Fields: Inputs {
         let number = CardNumberInput(.tr("Number"), hint: .tr("As printed on the card or sent by the reader; any notation will do."))
         let kind = Input.choice("kind", .tr("Kind"), of: Carrier.allCases).or(.serviceCard)
@@ -25,6 +28,7 @@ struct CardForm {
     static let status = Input.choice("status", of: [CardStatus.active, .blocked, .ended])
     let database: Database
     let outbox: Outbox
+    let reviewLists: ListReview
 
     /// Assigns a card to a child. A refused number is answered with the page, also to a client that asks for JSON.
     func assign(_ visit: Visit) async throws -> Answer {
@@ -39,7 +43,7 @@ struct CardForm {
         do {
             try await database.transaction { [outbox, now = visit.now] tx in
                 _ = try AssignCard(person: child, number: number, written: written, kind: kind).run(in: tx, outbox: outbox)
-                try ReviewOwnLists.run(atSchoolOf: child, at: now, in: tx)
+                try reviewLists(child, now, tx)
             }
             return .seeOther(Routes.address("/access/children/{child}/cards", child))
         } catch AssignCard.Refused.hasLeft {
@@ -77,7 +81,7 @@ struct CardForm {
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             try GiveTemporaryCard(person: child, school: record.schoolID, spare: spare, until: until, today: today)
                 .run(in: tx, outbox: outbox)
-            try ReviewOwnLists.run(atSchoolOf: child, at: now, in: tx)
+            try reviewLists(child, now, tx)
         }
     }
 
@@ -86,7 +90,7 @@ struct CardForm {
         guard let status = try await visit.formReader()[Self.status] else { throw Problem.badRequest }
         let changed = try await database.transaction { [outbox, now = visit.now] tx in
             let changed = try ChangeCard(card: card, status: status).run(in: tx, outbox: outbox)
-            if let changed { try ReviewOwnLists.run(atSchoolOf: changed.personID, at: now, in: tx) }
+            if let changed { try reviewLists(changed.personID, now, tx) }
             return changed
         }
         guard let changed else { throw Problem.notFound }

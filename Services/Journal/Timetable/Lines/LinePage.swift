@@ -55,8 +55,9 @@ extension LinePage {
         when = "\(visit.format.weekday(number: line.weekday)), \(visit.tr("lesson %@", line.number))"
         let weekday: Int = visit.query(LineEdit.inputs.weekday) ?? line.weekday
         let number: Int = visit.query(LineEdit.inputs.number) ?? line.number
+        let origin: String = visit.tr("%@, lesson %@", visit.format.weekday(number: line.weekday), line.number)
         let target: String = visit.tr("%@, lesson %@", visit.format.weekday(number: weekday), number)
-        move = errors != nil || (weekday, number) == (line.weekday, line.number) ? nil : visit.tr("Moving: %@ → %@", when, target)
+        move = errors != nil || (weekday, number) == (line.weekday, line.number) ? nil : visit.tr("Moving: %@ → %@", origin, target)
         let blank: FormRenderer = FormRenderer(for: visit, typed: nil)
         let first: Day = Self.offeredDay(for: line, planner, visit)
         fields = LineFields(planner, clashes, line, of: classes, from: first, isEnding ? blank : form).all

@@ -65,7 +65,7 @@ for (const grid of document.querySelectorAll(".school-grid")) {
 document.fonts.ready.then(() => {
   for (const sheet of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".school-grid.paper table"))) {
     // The page's height in millimetres, without its margins, the line with the date and a reserve for the printer's rounding.
-    const [height, largest] = sheet.closest(".paper-a3") ? [388, 9] : [267, 7.5];
+    const [height, largest] = sheet.closest("[data-paper=a3]") ? [388, 9] : [267, 7.5];
     let size = largest;
     for (; size >= 6; size -= .5) {
       sheet.style.setProperty("--type", `${size}pt`);

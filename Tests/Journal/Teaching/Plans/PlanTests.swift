@@ -82,7 +82,7 @@ import Web
             try await expectEqual(desk.send("/preview", form), .seeOther)
             form["take"] = try button(await desk.browser.get(address).body)
             form[field] = "lessons"
-            let again: String = try await desk.browser.post(desk.address("/preview"), form).body
+            let again: String = try await desk.browser.post(address, form).body
             expect(again.contains("Уроков в плане: 6.") && again.contains("ответ изменился"))
             form["take"] = try button(again)
             try await expectEqual(desk.send("/preview", form), .seeOther)

@@ -71,7 +71,8 @@ struct PercoEvent: Sendable, Equatable {
 
     /// Leaving the outside is an entry, and entering it is an exit. A move between inner zones is neither (GA-3).
     private static func meaning(ofPassage row: PercoPage.Row, isDated: Bool) -> Meaning {
-        let (left, entered): (Int64?, Int64?) = (row.zoneLeft?.number, row.zoneEntered?.number)
+        let left: Int64? = row.zoneLeft?.number
+        let entered: Int64? = row.zoneEntered?.number
         guard left != nil || entered != nil else { return .unreadable }
         guard (left == outside) != (entered == outside) else { return .other }
         guard isDated, let card = row.identifier?.text.flatMap(card) else { return .unreadable }

@@ -152,7 +152,8 @@ actor PercoPoller: ServiceLifecycle.Service {
     /// Publishes a device's passages among some events, and moves its position over them once the broker has confirmed them (GA-5).
     private func publish(_ events: ArraySlice<PercoEvent>, followsMark: Bool, for follower: Follower) async throws {
         guard let last = events.last?.mark else { return }
-        let (device, firstDay): (BridgedDevice, Day) = (follower.device, follower.position.firstDay)
+        let device: BridgedDevice = follower.device
+        let firstDay: Day = follower.position.firstDay
         // Without the mark the whole log was read, as after a restore of the server. Access knows repeats by their keys.
         let own: [PercoEvent] = events.filter { Self.isOf(device, $0) && (followsMark || $0.mark.day ?? firstDay >= firstDay) }
         try await send(EdgeMessage.batches(of: own.compactMap { $0.reading(with: device.settings) }), from: device)

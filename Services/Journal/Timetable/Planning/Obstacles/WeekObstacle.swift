@@ -48,7 +48,8 @@ struct WeekObstacle: Codable, Sendable, Hashable {
     static func all(in week: SchoolWeek) -> [WeekObstacle] {
         let index: WeekIndex = WeekIndex(week)
         var found: [WeekObstacle] = pins(in: week)
-        let (matching, counting): (StepBudget, StepBudget) = (StepBudget(), StepBudget())
+        let matching: StepBudget = StepBudget()
+        let counting: StepBudget = StepBudget()
         for cycleWeek in index.cycle {
             let supply: WeekSupply = WeekSupply(index, in: cycleWeek)
             let counted: [WeekObstacle] =

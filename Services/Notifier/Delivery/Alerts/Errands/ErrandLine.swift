@@ -62,14 +62,8 @@ struct ErrandLine: Sendable, Equatable {
             action = words.tr("Open the class")
             address = Routes.address("/journal/classes/{class}/today", first.classID?.text ?? "")
         case .gradebookReminder:
-            let gaps = zip(
-                [
-                    words.tr("period marks not set"), words.tr("period marks short of marks"), words.tr("incomplete lessons"),
-                    words.tr("lessons without homework"),
-                ],
-                first.counts)
             title = words.tr("You are reminded of your gradebooks")
-            text = words.tr("Left to do: %@.", gaps.filter { $0.1 > 0 }.map { "\($0) — \($1)" }.joined(separator: ", "))
+            text = Self.leftToDo(first.counts, words)
             action = words.tr("See what is left")
             address = Routes.address("/journal/reminder", query: ["id": first.id])
         case .silentDevice:
@@ -96,6 +90,14 @@ struct ErrandLine: Sendable, Equatable {
                 address = Routes.address("/journal/classes/{class}/control-works", first.classID?.text ?? "")
             }
         }
+    }
+
+    private static func leftToDo(_ counts: [Int], _ words: Words) -> String {
+        let gaps: [String] = [
+            words.tr("period marks not set"), words.tr("period marks short of marks"), words.tr("incomplete lessons"),
+            words.tr("lessons without homework"),
+        ]
+        return words.tr("Left to do: %@.", zip(gaps, counts).filter { $0.1 > 0 }.map { "\($0) — \($1)" }.joined(separator: ", "))
     }
 
     /// Explains a school's limit of SMS in words that hold both before and after it is reached.

@@ -17,7 +17,8 @@ struct HoursHeader: Equatable {
         /// Whether both columns give hours to one class.
         func overlaps(_ other: Column) -> Bool {
             guard grade == other.grade else { return false }
-            let (own, theirs): (Substring, Substring) = (name.dropFirst(grade.count), other.name.dropFirst(grade.count))
+            let own: Substring = name.dropFirst(grade.count)
+            let theirs: Substring = other.name.dropFirst(grade.count)
             if own.isEmpty || theirs.isEmpty || own == theirs { return true }
             return [own, theirs].allSatisfy(HoursHeader.areLetters) && own.contains(where: theirs.contains)
         }

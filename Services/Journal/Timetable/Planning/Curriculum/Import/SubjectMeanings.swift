@@ -51,7 +51,8 @@ struct SubjectMeanings {
         var classes: [Doubt: [ClassRecord]] = [:]
         var candidates: [Doubt: [String]] = [:]
         for record in context.groups.classes {
-            let (new, old): ([String], [String]) = (listed[record.id] ?? [], present[record.id] ?? [])
+            let new: [String] = listed[record.id] ?? []
+            let old: [String] = present[record.id] ?? []
             let lost: [String] = replaced.contains(record.id) ? old.filter { !new.contains($0) } : []
             let others: [String] = own.filter { !new.contains($0) }
             for name in new where !old.contains(name) {
