@@ -102,6 +102,7 @@ def bring_people(hands: Hands) -> None:
     hands.preview("ФИО;Должность", STAFF)
     hands.presses += 1
     hands.page.get_by_label("буфетчик", exact=True).select_option("cashier")
+    expect(hands.page.get_by_role("button", name="Загрузить", exact=True)).to_be_disabled()
     hands.button("Применить роли")
     hands.load()
     hands.home()

@@ -65,8 +65,10 @@ for (const grid of document.querySelectorAll(".school-grid")) {
 document.fonts.ready.then(() => {
   for (const sheet of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".school-grid.paper table"))) {
     // The page's height in millimetres, without its margins, the line with the date and a reserve for the printer's rounding.
-    const [height, largest] = sheet.closest("[data-paper=a3]") ? [388, 9] : [267, 7.5];
-    let size = largest;
+    const [height, usual] = sheet.closest("[data-paper=a3]") ? [388, 9] : [267, 7.5];
+    // A wide column allows a larger type: a subject's longest word needs three millimetres for each point.
+    const column = /** @type {HTMLElement | null} */ (sheet.querySelector("tbody td"))?.offsetWidth ?? 0;
+    let size = Math.max(usual, Math.min(12, Math.floor(column * 25.4 / 96 / 3)));
     for (; size >= 6; size -= .5) {
       sheet.style.setProperty("--type", `${size}pt`);
       if (sheet.offsetHeight <= height * 96 / 25.4) break;
