@@ -15,6 +15,8 @@ struct BankStatement {
 
         /// The bank accounts of one side: «Плательщик» or «Получатель».
         func accounts(of side: String) -> Set<String> { Set([self[side + "Счет"], self[side + "РасчСчет"]]).subtracting([""]) }
+
+        func inn(of side: String) -> String { StatementPayee(in: self[side + "ИНН"]).inn }
     }
 
     private static let read: Set = [
@@ -36,6 +38,8 @@ struct BankStatement {
     private(set) var accountLines: [Document] = []
     /// The bank accounts that the statement is for.
     private(set) var own: Set<String> = []
+    /// The owner's INN for each account that has transfers between its owners, where the statement shows whose it is.
+    private(set) var owners: [String: String] = [:]
     /// The bank's own totals of incoming and of outgoing money by their key, one for each day or account.
     private var totals: [String: [String]] = [:]
     /// The fields of the incoming payments so far.
@@ -109,6 +113,7 @@ struct BankStatement {
             }
         }
         guard open == nil, isEnded else { throw cutOff }
+        owners = ownersOfSharedAccounts()
     }
 
     /// Notes in the import report if a total of the bank's differs; not an error, as a bank may leave some documents out.
@@ -134,6 +139,7 @@ struct BankStatement {
 
     /// Some banks write into an incoming payment when the payer's own bank has debited it.
     func isOutgoing(_ document: Document) -> Bool {
+        if let shared = sharedAccount(of: document) { return owners[shared] != document.inn(of: "Получатель") }
         guard own.isDisjoint(with: document.accounts(of: "Плательщик")) else { return !isCreditedFromSameAccount(document) }
         let isDebited: Bool = !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty
         return isDebited && own.isDisjoint(with: document.accounts(of: "Получатель"))
@@ -142,9 +148,17 @@ struct BankStatement {
     /// A bank may name the owner's account on both sides of a cash deposit, and organisations share an account at the Treasury.
     private func isCreditedFromSameAccount(_ document: Document) -> Bool {
         let payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
-        guard payers == document.accounts(of: "Получатель").intersection(own), !document["ДатаПоступило"].isEmpty else { return false }
-        // With both days, a payment between two organisations may be the owner's own.
-        return document["ДатаСписано"].isEmpty || Set([document["ПлательщикИНН"], document["ПолучательИНН"]]).subtracting([""]).count < 2
+        return payers == document.accounts(of: "Получатель").intersection(own) && !document["ДатаПоступило"].isEmpty
+    }
+
+    /// Returns the account of a transfer between two of its owners whose days do not tell the direction; nil for other documents.
+    func sharedAccount(of document: Document) -> String? {
+        let isDebited: Bool = !document["ДатаСписано"].isEmpty
+        // A file with neither days nor balances holds orders for the bank.
+        guard isDebited != document["ДатаПоступило"].isEmpty, isDebited || !sections.isEmpty else { return nil }
+        let payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
+        let inns: Set<String> = Set([document["ПлательщикИНН"], document["ПолучательИНН"]]).subtracting([""])
+        return inns.count == 2 && payers == document.accounts(of: "Получатель").intersection(own) ? payers.min() : nil
     }
 
     /// Converts a document to a row of a settlement file; nil for an outgoing payment or one to another account.
@@ -159,6 +173,9 @@ struct BankStatement {
         let place: Sentence = mention.place
         let isToUs = !own.isDisjoint(with: payee)
         if isOutgoing(document) {
+            if let shared = sharedAccount(of: document), owners[shared] != document.inn(of: "Плательщик") {
+                account.guess(Sentence("Payment %@ of %@, %@ ₽: the statement does not say whether it came in.", all: place.values))
+            }
             let debited: Sentence = debit(of: document).map { PaymentMention($0).place } ?? place
             account.skip(debited, cells: ["…"], why: Sentence("It is an outgoing payment: nothing is credited."))
             return nil
@@ -190,7 +207,7 @@ struct BankStatement {
         }
         let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
         // A person's INN has twelve digits, and is not read.
-        let inn: String = StatementPayee(in: document["ПлательщикИНН"]).inn
+        let inn: String = document.inn(of: "Плательщик")
         let fact: String = inn.count == 10 ? StatementFact.payer(inn: inn).cell : ""
         let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose), receiver(of: document).cell, fact]
         return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)

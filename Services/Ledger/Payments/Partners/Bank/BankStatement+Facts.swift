@@ -34,22 +34,66 @@ extension BankStatement {
         var payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
         var payees: Set<String> = document.accounts(of: "Получатель").intersection(own)
         if payers == payees {
-            // Organisations share an account at the Treasury, and some banks name no side: the days tell the direction then.
+            // Organisations share an account at the Treasury, and some banks name no side.
             let named: Set<String> = payers.isEmpty && own.count == 1 ? own : payers
-            let isDebited: Bool = !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty
+            let isDebited: Bool = isOutgoing(document)
             payers = isDebited ? named : []
             payees = isDebited || payees.isEmpty && !document.accounts(of: "Получатель").isEmpty ? [] : named
         }
         func side(_ accounts: Set<String>, _ name: String, dayKey: String, _ amount: Money) -> [Movement] {
             guard let day = Self.day(document[dayKey]) ?? Self.day(document["Дата"]) else { return [] }
-            let inn: String = StatementPayee(in: document[name + "ИНН"]).inn
+            // A transfer whose direction is unknown does not tell whose the statement is.
+            let inn: String = sharedAccount(of: document).map { owners[$0] ?? "" } ?? document.inn(of: name)
             return accounts.map { Movement(account: $0, inn: inn, day: day, amount: amount) }
         }
         return side(payers, "Плательщик", dayKey: "ДатаСписано", -amount) + side(payees, "Получатель", dayKey: "ДатаПоступило", amount)
     }
 
+    /// Finds whose statement this is, for each account with transfers between its owners.
+    ///
+    /// The owner is the one party for whom the balances add up, or else the one whom the account's other documents name.
+    func ownersOfSharedAccounts() -> [String: String] {
+        var gains: [String: [String: Money]] = [:]
+        for document in documents {
+            guard let shared = sharedAccount(of: document), let amount = Self.money(document["Сумма"]) else { continue }
+            gains[shared, default: [:]][document.inn(of: "Получатель"), default: .zero] += amount
+            gains[shared, default: [:]][document.inn(of: "Плательщик"), default: .zero] += -amount
+        }
+        guard !gains.isEmpty else { return [:] }
+        var changes: [String: Money] = [:]
+        for section in sections {
+            guard let opening = Self.money(section["НачальныйОстаток"]), let closing = Self.money(section["КонечныйОстаток"]) else {
+                continue
+            }
+            changes[writtenAccount(of: section), default: .zero] += closing - opening
+        }
+        let plain: [Document] = documents.filter { sharedAccount(of: $0) == nil }
+        let others: [String: [Movement]] = Dictionary(grouping: plain.flatMap(movements(of:)), by: \.account)
+        var found: [String: String] = [:]
+        for (shared, parties) in gains {
+            let moved: [Movement] = others[shared] ?? []
+            let unexplained: Money? = changes[shared].map { $0 - moved.map(\.amount).total }
+            let fitting: [String] = parties.filter { $0.value == unexplained }.map(\.key)
+            let inn: String = fitting.count == 1 ? fitting[0] : Self.ownerINN(in: moved)
+            if !inn.isEmpty { found[shared] = inn }
+        }
+        return found
+    }
+
+    /// Payers mistype the INN, so the owner's own documents count first, and then the most frequent one.
+    private static func ownerINN(in movements: [Movement]) -> String {
+        let named: [Movement] = movements.filter { !$0.inn.isEmpty }
+        let sent: [Movement] = named.filter { $0.amount < .zero }
+        let counts: [String: Int] = Dictionary((sent.isEmpty ? named : sent).map { ($0.inn, 1) }, uniquingKeysWith: +)
+        return counts.max { ($0.value, $0.key) < ($1.value, $1.key) }?.key ?? ""
+    }
+
+    private func writtenAccount(of section: Document) -> String {
+        section["РасчСчет"].isEmpty && own.count == 1 ? own.first ?? "" : section["РасчСчет"]
+    }
+
     private func period(of section: Document, _ movements: [String: [Movement]]) -> BankPeriod? {
-        let written: String = section["РасчСчет"].isEmpty && own.count == 1 ? own.first ?? "" : section["РасчСчет"]
+        let written: String = writtenAccount(of: section)
         let account: String = StatementPayee(in: written).account
         let all: [Movement] = movements[written] ?? []
         let start: Day? = Self.day(section["ДатаНачала"])
@@ -57,11 +101,7 @@ extension BankStatement {
         guard !account.isEmpty, let first = start ?? Self.day(head["ДатаНачала"]) ?? all.lazy.map(\.day).min(),
             let last = Self.day(section["ДатаКонца"]) ?? start ?? Self.day(head["ДатаКонца"]) ?? all.lazy.map(\.day).max(), first <= last
         else { return nil }
-        // Payers mistype the INN, so the owner's own documents count first, and then the most frequent one.
-        let named: [Movement] = all.filter { !$0.inn.isEmpty }
-        let sent: [Movement] = named.filter { $0.amount < .zero }
-        let counts: [String: Int] = Dictionary((sent.isEmpty ? named : sent).map { ($0.inn, 1) }, uniquingKeysWith: +)
-        let inn: String = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }?.key ?? ""
+        let inn: String = Self.ownerINN(in: all)
         let opening: Money? = Self.money(section["НачальныйОстаток"])
         let closing: Money? = Self.money(section["КонечныйОстаток"])
         return BankPeriod(
