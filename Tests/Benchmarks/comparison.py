@@ -1,4 +1,11 @@
-"""Measures the same work with the release's programs and with today's."""
+"""Measures the same work with the release's programs and with today's.
+
+    ZVONOK_BENCH_BEFORE=FOLDER deploy/bench wait home drawing column morning sale
+
+FOLDER holds release builds of 1.0.0 (commit fcc944b0). The run measures them first, with that release's configuration of the proxy and the
+broker. It then restores the same database again and repeats the work with the current programs. The two versions do not take turns, so a
+change in the machine's speed affects the ratios.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""How good a timetable the composer finds in a minute of processor time. Journal's check judges the result, not FET."""
+"""How good a timetable the composer finds in a minute of processor time. Journal's check judges the result, not FET.
+
+Windows include those of primary class teachers, but not the empty hours between a teacher's two shifts.
+"""
 
 from __future__ import annotations
 

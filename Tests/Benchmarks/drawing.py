@@ -1,4 +1,8 @@
-"""What Journal's most used pages cost, and a teacher's column of marks."""
+"""What Journal's most used pages cost, and a teacher's column of marks.
+
+Statements are counted with `log_statement`, without `begin`, `commit`, `rollback` and `set`. A column is typed in Chromium with a warm
+cache, and costs the processor time of each request and of the 1.2 s after it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The drivers by themselves: statements beside pgbench, publishing and consuming beside loops in C, the check of who asks."""
+"""The drivers by themselves: statements beside pgbench, publishing and consuming beside loops in C, the check of who asks.
+
+Published messages are persistent and mandatory. Each statement suspends and resumes a Swift task: with a version before 0.7.0 on an EPYC,
+a `SELECT` took 13 µs of kernel time against pgbench's 8. A driver that blocks a thread for each statement reached only 0.53 of pgbench's
+rate, and one that wakes two threads reached 0.71.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,12 @@
-"""The kinds of installation that benchmarks run on."""
+"""The kinds of installation that benchmarks run on.
+
+Most benchmarks share one installation, started on the database saved from release 1.0.0 (Tests/Released). It has four classes with 116
+pupils and their history since September, and the accounts of 841 pupils. `journal`, `gates`, `navigator` and `passages` share an empty
+installation, into which they load large schools. `city` loads the whole demo school, and `hundred` generates a city with a date of its own.
+
+Every run begins at 17:15 on the school day of the saved database, so the real date does not matter. A preloaded library
+(`Raw/shifted_clock.c`) moves the date of every program except the broker.
+"""
 
 from __future__ import annotations
 

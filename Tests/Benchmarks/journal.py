@@ -1,4 +1,8 @@
-"""Journal in a school of 1,200 pupils with 900,000 marks (journal.sql): the pages of every day, and the reports of the whole school."""
+"""Journal in a school of 1,200 pupils with 900,000 marks (journal.sql): the pages of every day, and the reports of the whole school.
+
+The school has 40 classes and 170 school days. Journal's scheduled job computes its stored totals of marks before the measurement begins.
+A school-wide report runs on one core.
+"""
 
 from __future__ import annotations
 

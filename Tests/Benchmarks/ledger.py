@@ -1,4 +1,11 @@
-"""Benchmarks of the books: charges by one and several copies of Ledger beside other ledgers, and a long statement."""
+"""Benchmarks of the books: charges by one and several copies of Ledger beside other ledgers, and a long statement.
+
+`charges` pays one caterer, and ends when Ledger has deleted the events from its outbox, which adds up to 0.3 s. wrk loads the FastAPI peer.
+pgbench also runs Ledger's SQL directly, for lunches and for personal purchases, with one charge and its outbox row in each transaction.
+That script alternates with `simple-update` three times a repetition, for 2 s.
+
+`statement` fills 840 accounts with ten years of transactions, and requests statements for 15 s over HTTPS.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The week of a made-up, tightly staffed school, in the JSON of Journal's `SchoolWeek`."""
+"""The week of a made-up, tightly staffed school, in the JSON of Journal's `SchoolWeek`.
+
+The school has 30 classes, 845 lessons of which 122 are divided, three gyms, and 41 teachers with 17 to 30 hours. The 11 with fewest hours
+and no daily subject have a free day, and 7 others come late twice a week. The bells of a second shift overlap those of the first.
+"""
 
 from __future__ import annotations
 

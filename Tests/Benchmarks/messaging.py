@@ -1,4 +1,7 @@
-"""Outbox to broker and broker to projection, beside loops in C and beside the same consumer in Python."""
+"""Outbox to broker and broker to projection, beside loops in C and beside the same consumer in Python.
+
+Each run moves 60,000 events, and then checks that Zvonok and the baseline left the same result in the tables.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The navigator over a region's catalogue (navigator.sql), as a signed-in parent searches it."""
+"""The navigator over a region's catalogue (navigator.sql), as a signed-in parent searches it.
+
+The catalogue has 5,000 programmes of 600 providers in 20 towns, with 10,000 groups, a third of them full. Every search filters by the
+child's age and sorts by distance. Two searches in three contain words, and each of nine further filters is used in every fourth search.
+"""
 
 from __future__ import annotations
 

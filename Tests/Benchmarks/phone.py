@@ -1,4 +1,8 @@
-"""A parent's visit in Chromium: how long she waits, and what her home page costs the server."""
+"""A parent's visit in Chromium: how long she waits, and what her home page costs the server.
+
+She is a mother of two. Chromium has no service worker, and a warm cache except on a first visit. Its least time for a request or a redirect
+hides a shorter time on the server. The requests that `home` counts are documents, fetches and event streams.
+"""
 
 from __future__ import annotations
 

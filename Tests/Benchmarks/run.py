@@ -6,6 +6,9 @@ A module of benchmarks stands beside this file and offers
     def benchmarks() -> dict[str, Callable[[Context], Iterable[Row]]]        the context is in context.py
 
 Each is run by its name and gives rows of the table.
+
+To add a benchmark, list its module in `MODULES` and its name in `ORDER`. `table.py` has the rows, and `installations.py` the installations
+that it can share. Record its result in README.md, with the machine. A benchmark that fails does not stop the others.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Benchmarks of gates, played by the simulators of Tests/Gates at a school of 3,000 in an installation without the demo."""
+"""Benchmarks of gates, played by the simulators of Tests/Gates at a school of 3,000 in an installation without the demo.
+
+Three turnstiles use MQTT and three AMQP; two are IronLogic controllers and two ZKTeco controllers. One controller of each make connects
+through a standalone protocol bridge. One turnstile at a time asks its online questions.
+"""
 
 from __future__ import annotations
 

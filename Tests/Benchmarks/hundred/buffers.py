@@ -1,4 +1,7 @@
-"""Counts the buffers that each hot operation reads, in all services, as `Tests/Cost` does for pages."""
+"""Counts the buffers that each hot operation reads, in all services, as `Tests/Cost` does for pages.
+
+Each operation runs three times in the demo school alone, and three times in one of its copies in the city.
+"""
 
 from __future__ import annotations
 

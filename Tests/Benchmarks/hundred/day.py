@@ -1,4 +1,16 @@
-"""The city's day: its peaks with the pages open, then an import, a backup and the digests under that load."""
+"""The city's day: its peaks with the pages open, then an import, a backup and the digests under that load.
+
+The load begins at that of 50 schools, spread over all 100. It is halved until every peak leaves the cores under 80 % busy and 99 % of its
+requests succeed, so the result is 50, 25, 12.5 or 6.25 schools. All peaks are played after 19:00 by the schools' clock, so the home page
+has its evening form. In the evening each guardian and pupil comes twice for the home page and the diary, and opens one report card.
+
+Every visit renews its token, loads the home page's fragments, and opens its stream on a new TLS connection. The gates share one AMQP
+connection and ask no online questions.
+
+At the carried load, one school imports marks during the morning, and all services are backed up during the evening and the break. At last
+all digests become due during the evening. A swipe's delay runs from its publishing to the commit of its feed entry, and is measured during
+the import and the 35 s after it.
+"""
 
 from __future__ import annotations
 

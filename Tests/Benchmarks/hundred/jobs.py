@@ -1,4 +1,7 @@
-"""How many rows one statement changes, by the plans in PostgreSQL's log, and what the services have complained of."""
+"""How many rows one statement changes, by the plans in PostgreSQL's log, and what the services have complained of.
+
+The log covers the whole run, and a last start 36 days later, when the clean-ups have work.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Looks in the services' tables for what the load was told is done."""
+"""Looks in the services' tables for what the load was told is done.
+
+Every sale must be completed and every swipe confirmed, in all phases. Each sale, swipe and mark must then stand once in its owner's tables
+and once in the feed, and each sent e-mail must have arrived once. One sale in twenty is sent twice.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The memory of the installation's processes. Nothing limits it: the peaks are compared with the limits that setup writes."""
+"""The memory of the installation's processes. Nothing limits it: the peaks are compared with the limits that setup writes.
+
+The kernel's file cache is not counted. Journal's memory by years is its peak after a fresh start, every job, and a gradebook and a diary of
+each school, before and after the four earlier years are added.
+"""
 
 from __future__ import annotations
 

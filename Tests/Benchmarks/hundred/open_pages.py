@@ -1,4 +1,7 @@
-"""Home pages that stay open and visible: each follows its stream, or polls when Notifier tells it to."""
+"""Home pages that stay open and visible: each follows its stream, or polls when Notifier tells it to.
+
+Each page loads the fragments of its articles, and gets every article again once in five minutes, at a moment of its own.
+"""
 
 from __future__ import annotations
 

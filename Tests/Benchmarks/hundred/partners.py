@@ -1,4 +1,8 @@
-"""The first pages of an education officer and of a caterer's manager, each with all schools of the city (CT-8)."""
+"""The first pages of an education officer and of a caterer's manager, each with all schools of the city (CT-8).
+
+After the peaks, all schools join one municipality and admit one caterer. Each page is opened twenty times, with all fragments and without
+other load. The step fails if a page lacks a school.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Restores Journal from the day's backup with `deploy/restore`, and waits for all services to catch up."""
+"""Restores Journal from the day's backup with `deploy/restore`, and waits for all services to catch up.
+
+They have caught up when no service lacks states, and the outboxes and queues are empty. There is no load meanwhile. If the backup is
+younger than ten minutes, the clock is moved forward.
+"""
 
 from __future__ import annotations
 

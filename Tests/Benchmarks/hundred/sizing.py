@@ -1,4 +1,7 @@
-"""What the schools take on the disk, with indexes, and in dumps."""
+"""What the schools take on the disk, with indexes, and in dumps.
+
+The size of a full year leaves out files, digests, the audit log, the inboxes and purchases at tills.
+"""
 
 from __future__ import annotations
 
