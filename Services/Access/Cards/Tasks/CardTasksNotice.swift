@@ -12,10 +12,13 @@ struct CardTasksNotice: Encodable, Sendable, Equatable {
     let tasksPage: String?
 
     /// Returns nil if the school has no tasks.
-    static func of(_ school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> CardTasksNotice? {
+    ///
+    /// - Parameter keepsCards: whether the reader manages the school's cards, if the caller has asked that already.
+    static func of(_ school: UUID, keepsCards: Bool? = nil, for visit: Visit, in tx: borrowing Transaction) throws -> CardTasksNotice? {
         let batches: [CardTask.Batch] = try CardTask.batches(at: school, in: tx)
         guard !batches.isEmpty else { return nil }
-        let mayTick: Bool = try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: visit.today, in: tx) == .allowed
+        let mayTick: Bool =
+            try keepsCards ?? (Directory.decide(visit.viewer, .manageCards, about: .school(school), on: visit.today, in: tx) == .allowed)
         return CardTasksNotice(
             lines: batches.map { $0.title(visit) }, isUrgent: batches.contains { !$0.shouldOpen },
             tasksPage: mayTick ? Routes.address("/access/schools/{school}/card-tasks", school) : nil)

@@ -63,9 +63,11 @@ extension GuardDesk {
             record: try Directory.school(school, in: tx),
             found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
         )
-        list = try InsideList(of: read.record, for: visit, in: tx)
+        let keepsCards: Bool =
+            try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: visit.today, in: tx) == .allowed
+        list = try InsideList(of: read.record, keepsCards: keepsCards, for: visit, in: tx)
         fire = read.fire
-        cardTasks = try CardTasksNotice.of(school, for: visit, in: tx)
+        cardTasks = try CardTasksNotice.of(school, keepsCards: keepsCards, for: visit, in: tx)
         rollCall = read.call.map { call in
             let since: String = visit.tr("A roll call has been running since %@", visit.format.time(call.beganAt))
             return read.record?.nameOfBuilding(call.building).map { "\(since): \($0)" } ?? since

@@ -45,38 +45,45 @@ struct InsideList: Encodable, Sendable, Equatable {
 }
 
 extension InsideList {
-    init(of record: SchoolRecord?, for visit: Visit, in tx: borrowing Transaction) throws {
+    private typealias OddReading = (isCard: Bool, at: Date, subject: String, detail: String)
+
+    /// Returns the latest unknown cards with their gates, and the latest unreadable messages with their devices and outcomes.
+    private static func oddReadings(at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [OddReading] {
+        try tx.rows(
+            """
+            (select true, r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
+                select received_at, card from reading
+                where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
+                    and not exists (
+                        -- A leaver's card stands among the refusals, with his name.
+                        select from refusal f
+                        where f.school_id = \(school) and f.day >= \(visit.today - 1) and f.device_id = device.id
+                            and f.occurred_at = reading.occurred_at and f.card = reading.card
+                            and f.reason = 'unknownCard' and f.person_id is not null)
+                offset 0) r
+            where device.school_id = \(school) order by r.received_at desc limit 10)
+            union all
+            (select false, received_at, coalesce(device.own_name, device_name), outcome
+            from raw_reading join device on device.name = device_name
+            where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
+            order by received_at desc limit 10)
+            order by 2 desc
+            """, as: Bool.self, Date.self, String.self, String.self)
+    }
+
+    init(of record: SchoolRecord?, keepsCards: Bool, for visit: Visit, in tx: borrowing Transaction) throws {
         let school = try visit.uuid("school")
         let today = visit.today
         let present = try PeopleInside(at: school, on: today, now: max(visit.now, Date()), in: tx)
+        let readings: [OddReading] = try Self.oddReadings(at: school, for: visit, in: tx)
         let read = (
             inside: present.since,
-            keepsCards: try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: today, in: tx) == .allowed,
             byHand: try Presence.letInByHand(school: school, on: today, in: tx),
             visitors: try Visitor.inside(school: school, on: today, in: tx),
             pupils: try Attending.pupils(at: school, on: today, in: tx),
             gone: try Directory.children(Attending.moved(from: school, on: today, in: tx), in: tx).filter { $0.isGone(from: school) },
-            unknown: try tx.rows(
-                """
-                select r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
-                    select received_at, card from reading
-                    where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
-                        and not exists (
-                            -- A leaver's card stands among the refusals, with his name.
-                            select from refusal f
-                            where f.school_id = \(school) and f.day >= \(today - 1) and f.device_id = device.id
-                                and f.occurred_at = reading.occurred_at and f.card = reading.card
-                                and f.reason = 'unknownCard' and f.person_id is not null)
-                    offset 0) r
-                where device.school_id = \(school) order by r.received_at desc limit 10
-                """, as: Date.self, String.self, String.self),
-            odd: try tx.rows(
-                """
-                select received_at, coalesce(device.own_name, device_name), outcome
-                from raw_reading join device on device.name = device_name
-                where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
-                order by received_at desc limit 10
-                """, as: Date.self, String.self, String.self)
+            unknown: readings.filter(\.isCard).map { ($0.at, $0.subject, $0.detail) },
+            odd: readings.filter { !$0.isCard }.map { ($0.at, $0.subject, $0.detail) }
         )
         let pupils = Set(read.pupils.map(\.id))
         let notPupils = Set(read.inside.keys).subtracting(pupils).union(read.visitors.compactMap(\.facts.host))
@@ -104,7 +111,7 @@ extension InsideList {
         let classes = byClass.sorted { ($0.key ?? ClassName(grade: 99, letter: "")) < ($1.key ?? ClassName(grade: 99, letter: "")) }.map {
             name, pupils in
             let inside = pupils.compactMap { pupil in
-                read.inside[pupil.id].map { Somebody(pupil, since: since($0, pupil.id), gone: read.gone, keepsCards: read.keepsCards) }
+                read.inside[pupil.id].map { Somebody(pupil, since: since($0, pupil.id), gone: read.gone, keepsCards: keepsCards) }
             }
             let outside: [LearningDay] = pupils.filter { read.inside[$0.id] == nil }.compactMap { pupil in
                 pupil.classID.map { calendar.learningDay(today, of: $0, pupil: pupil.id) }

@@ -12,7 +12,7 @@ extension BankStatement {
             if let debit = debit(of: document) { facts.append((document.line, debit.dated, .debit(debit))) }
         }
         let isStatement: Bool = hasIncoming || !facts.isEmpty
-        let described: Set<String> = Set(sections.map { $0["РасчСчет"] })
+        let described: Set<String> = Set(sections.map(writtenAccount(of:)))
         let bare: [Document] = isStatement ? accountLines.filter { !described.contains($0["РасчСчет"]) } : []
         let movements: [String: [Movement]] = Dictionary(grouping: documents.flatMap(movements(of:)), by: \.account)
         for section in sections + bare {
