@@ -11,11 +11,13 @@ INIT = "import signal, sys; signal.signal(signal.SIGCHLD, signal.SIG_IGN); print
 BOOT = 'mount -t proc proc "$1/proc" && mount -t tmpfs shm "$1/dev/shm" && hostname "$2" && ip link set lo up && exec "$3" -c "$4"'
 #: It leads nowhere. With the loopback alone Chromium reports that it is offline, and pages then hold their forms back.
 NETWORK_CARD = "ip link add card up type veth peer name socket; ip link set socket up; ip address add 192.0.2.1/32 dev card"
+PIVOT = 'mount --rbind "$1" "$1"; cd "$1"; pivot_root . mnt; umount --lazy /mnt'
 
 
 class Machine:
     def __init__(self, bare: Path, name: str) -> None:
         self.root = bare.with_name(name)
+        self.chroot: list[str | Path] = ["chroot", self.root]
         subprocess.run(["cp", "-aH", bare, self.root], check=True)
         shutil.copy("/etc/resolv.conf", self.path("/etc/resolv.conf"))
         # As Debian's installer writes it, and the names that the manual uses.
@@ -31,6 +33,11 @@ class Machine:
         self.in_network = ["nsenter", "--target", self.init, "--net"]
         subprocess.run([*self.in_network, "sh", "-ec", NETWORK_CARD], check=True)
 
+    def leave_chroot(self) -> None:
+        """Makes the folder the root of the machine's mounts, which a container runtime needs."""
+        subprocess.run(["nsenter", "--target", self.init, "--mount", "--pid", "sh", "-ec", PIVOT, "pivot", self.root], check=True)
+        self.chroot = []
+
     def path(self, name: str) -> Path:
         return self.root / name.lstrip("/")
 
@@ -44,7 +51,7 @@ class Machine:
         enter = ["nsenter", "--target", self.init, "--mount", "--pid", "--uts", "--ipc", *([] if is_online else ["--net"])]
         shell = ["env", "-i", "-C", "/srv", PATH, "DEBIAN_FRONTEND=noninteractive", "bash", "-eo", "pipefail", "-c", script]
         return subprocess.run(
-            [*enter, "chroot", self.root, *shell], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+            [*enter, *self.chroot, *shell], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
             check=False)
 
     def run(self, script: str, is_online: bool = False) -> str:

@@ -14,7 +14,9 @@ from story import ADDRESS, Story, wait_for
 
 # isort: split
 from conftest import PASSWORD, submit
+from empty_school import Hour, School, follow, need
 
+SCHOOL = School(pupils=60, seed=18)
 MOTHER = "family@example.org"
 #: Playwright's own requests would leave from the test's network, which does not reach the machine.
 FETCH = """async address => {
@@ -28,6 +30,18 @@ def bring(story: Story, command: str, name: str, *lines: str) -> None:
     """Imports a list by a service's command."""
     story.first.write(f"/srv/{name}.csv", "\n".join(lines) + "\n")
     story.command(f"{command} {name}.csv")
+
+
+def load_pupils_and_cards(page: Page) -> None:
+    """In the curator's browser."""
+    hour = Hour(page, None)
+    page.goto("/identity/people")
+    follow(page, "Загрузить списки")
+    page.wait_for_url("**/lists")
+    hour.bring("Контингент.csv", SCHOOL.pupil_list(), "pupils")
+    need(page, "Карты")
+    follow(page, "Загрузить карты")
+    hour.bring("Карты.csv", SCHOOL.card_list(), "cards")
 
 
 def first_to_pass(story: Story, column: str) -> str:

@@ -21,10 +21,9 @@ import office
 import restore_steps
 import upgrade_steps
 import watch_steps
-from empty_school import Hour, School, follow, need, register
+from empty_school import register
 from stack.layout import SERVICES
 
-SCHOOL = School(pupils=60, seed=18)
 #: The curator and the director have accounts too.
 RIGHT_BOOKS = "The books are right: 62 accounts"
 
@@ -128,14 +127,7 @@ def test_wrong_options_are_refused_and_not_remembered(story: Story, options: str
 
 
 def test_the_curator_loads_the_roster_and_a_turnstile_reads_a_card(story: Story, page: Page) -> None:
-    hour = Hour(page, None)
-    page.goto("/identity/people")
-    follow(page, "Загрузить списки")
-    page.wait_for_url("**/lists")
-    hour.bring("Контингент.csv", SCHOOL.pupil_list(), "pupils")
-    need(page, "Карты")
-    follow(page, "Загрузить карты")
-    hour.bring("Карты.csv", SCHOOL.card_list(), "cards")
+    office.load_pupils_and_cards(page)
     story.gate = json.loads(story.type("access register-device").splitlines()[-1])
     story.pass_the_turnstile()
 

@@ -135,7 +135,7 @@ def todays_packages() -> list[Path]:
 
 
 @contextlib.contextmanager
-def on_bare_debian(name: str, packages: Callable[[], list[Path]]) -> Iterator[Story]:
+def on_bare_debian(name: str, packages: Callable[[], list[Path]], kind: type[Story] = Story) -> Iterator[Story]:
     """A story in `.run-tests`, whose machines have these packages in /srv. Afterwards only their logs are left.
 
     `ZVONOK_DEBIAN` names a folder with a Debian to copy instead of fetching one.
@@ -149,7 +149,7 @@ def on_bare_debian(name: str, packages: Callable[[], list[Path]]) -> Iterator[St
         (folder / "bare").symlink_to(Path(image).resolve())
     else:
         subprocess.run(["debootstrap", "--variant=minbase", "bookworm", folder / "bare"], check=True, stdout=subprocess.DEVNULL)
-    story = Story(folder / "bare")
+    story = kind(folder / "bare")
     try:
         for package in files:
             for machine in (story.first, story.second):

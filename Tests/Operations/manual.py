@@ -8,6 +8,8 @@ DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 #: These need root and a machine of their own: `deploy/test Packages` types their lines, and fails when it has left one out.
 OF_A_MACHINE = [DEPLOY / "manual" / f"{page}.md" for page in ("setup", "backup", "going-back", "off-site", "machine")]
+#: `deploy/test Containers` types this page block by block.
+OF_CONTAINERS = DEPLOY / "manual" / "containers.md"
 #: Of the other pages' lines, `deploy/test Operations` runs those that begin with one of these words.
 RUNNABLE = ("identity", "ledger", "canteen", "access", "journal", "notifier", "PROGRAM", "zvonok-topology", "openssl", "echo")
 #: Beginnings of lines that its installation cannot run, each with what does.
@@ -40,7 +42,7 @@ def commands(page: Path) -> list[str]:
 
 def for_operations() -> list[str]:
     """The lines that no other trial has taken upon itself."""
-    lines = (line for page in PAGES if page not in OF_A_MACHINE for line in commands(page))
+    lines = (line for page in PAGES if page not in (*OF_A_MACHINE, OF_CONTAINERS) for line in commands(page))
     return [line for line in dict.fromkeys(lines) if not line.startswith(tuple(ELSEWHERE))]
 
 

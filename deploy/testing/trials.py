@@ -57,6 +57,8 @@ TRIALS = [
           program=(*PYTEST, "Tests/Deploy/year.py")),
     Trial("Seeds", "all Swift tests, ListFormsTests too, and the generated ones with all their seeds", phases=parts.all_seeds),
     Trial("Fuzz", "our parsers under libFuzzer, as deploy/fuzz", "[PARSER …]", program=("deploy/fuzz",)),
+    Trial("Containers", "the six images under Podman on a bare Debian, as the manual says; as root",
+          program=(*PYTEST, "Tests/Deploy/containers.py")),
     Trial("Cluster", "a school day while machines are killed, frozen and cut off, as deploy/cluster; as root", "[FAULT …]",
           program=("deploy/cluster",)),
     Trial("Cluster upgrade", "a school day while each release from 0.2.0 on is upgraded in a random order; as root"),

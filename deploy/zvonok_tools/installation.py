@@ -3,11 +3,12 @@
 import http.client
 import json
 import os
+import shutil
 import signal
 import urllib.error
 import urllib.parse
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -83,14 +84,19 @@ class Installation:
     def virtual_host(self, service: str) -> str:
         return urllib.parse.unquote(urllib.parse.urlsplit(self.setting(service, "rabbitmq.url")).path[1:]) or "/"
 
+    def command(self, service: str, variables: Iterable[str] = ()) -> list[str | Path]:
+        """The words that start the service's program, so that it gets these variables of the caller's environment."""
+        return [self.program(service)]
+
     def has_command(self, service: str, command: str) -> bool:
         """Packages are upgraded one by one, so a program may be older than these tools."""
-        return command in run(self.program(service), "--help")
+        return command in run(*self.command(service), "--help")
 
     def run(self, service: str, *words: str, environment: dict[str, str] | None = None, shows_log: bool = False) -> str:
         """A command of a service, on the database of its file whatever the caller's environment says."""
         environment = {"POSTGRES_URL": self.setting(service, "postgres.url"), **(environment or {})}
-        return run(self.program(service), *words, "--config", self.config(service), environment=environment, shows_log=shows_log)
+        program = self.command(service, environment)
+        return run(*program, *words, "--config", self.config(service), environment=environment, shows_log=shows_log)
 
     def administrator(self) -> str | None:
         """The connection string of an administrator of PostgreSQL, where the operator need not name one."""
@@ -172,5 +178,41 @@ class Checkout(Installation):
         (self.layout.hold / service).unlink(missing_ok=True)
 
 
+class Containers(Installation):
+    """Containers named `zvonok-SERVICE` in the machine's network. Each has its configuration mounted at the path that it has here."""
+
+    def __init__(self, runtime: str) -> None:
+        if not shutil.which(runtime):
+            raise Failed(f"ZVONOK_RUNTIME names «{runtime}», which is no program of this machine")
+        self.runtime = runtime
+
+    def program(self, service: str) -> Path:
+        """The container's name, for messages about what is missing."""
+        return Path(f"zvonok-{service}")
+
+    def services(self) -> list[str]:
+        names = run(self.runtime, "ps", "--all", "--format", "{{.Names}}").split()
+        return [service for service in SERVICES if f"zvonok-{service}" in names and self.config(service).exists()]
+
+    def command(self, service: str, variables: Iterable[str] = ()) -> list[str | Path]:
+        """A temporary container, because the service's own may be stopped. Variables go by name: their values are secrets."""
+        name = f"zvonok-{service}"
+        image = run(self.runtime, "container", "inspect", "--format", "{{.Image}}", name).strip()
+        passed = [f"--env={variable}" for variable in sorted({"PGPASSWORD", *variables})]
+        return [self.runtime, "run", "--rm", "--network=host", "--cap-drop=all", f"--volumes-from={name}", *passed, image]
+
+    def runs_here(self, service: str) -> bool:
+        return service in self.services()
+
+    def stop(self, service: str) -> bool:
+        run(self.runtime, "stop", f"zvonok-{service}")
+        return True
+
+    def start(self, service: str) -> None:
+        run(self.runtime, "start", f"zvonok-{service}")
+
+
 def of_this_machine() -> Installation:
+    if runtime := os.environ.get("ZVONOK_RUNTIME"):
+        return Containers(runtime)
     return Checkout() if (Path(__file__).resolve().parents[2] / "Package.swift").exists() else Installation()

@@ -17,7 +17,7 @@ from pathlib import Path
 from . import arguments, catching_up, handed_in, management, partner_numbers
 from .drill import data_checks
 from .dumps import BackupFolder, Dump
-from .installation import SERVICES, Checkout, Installation, of_this_machine
+from .installation import SERVICES, Checkout, Containers, Installation, of_this_machine
 from .pitr import archiving, moments, recovery
 from .pitr.archive import Archive
 from .schema import Schema
@@ -320,6 +320,8 @@ def main() -> None:
     options = parse_options(installation)
     if (options.to is not None or options.staging) and (isinstance(installation, Checkout) or os.geteuid() != 0):
         raise Failed("--to and --staging are for root on a machine with the packages")
+    if (options.to is not None or options.staging) and isinstance(installation, Containers):
+        raise Failed("--to and --staging need the services' Debian packages; they do not work on containers")
     # `su` leaves root without the folder of runuser.
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
     if options.to is not None or options.staging or installation.is_staging:
