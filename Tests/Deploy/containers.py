@@ -80,8 +80,6 @@ def sell(story: PodmanStory, till: str) -> None:
 
 def test_the_images_load(story: PodmanStory, version: str) -> None:
     story.type_block("apt install")
-    # Debian's Podman takes crun unless runc is there.
-    story.first.run("apt-get install -y -q runc", is_online=True)
     story.type_block("for service in identity ledger canteen", VERSION=version)
     story.type_block("mkdir -p /etc/zvonok")
     print(story.first.run("podman --version; runc --version | head -1; podman images"))

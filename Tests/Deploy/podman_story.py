@@ -28,7 +28,7 @@ runtime = "runc"
 """
 #: With these Podman's storage and runc find what a booted machine has.
 MOUNTS = "mount -t sysfs sys /sys; mount -t cgroup2 cgroup2 /sys/fs/cgroup"
-#: The base image. Its builder has a storage and mounts of its own, which go with it.
+#: Makes the base image of a bare Debian, and the six on it.
 BUILD = """
 container=$(buildah from scratch)
 buildah add --quiet $container "$1/" /

@@ -318,10 +318,10 @@ def parse_options(installation: Installation) -> argparse.Namespace:
 def main() -> None:
     installation = of_this_machine()
     options = parse_options(installation)
-    if (options.to is not None or options.staging) and (isinstance(installation, Checkout) or os.geteuid() != 0):
-        raise Failed("--to and --staging are for root on a machine with the packages")
     if (options.to is not None or options.staging) and isinstance(installation, Containers):
         raise Failed("--to and --staging need the services' Debian packages; they do not work on containers")
+    if (options.to is not None or options.staging) and (isinstance(installation, Checkout) or os.geteuid() != 0):
+        raise Failed("--to and --staging are for root on a machine with the packages")
     # `su` leaves root without the folder of runuser.
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
     if options.to is not None or options.staging or installation.is_staging:
