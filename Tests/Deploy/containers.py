@@ -105,6 +105,7 @@ def test_an_image_is_what_its_labels_and_its_bill_say(story: PodmanStory, versio
 def test_from_an_empty_database_to_the_curators_sign_in(story: PodmanStory, page: Page) -> None:
     story.start_servers()
     story.type_block("install -d -m 700")
+    assert "postgres.url" in story.command("ledger settings") and "SUBCOMMANDS" in story.command("ledger")
     story.type_block("runuser -u postgres")
     story.first.run(
         "mkdir /etc/zvonok/tls; cd /etc/zvonok/tls; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cabinet.school"
