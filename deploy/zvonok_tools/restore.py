@@ -17,7 +17,7 @@ from pathlib import Path
 from . import arguments, catching_up, handed_in, management, partner_numbers
 from .drill import data_checks
 from .dumps import BackupFolder, Dump
-from .installation import SERVICES, Checkout, Installation, of_this_machine
+from .installation import SERVICES, Checkout, Containers, Installation, of_this_machine
 from .pitr import archiving, moments, recovery
 from .pitr.archive import Archive
 from .schema import Schema
@@ -318,6 +318,8 @@ def parse_options(installation: Installation) -> argparse.Namespace:
 def main() -> None:
     installation = of_this_machine()
     options = parse_options(installation)
+    if (options.to is not None or options.staging) and isinstance(installation, Containers):
+        raise Failed("--to and --staging need the services' Debian packages; they do not work on containers")
     if (options.to is not None or options.staging) and (isinstance(installation, Checkout) or os.geteuid() != 0):
         raise Failed("--to and --staging are for root on a machine with the packages")
     # `su` leaves root without the folder of runuser.
