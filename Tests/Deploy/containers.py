@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import Page
-from podman_story import BLOCKS, PodmanStory, todays_images
+from podman_story import BLOCKS, SHORT_FORMS, PodmanStory, manual_block, todays_images
 from story import browser_beside, on_bare_debian, wait_for
 
 # isort: split
@@ -104,7 +104,10 @@ def test_an_image_is_what_its_labels_and_its_bill_say(story: PodmanStory, versio
 
 def test_from_an_empty_database_to_the_curators_sign_in(story: PodmanStory, page: Page) -> None:
     story.start_servers()
-    story.type_block("install -d -m 700")
+    story.type_block("mkdir -m 700")
+    written = story.first.run("cat /etc/zvonok/*.yaml /etc/zvonok/passwords/*")
+    story.first.attempt(f". {SHORT_FORMS}\n{manual_block('mkdir -m 700')}")
+    assert story.first.run("cat /etc/zvonok/*.yaml /etc/zvonok/passwords/*") == written
     assert "postgres.url" in story.command("ledger settings") and "SUBCOMMANDS" in story.command("ledger")
     story.type_block("runuser -u postgres")
     story.first.run(
@@ -123,12 +126,19 @@ def test_from_an_empty_database_to_the_curators_sign_in(story: PodmanStory, page
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_a_service_is_process_1_without_root_and_sees_only_its_own_secrets(story: PodmanStory, service: str) -> None:
+def test_a_service_runs_without_root_and_sees_only_its_own_secrets(story: PodmanStory, service: str) -> None:
     process = f"/proc/{story.inspect(service, '{{.State.Pid}}')}"
     status = dict(line.split(":", 1) for line in story.first.run(f"cat {process}/status").splitlines())
     assert set(status["Uid"].split()) == {"10001"} and status["NSpid"].split()[-1] == "1" and int(status["CapEff"], 16) == 0
     assert story.first.run(f"awk '$2 == \"/\" {{ print $4 }}' {process}/mounts").startswith("ro,")
     assert story.first.run(f"podman exec zvonok-{service} find /etc/zvonok -type f").split() == [f"/etc/zvonok/{service}.yaml"]
+
+
+def test_a_service_stops_even_in_its_first_second(story: PodmanStory, page: Page) -> None:
+    story.first.run("podman stop zvonok-canteen; podman start zvonok-canteen; podman stop zvonok-canteen")
+    assert story.inspect("canteen", "{{.State.ExitCode}}") in ("0", "143")
+    story.first.run("podman start zvonok-canteen")
+    wait_for(lambda: set(statuses(page).values()) == {404}, "every service answers", 180)
 
 
 def test_a_passage_and_a_sale(story: PodmanStory, page: Page) -> None:

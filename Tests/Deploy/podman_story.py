@@ -54,6 +54,10 @@ def todays_images(bare: Path) -> list[Path]:
     return [*sorted(images.glob("zvonok-*")), *(ROOT / ".build" / "packages").glob("zvonok-tools_*.deb")]
 
 
+def manual_block(beginning: str) -> str:
+    return manual.named(beginning, BLOCKS)
+
+
 class PodmanStory(Story):
     def __init__(self, bare: Path) -> None:
         super().__init__(bare)
@@ -65,7 +69,7 @@ class PodmanStory(Story):
 
     def type_block(self, beginning: str, **values: str) -> str:
         """Types a block of the manual's page; `values` replace its placeholders."""
-        block = manual.named(beginning, BLOCKS)
+        block = manual_block(beginning)
         self.typed.add(block)
         for placeholder, value in values.items():
             block = block.replace(placeholder, value)

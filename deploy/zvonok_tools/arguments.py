@@ -35,7 +35,7 @@ def chosen(names: list[str], installation: Installation) -> list[str]:
         for service in SERVICES:
             files = {"program": installation.program(service), "configuration": installation.config(service)}
             lines.append(f"- {service}: " + " and ".join(f"the {kind} {file}" for kind, file in files.items() if not file.exists()))
-        raise Failed("\n".join(lines))
+        raise Failed("\n".join([*lines, "If the services run as containers, create those first and set ZVONOK_RUNTIME=podman."]))
     for name in set(names) - {"all", *here}:
         raise Failed(f"{name} needs {installation.program(name)} and {installation.config(name)} on this machine")
     return [service for service in here if service in names or "all" in names]
