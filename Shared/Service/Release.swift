@@ -3,5 +3,5 @@ public enum Release {
     /// The release's version, by which instances and services tell each other apart.
     ///
     /// Raise it with the first change after a release.
-    public static let version = "1.1.0"
+    public static let version = "1.2.0"
 }
