@@ -1,10 +1,11 @@
 """`deploy/test Packages`: a school that was set up from a release's packages installs today's over them.
 
-The tests are one story, in their order. It is played for 1.0.0 and for 0.3.0.
+The tests are one story, in their order. It is played for 1.1.0, 1.0.0 and 0.3.0.
 """
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import uuid
@@ -20,6 +21,7 @@ import office
 from clustering import release
 from conftest import PASSWORD, sign_in
 from stack.layout import SERVICES
+from upgrade_steps import balance, running_version
 
 PUPILS = [("P1", "Агеев", "Иван"), ("P2", "Белов", "Олег"), ("P3", "Власов", "Пётр")]
 POST = """async ([address, form]) => (await fetch(address, {method: "POST", body: new URLSearchParams(form)})).status"""
@@ -32,7 +34,7 @@ def released_packages(commit: str) -> list[Path]:
     return sorted((sources / ".build" / "packages").glob("*.deb"))
 
 
-@pytest.fixture(scope="module", params=["fcc944b0", "840b9156"])
+@pytest.fixture(scope="module", params=["38ea97fa", "fcc944b0", "840b9156"])
 def commit(request: pytest.FixtureRequest) -> str:
     return request.param
 
@@ -69,8 +71,9 @@ def top_up(story: Story, director: Page, receipt: str) -> None:
     wait_for(lambda: director.evaluate(POST, [address, form]) == 200, "the cash desk takes the money", 60)
 
 
-def balance(story: Story) -> int:
-    return int(story.sql("select sum(balance) from ledger.meals_account"))
+def first_dump(story: Story, service: str, kind: str) -> str:
+    """The path of the oldest dump whose name begins with `kind`, on the machine."""
+    return min(story.first.run(f"ls /var/backups/zvonok/{service}/{kind}-*.dump").split())
 
 
 def test_a_school_works_on_the_release(story: Story, director: Page, commit: str) -> None:
@@ -92,10 +95,13 @@ def test_a_school_works_on_the_release(story: Story, director: Page, commit: str
     sign_director_in(story, director, commit)
     top_up(story, director, "1")
     assert balance(story) == 100_00
+    # The setup's own first backup is of the empty database.
+    story.first.run("rm /var/backups/zvonok/*/*.dump")
+    story.type("zvonok-backup all")
 
 
 def test_apt_and_one_command_upgrade_it(story: Story) -> None:
-    story.first.run("rm zvonok-*.deb")
+    story.first.run("mv zvonok-ledger_*.deb OLDER.deb; rm zvonok-*.deb")
     for package in todays_packages():
         shutil.copy(package, story.first.path("/srv"))
     story.type("apt install -y ./zvonok-ledger_", values={"ledger_": ""})
@@ -112,12 +118,15 @@ def test_apt_and_one_command_upgrade_it(story: Story) -> None:
     assert "backed up" not in story.type("zvonok-setup") and story.first.starts() == []
 
 
-def test_going_back_is_refused_and_changes_nothing(story: Story) -> None:
-    """The programs of releases before 1.1.0 accept no newer schema."""
-    refused = story.first.attempt("zvonok-setup --back ledger")
-    assert refused.returncode == 1 and "cannot go back to" in refused.stdout and "too old" in refused.stdout, refused.stdout
+@pytest.mark.parametrize("service", SERVICES)
+def test_going_back_is_refused_and_changes_nothing(story: Story, service: str) -> None:
+    """Each service has migrations that are not declared compatible with 1.1.0, and earlier releases accept no newer schema."""
+    refused = story.first.attempt(f"zvonok-setup --back {service}")
+    print(refused.stdout)
+    assert refused.returncode == 1 and "cannot go back to" in refused.stdout, refused.stdout
+    assert re.search(r"the database has (migration|function|revision \d+ of) \w+/\S+, .* it is too old", refused.stdout), refused.stdout
     assert story.first.starts() == []
-    assert story.first.run("dpkg-query --show zvonok-ledger").split()[1] == f"1:{story.command('ledger --version').strip()}"
+    assert story.first.run(f"dpkg-query --show zvonok-{service}").split()[1] == f"1:{story.command(f'{service} --version').strip()}"
 
 
 def test_session_turnstile_and_money_go_on(story: Story, director: Page) -> None:
@@ -140,3 +149,30 @@ def test_it_gives_papers_the_export_and_a_digest(story: Story, new_page: Callabl
     with story.relay() as next_letter:
         story.type("zvonok-setup")
         office.expect_a_digest(story, next_letter)
+
+
+def test_a_restore_returns_ledger_to_the_release(story: Story, director: Page) -> None:
+    """The restore loses the second top-up. A top-up that the older program then takes survives the next upgrade."""
+    newer, backup = running_version(story), Path(first_dump(story, "ledger", "before-upgrade")).name
+    story.type("apt install -y --allow-downgrades")
+    story.type("zvonok-restore ledger --from /var/backups/zvonok/ledger/before-upgrade", values={"before-upgrade-TIME.dump": backup})
+    story.type("zvonok-setup")
+    assert running_version(story) == story.first.run("dpkg-deb --field OLDER.deb Version").strip() != newer
+    assert balance(story) == 100_00
+    top_up(story, director, "3")
+    story.type("apt install -y ./zvonok-ledger_")
+    story.type("zvonok-setup")
+    top_up(story, director, "3")
+    assert running_version(story) == newer and balance(story) == 200_00
+    assert "The books are right" in story.type("ledger verify")
+
+
+def test_the_backups_that_the_release_made_are_restored(story: Story, new_page: Callable[[], Page], commit: str) -> None:
+    for service in SERVICES:
+        print(story.first.run(f"zvonok-restore {service} --from {first_dump(story, service, service)}"))
+    assert balance(story) == 100_00 and story.sql("select count(*) from access.passage") == "1"
+    director = new_page()
+    sign_director_in(story, director, commit)
+    top_up(story, director, "4")
+    assert balance(story) == 200_00 and "The books are right" in story.type("ledger verify")
+    office.expect_papers(story, director)
