@@ -43,6 +43,23 @@ def test_lost_sales_are_promised_back_only_if_one_service_remembers_them(
     assert ("/canteen/sales/differences" in said, "neither charged" in said) == (len(services) == 1, len(services) == 2)
 
 
+@pytest.mark.parametrize(("services", "page", "phrases"), [
+    (["identity"], "backup.md", ["withdrawals of consent", "ends of roles and of caterers' admissions", "closings of schools"]),
+    (["ledger"], "failover.md", ["Tell each school's accountant", "only she can load the caterer's statements again"]),
+    (["ledger", "canteen"], "failover.md", ["Tell each school's accountant", "only she can load the caterer's statements again"]),
+    (["canteen"], "failover.md", ["Tell each school's accountant"]),
+    (["journal"], "failover.md", ["Tell the schools"]),
+])
+def test_a_restore_names_what_the_manual_leaves_to_people(
+    services: list[str], page: str, phrases: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setattr(restore, "data_checks", lambda *_: [])
+    restore.conclude(Installation(), dict.fromkeys(services, "noon"), [])
+    said = capsys.readouterr().out
+    manual = " ".join((ROOT / "deploy/manual" / page).read_text().split())
+    assert [phrase for phrase in phrases if phrase not in said or phrase not in manual] == []
+
+
 def test_a_restore_starts_from_the_last_base_backup_that_had_surely_ended() -> None:
     bases = [BaseBackup("", ended_at, "", "", 1, 0) for ended_at in (100, 200)]
     assert [recovery.base_for(target, bases).ended_at for target in (101, 200.5, 201, moments.LATEST)] == [100, 100, 200, 200]

@@ -28,23 +28,26 @@ from .system import ERRORS, Failed, say, write_file
 #: By owner and queue, the events that are no states. Nobody catches up on these, so they are republished for the lost period.
 FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
 #: What people have to do about the time that a service has forgotten.
+LOST_PAYMENTS = (
+    "Tell each school's accountant: she enters the payments and refunds of that time again. "
+    "Tell each caterer's accountant too: only she can load the caterer's statements again.")
 AFTERMATH = {
-    "identity": "Repeat the erasures and the withdrawn consents of that time, and register its terminals again.",
+    "identity": (
+        "Repeat the erasures, withdrawals of consent, ends of roles and of caterers' admissions, and closings of schools of that time. "
+        "Register its terminals again."),
     "access": (
         "Cards that were blocked in that time open and pay again: let the school and the families block them anew. "
         "Register the devices of that time again, and type their new passwords into them."),
-    "ledger": (
-        "Tell the accountant: she enters the payments and refunds of that time again. "
-        "Its sales are charged again automatically, and listed on /canteen/sales/differences."),
+    "ledger": f"{LOST_PAYMENTS} The sales of that time are charged again automatically, and listed on /canteen/sales/differences.",
     "canteen": (
-        "Tell the accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences. "
+        "Tell each school's accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences. "
         "Add the tills of that time again."),
 }
 #: When both go back, neither remembers the sales for the other.
 AFTERMATH_OF_BOTH = {
-    "ledger": "Tell the accountant: she enters the payments and refunds of that time again.",
+    "ledger": LOST_PAYMENTS,
     "canteen": (
-        "Tell the accountant and the canteen: sales that Ledger has lost too are neither charged nor listed anywhere. "
+        "Tell each school's accountant and canteen: sales that Ledger has lost too are neither charged nor listed anywhere. "
         "Add the tills of that time again."),
 }
 
@@ -223,7 +226,7 @@ def conclude(installation: Installation, restored_to: dict[str, str], left: list
         if installation.is_staging:
             say(f"{service}: this staging copy has the data of {moment}")
         else:
-            say(f"{service}: what it accepted after {moment} is lost. {aftermath.get(service, 'Tell the school.')}")
+            say(f"{service}: what it accepted after {moment} is lost. {aftermath.get(service, 'Tell the schools.')}")
     if left:
         raise Failed("the data is restored; this is left to you:\n" + "\n".join(f"- {line}" for line in left))
     say(f"restored: {', '.join(restored_to)}")
