@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -26,7 +27,7 @@ extension Transaction {
 /// connection may sell it.
 ///
 /// What is set aside lies within the balance and within the daily limit, so settling it can never break either.
-/// Asking again for the same day changes nothing.
+/// Asking again for the same day changes nothing. A school that is closed on the day sells nothing, so it gets no allowances.
 ///
 /// An online purchase uses the allowance up first if it costs as much or needs its money. What a till has borrowed is not spent online.
 struct GrantAllowances {
@@ -37,7 +38,7 @@ struct GrantAllowances {
 
     /// - Returns: how many children were granted one.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Int {
-        guard amount > .zero else { return 0 }
+        guard amount > .zero, try Directory.school(schoolID, in: transaction)?.isClosed(on: day) != true else { return 0 }
         try transaction.execute(
             "select 1 from meals_account where school_id = \(schoolID) and is_open order by id for update")
         let away = Departure.firstDay(of: "m.person_id", from: "m.school_id", today: "\(day)::date")

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -36,6 +37,25 @@ import Testing
         try await expectEqual(school.account(school.masha)?.held, .roubles(128))
         try await expectEqual(allowance(school.masha)?.state, .granted)
         try await expect(school.firstDifference() == nil)
+    }
+
+    @Test("BY-01: from its closing day a school gets no allowances, and its earlier ones are still released")
+    func closedSchool() async throws {
+        try await school.open()
+        try await school.topUp(school.masha, 300)
+        let closing: Day = school.today + 1
+        let told = SchoolChanged(
+            schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [], closedOn: closing)
+        try await school.database.transaction { try Directory.apply([Told(told)], in: $0) }
+        try await expectEqual(grant(128), 1)
+        let late = GrantAllowances(schoolID: school.school, day: closing, amount: .roubles(128))
+        let granted: Int = try await school.database.transaction { [school] in try late.run(in: $0, school.outbox) }
+        expectEqual(granted, 0)
+        try await expectEqual(school.account(school.masha)?.held, .roubles(128))
+        let release = ReleaseAllowances(schoolID: school.school, before: closing)
+        let released: Int = try await school.database.transaction { [school] in try release.run(in: $0, school.outbox) }
+        expectEqual(released, 1)
+        try await expectEqual(school.account(school.masha)?.held, .zero)
     }
 
     @Test("BY-01: a lunch bought online uses the allowance up; a bun leaves it; what is held cannot be spent twice")
