@@ -19,6 +19,8 @@ struct DepositForm: Inputs {
     let amount: Input<Money> = .sum("amount", .tr("Sum"), upTo: Money(roubles: 100_000_000))
     let day: Input<Day> = Input.day("day", .tr("When it left the desk")).within(days: -366...0)
     let line: Input<Line> = Input.choice("statement", .tr("Will a statement show it"), of: Line.allCases).or(.expected)
+    /// The key of a ``CashPassage``; nil if the cash went to its owner's account.
+    let passage: Input<String?> = Input.line("passage", .tr("Where the cash went"), maximumLength: 40).optional
 
     static func addRoutes(to book: inout RouteBook, _ database: Database) {
         let school: RouteSubject = .school(parameter: "school")
@@ -41,14 +43,22 @@ struct DepositForm: Inputs {
     private static func record(_ visit: Visit, _ database: Database) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let reader: FormReader = try await visit.formReader()
-        let (amount, day, line) = try reader.read(inputs.amount, inputs.day, inputs.line)
+        let (amount, day, line, key) = try reader.read(inputs.amount, inputs.day, inputs.line, inputs.passage)
         let id: UUID = reader.form.newID("cash deposit", of: school, at: visit.now)
         try await database.transaction { tx in
             try tx.lockRegisters()
-            if let known = try tx.first("select amount, day from cash_deposit where id = \(id)", as: Money.self, Day.self) {
-                guard known != (amount, day) else { return }
-                throw FieldErrors(inputs.amount, visit.tr("This form has recorded another sum or day. Look at the list first."))
+            let recorded: [(Money, Day, String?)] = try tx.records(
+                "select amount, day, holder, is_to_school from cash_deposit where id = \(id)"
+            ) { row in try (row["amount", as: Money.self], row["day", as: Day.self], CashPassage.read(row)?.key) }
+            if let known = recorded.first {
+                guard known.0 != amount || known.1 != day || known.2 != key else { return }
+                throw FieldErrors(inputs.amount, visit.tr("This form has recorded another sum, day or account. Look at the list first."))
             }
+            let passage: CashPassage? = try CashPassage.offered(under: SupplyTerms(of: school, in: tx)).first { $0.key == key }
+            guard key == nil || passage != nil else {
+                throw FieldErrors(inputs.passage, visit.tr("This organisation is not entered as a receiver of the parents' money."))
+            }
+            let holder: JSON<MoneyHolder>? = passage.map { JSON($0.holder) }
             // No later day may fall below zero either.
             var balance: Money = try DeskBalance.after(day, at: school, in: tx)
             var least: Money = balance
@@ -61,8 +71,9 @@ struct DepositForm: Inputs {
             }
             try tx.execute(
                 """
-                insert into cash_deposit (id, school_id, day, amount, needs_line, made_by, made_at)
-                values (\(id), \(school), \(day), \(amount), \(line == .expected), \(visit.viewer.personID), \(visit.now))
+                insert into cash_deposit (id, school_id, day, amount, needs_line, holder, is_to_school, made_by, made_at)
+                values (\(id), \(school), \(day), \(amount), \(line == .expected), \(holder), \(passage?.isToSchool == true),
+                    \(visit.viewer.personID), \(visit.now))
                 """)
             try CashDeposit.claimLines(at: school, in: tx, at: visit.now) { deposit, _ in deposit.id == id }
         }

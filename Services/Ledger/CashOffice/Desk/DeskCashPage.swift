@@ -1,4 +1,3 @@
-import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -33,7 +32,7 @@ struct DeskCashPage: Page {
     }
 
     private struct Reading: Sendable {
-        let name: String
+        let terms: SupplyTerms
         let balance: Money
         let opening: Money
         let changes: [DeskBalance.Change]
@@ -70,7 +69,7 @@ struct DeskCashPage: Page {
         let read: Reading = try await database.read { tx in
             let deposits: [CashDeposit] = try CashDeposit.all(at: school, from: month.first, before: month.next.first, in: tx)
             return try Reading(
-                name: Directory.school(school, in: tx)?.name ?? "", balance: DeskBalance.after(visit.today, at: school, in: tx),
+                terms: SupplyTerms(of: school, in: tx), balance: DeskBalance.after(visit.today, at: school, in: tx),
                 opening: DeskBalance.after(month.first - 1, at: school, in: tx),
                 changes: DeskBalance.changes(from: month.first, before: month.next.first, at: school, in: tx), deposits: deposits,
                 lines: CashDeposit.lines(for: deposits.filter { $0.needsLine && $0.bookedOn == nil }, in: tx))
@@ -80,7 +79,7 @@ struct DeskCashPage: Page {
         let form: FormRenderer = refusal == nil ? sent : FormRenderer(for: visit, typed: nil)
         let inputs: DepositForm = DepositForm.inputs
         title = visit.tr("Cash in the desk")
-        schoolName = read.name
+        schoolName = read.terms.schoolName
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         balance = read.balance
         balanceText = visit.money(read.balance)
@@ -100,12 +99,23 @@ struct DeskCashPage: Page {
         deposits = read.deposits.reversed().map { Self.shown($0, among: read.lines, visit) }
         token = .v7(at: visit.now)
         let answers: [(value: DepositForm.Line, title: String)] = [
-            (.expected, visit.tr("Yes, find its line")), (.absent, visit.tr("No, as with cash of earlier years")),
+            (.expected, visit.tr("Yes, find its line")), (.absent, visit.tr("No, no statement with it will be loaded")),
         ]
-        fields = [form.field(inputs.amount), form.field(inputs.day, visit.today), form.field(inputs.line, .expected, among: answers)]
+        fields =
+            [form.field(inputs.amount), form.field(inputs.day, visit.today)] + Self.passageFields(form, read.terms, visit)
+            + [form.field(inputs.line, .expected, among: answers)]
         action = Routes.address("/ledger/schools/{school}/cash/deposits", school)
         matching = Routes.address("/ledger/schools/{school}/cash/deposits/line", school)
         cancelling = Routes.address("/ledger/schools/{school}/cash/deposits/cancellation", school)
+    }
+
+    /// Returns no field at a school that has always held the money itself, unless the field has to show a refusal.
+    private static func passageFields(_ form: FormRenderer, _ terms: SupplyTerms, _ visit: Visit) -> [Field] {
+        let input: Input<String?> = DepositForm.inputs.passage
+        let entries: [(value: String?, title: String)] = CashPassage.offered(under: terms).map { ($0.key, $0.title(visit)) }
+        guard !entries.isEmpty || form.errors[input] != nil else { return [] }
+        let hint: String = visit.tr("Cash that goes to another's account changes the debt for the parents' money.")
+        return [form.field(input, among: entries, blank: visit.tr("To the account of its owner"), hint: hint)]
     }
 
     private static func address(_ school: UUID, _ month: Month) -> String {
@@ -113,7 +123,8 @@ struct DeskCashPage: Page {
     }
 
     private static func shown(_ deposit: CashDeposit, among lines: [ListedPayment], _ visit: Visit) -> Deposit {
-        let title: String = "\(visit.date(deposit.day)) · \(visit.money(deposit.amount))"
+        let parts: [String?] = [visit.date(deposit.day), visit.money(deposit.amount), deposit.passage?.title(visit)]
+        let title: String = parts.compactMap(\.self).joined(separator: " · ")
         if let day = deposit.bookedOn {
             return Deposit(id: deposit.id, title: title, state: visit.tr("the bank booked it on %@", visit.date(day)), lines: [])
         }

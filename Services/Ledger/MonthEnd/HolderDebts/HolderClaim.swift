@@ -16,6 +16,8 @@ struct HolderClaim: Sendable, Equatable {
         case services
         /// The school's own desk took a month's cash for accounts whose money the creditor holds.
         case deskCash
+        /// The creditor's cash was taken from the desk to the debtor's bank account.
+        case depositedCash
         /// An agent has paid the supplier by the order of this number, and has turned out not to be the holder then.
         case paidInstead(order: Int)
         /// The debtor held the balances that the list with the act of this day has brought in or corrected.
@@ -67,6 +69,7 @@ struct HolderClaims {
             from school_crossing c where c.from_school_id = \(school) or c.to_school_id = \(school) order by c.number
             """, as: Crossing.self)
         var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx) + openingBalances(in: tx)
+        claims += try depositedCash(in: tx)
         if terms.hasOutsideHolder {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
             claims += try handovers(crossings, zone, in: tx) + services(zone, in: tx) + StrayTransfers(terms: terms).claims(in: tx)
@@ -104,6 +107,18 @@ struct HolderClaims {
             let creditor: MoneyHolder = terms.holder(on: day)
             if debtor.inn != nil, debtor.inn == creditor.inn { return nil }
             return HolderClaim(debtor: debtor, creditor: creditor, day: day, ground: .opening(act: list.day), amount: list.posted)
+        }
+    }
+
+    /// Whoever has received another's cash owes it, even if his entry as the holder was cancelled later.
+    private func depositedCash(in tx: borrowing Transaction) throws -> [HolderClaim] {
+        let present: [CashPassage] = CashPassage.offered(under: terms)
+        return try CashDeposit.passed(at: school, in: tx).compactMap { deposit in
+            guard let stored = deposit.passage else { return nil }
+            // A payment order for the rest of the debt needs the holder's present details.
+            let holder: MoneyHolder = (present.first { $0.key == stored.key } ?? stored).holder
+            let (debtor, creditor) = stored.isToSchool ? (terms.itself, holder) : (holder, terms.itself)
+            return HolderClaim(debtor: debtor, creditor: creditor, day: deposit.day, ground: .depositedCash, amount: deposit.amount)
         }
     }
 

@@ -115,6 +115,7 @@ extension HolderDebtPage {
         case .strayTransfers: visit.tr("Parents' transfers that reached the account of %@", visit.name(of: claim.debtor))
         case .paidInstead(let order): visit.tr("Paid to the supplier for another holder, by order no. %@", order)
         case .deskCash: visit.tr("Cash at the school's desk: %@", visit.monthWithYear(Month(of: claim.day)))
+        case .depositedCash: visit.tr("Cash from the desk, taken to the account of %@", visit.name(of: claim.debtor))
         case .services: visit.tr("Paid services: %@", visit.monthWithYear(Month(of: claim.day)))
         case .crossing("move", let account): visit.tr("Account %@: the balance at a change of school", account.spacedNumber)
         case .crossing("statement", let account), .crossing("topUp", let account):

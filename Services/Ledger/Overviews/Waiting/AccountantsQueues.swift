@@ -138,6 +138,7 @@ struct AccountantsQueues {
                     as former_staff,
                 exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
                     or exists (select from opening_list where school_id = \(school) and operator is not null)
+                    or exists (select from cash_deposit where school_id = \(school) and cancelled_at is null and holder is not null)
                     or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
                 (select count(*) from opening_list where school_id = \(school) and is_confirmed is null) as opening_lists,
                 \(CashDeposit.countOfMissing(at: school)) as missing_deposits

@@ -16,6 +16,8 @@ struct CashDeposit: Sendable, Equatable, Record {
     let day: Day
     let amount: Money
     let needsLine: Bool
+    /// Nil if the cash went to its owner's account.
+    let passage: CashPassage?
     /// The day of its line in a statement; nil until one is found.
     let bookedOn: Day?
 
@@ -25,6 +27,7 @@ struct CashDeposit: Sendable, Equatable, Record {
         day = try row["day"]
         amount = try row["amount"]
         needsLine = try row["needs_line"]
+        passage = try CashPassage.read(row)
         bookedOn = try row["booked_on"]
     }
 
@@ -35,6 +38,11 @@ struct CashDeposit: Sendable, Equatable, Record {
 
     static func unmatched(at school: UUID, in tx: borrowing Transaction) throws -> [CashDeposit] {
         try read("c.school_id = \(school) and \(isUnmatched)", in: tx)
+    }
+
+    /// Returns a school's deposits that went to another account than that of the cash's owner, the oldest first.
+    static func passed(at school: UUID, in tx: borrowing Transaction) throws -> [CashDeposit] {
+        try read("c.school_id = \(school) and c.holder is not null", in: tx)
     }
 
     /// Returns SQL that counts the deposits without a line, although the school has loaded statements of later days.
@@ -121,7 +129,7 @@ struct CashDeposit: Sendable, Equatable, Record {
     private static func read(_ condition: SQL, in tx: borrowing Transaction) throws -> [CashDeposit] {
         try tx.records(
             """
-            select c.id, c.school_id, c.day, c.amount, c.needs_line,
+            select c.id, c.school_id, c.day, c.amount, c.needs_line, c.holder, c.is_to_school,
                 (select d.day from register_decision d where d.deposit_id = c.id) as booked_on
             from cash_deposit c where c.cancelled_at is null and \(condition) order by c.day, c.made_at, c.id
             """, as: CashDeposit.self)

@@ -39,8 +39,9 @@ private struct CashDesk: Sendable {
     }
 
     @discardableResult
-    func deposit(_ roubles: Int = 700, on day: String = "20.11.2026", id: UUID = .v7()) async throws -> Int {
-        try await browser.post("\(root)/cash/deposits", ["id": id.text, "amount": "\(roubles)", "day": day]).status.code
+    func deposit(_ roubles: Int = 700, on day: String = "20.11.2026", id: UUID = .v7(), passage: String = "") async throws -> Int {
+        let form: [String: String] = ["id": id.text, "amount": "\(roubles)", "day": day, "passage": passage]
+        return try await browser.post("\(root)/cash/deposits", form).status.code
     }
 
     func balance(daysAgo: Int = 0) async throws -> Money {
@@ -54,6 +55,15 @@ private struct CashDesk: Sendable {
     func depositID() async throws -> String {
         let ids: [UUID] = try await school.database.rows("select id from cash_deposit", as: UUID.self)
         return try #require(ids.first).text
+    }
+
+    /// Makes the supplier, whose INN is 7707083893, the holder, and takes 2,000 roubles at the desk.
+    func takeCashForSupplier(owner: String) async throws {
+        let supplier: [String: String] = SupplierPaymentTests.supplier.merging(["name": "Щи"]) { $1 }
+        try await expectEqual(browser.post("\(root)/supplier/details", supplier).status, .seeOther)
+        try await expectEqual(browser.post("\(root)/holders", ["kind": "supplier"]).status, .seeOther)
+        try await expectEqual(browser.post("\(root)/holders/desk", ["owner": owner, "starts": "11.11.2026"]).status, .seeOther)
+        try await school.topUp(school.masha, 2_000)
     }
 
     func debts() async throws -> [String] {
@@ -141,6 +151,54 @@ private struct CashDesk: Sendable {
             try await expect(desk.browser.get("\(desk.root)/holders/desk").body.contains("11.11.2026"))
             try await expectEqual(name("holder", from: "11.11.2026"), 303)
             try await expectEqual(desk.debts(), [])
+        }
+    }
+
+    @Test("SC-08: the school's cash that goes to the holder's account pays its debt once, until the record is cancelled")
+    func toHolder() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: CashDesk = try await CashDesk(cabinet)
+            let id: UUID = .v7()
+            try await expect(!desk.browser.get("\(desk.root)/cash").body.contains("Куда сданы наличные"))
+            try await desk.takeCashForSupplier(owner: "school")
+            try await expect(desk.browser.get("\(desk.root)/cash").body.contains("to-7707083893"))
+            try await expectEqual(desk.deposit(passage: "to-500100732259"), 422)
+            try await expectEqual(desk.debts(), ["Школа 2000.00"])
+            for _ in 1...2 { try await expectEqual(desk.deposit(id: id, passage: "to-7707083893"), 303) }
+            try await expectEqual(desk.deposit(id: id), 422)
+            try await expectEqual(desk.debts(), ["Школа 1300.00"])
+            try await desk.load([1: CashDesk.cash])
+            try await expectEqual(desk.waiting().map(\.number), [])
+            try await expectEqual(desk.debts(), ["Школа 1300.00"])
+            try await expectEqual(desk.balance(), .roubles(1_300))
+            try await expectEqual(desk.school.account(desk.school.masha)?.balance, .roubles(2_000))
+            try await expect(desk.school.firstDifference() == nil)
+            let named: [String: String] = try await ["deposit": desk.depositID()]
+            try await expectEqual(desk.browser.post("\(desk.root)/cash/deposits/cancellation", named).status, .seeOther)
+            try await expectEqual(desk.debts(), ["Школа 2000.00"])
+        }
+    }
+
+    @Test("SC-08: the school owes the holder his cash that went to the school's account") func toSchool() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: CashDesk = try await CashDesk(cabinet)
+            try await desk.takeCashForSupplier(owner: "holder")
+            try await expectEqual(desk.deposit(500), 303)
+            try await expectEqual(desk.debts(), [])
+            try await expectEqual(desk.deposit(passage: "from-7707083893"), 303)
+            try await expectEqual(desk.debts(), ["Школа 700.00"])
+        }
+    }
+
+    @Test("SC-08: a supplier whose entry as the holder is cancelled owes back the cash that he has received") func cancelledHolder()
+        async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let desk: CashDesk = try await CashDesk(cabinet)
+            try await desk.takeCashForSupplier(owner: "school")
+            try await expectEqual(desk.deposit(passage: "to-7707083893"), 303)
+            try await desk.school.database.execute("update money_holder set cancelled_by = made_by, cancelled_at = now()")
+            try await expectEqual(desk.debts(), ["Щи 700.00"])
         }
     }
 
