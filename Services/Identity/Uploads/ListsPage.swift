@@ -31,20 +31,24 @@ struct ListsPage: Page {
     let steps: [Step]
     /// The page of newcomers, where the list is of those who come with the change of year.
     let newcomers: String?
+    /// Whether the reader gives roles at this school; otherwise a list's new staff are refused.
+    let givesRoles: Bool
 
     static func address(at school: UUID, ofNewcomers: Bool) -> String {
         Routes.address("/identity/schools/{school}/lists", school, query: ["newcomers": ofNewcomers ? "yes" : nil])
     }
 
-    init(_ visit: Visit, school: (id: UUID, name: String), form: FormRenderer) {
+    init(_ visit: Visit, school: (id: UUID, name: String), givesRoles: Bool, form: FormRenderer) {
         let isOfNewcomers = visit.isAsked(UploadInputs.ofNewcomers)
         newcomers = isOfNewcomers ? Routes.address("/identity/schools/{school}/year-change/newcomers", school.id) : nil
         title = isOfNewcomers ? visit.tr("Bring a list of newcomers") : visit.tr("Load lists")
         self.school = school.name
         action = Self.address(at: school.id, ofNewcomers: isOfNewcomers)
+        self.givesRoles = givesRoles
+        let label: String? = givesRoles ? nil : visit.tr("A list of pupils, parents or classes")
         file = form.field(
-            UploadInputs.file, label: isOfNewcomers ? visit.tr("Children with their classes in the new year, and their parents") : nil)
-        examples = ExampleList.kinds.filter { !isOfNewcomers || $0 != .staff }
+            UploadInputs.file, label: isOfNewcomers ? visit.tr("Children with their classes in the new year, and their parents") : label)
+        examples = ExampleList.kinds.filter { $0 != .staff || (givesRoles && !isOfNewcomers) }
             .map { Example(title: visit.tr($0.title), address: ExampleList.address(of: $0, at: school.id)) }
         let all: [(section: String, title: String, address: String, note: String)] = [
             (

@@ -27,7 +27,10 @@ struct PeopleImporter: TableImporter {
     }
 
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ListsPage {
-        var page = try await ListsPage(visit, school: school(visit), form: FormRenderer(for: visit, errors: errors))
+        let school: (id: UUID, name: String) = try await school(visit)
+        let reader: Appointment = try await database.read { try Appointment.of(visit.viewer.personID, at: school.id, about: nil, in: $0) }
+        var page = try await ListsPage(
+            visit, school: school, givesRoles: !reader.roles.isEmpty, form: FormRenderer(for: visit, errors: errors))
         page.zipSchool = try await SchoolInZip.field(beside: UploadInputs.file, visit, errors: errors)
         return page
     }

@@ -300,4 +300,16 @@ import Testing
                 [today - 4])
         }
     }
+
+    @Test("The page of lists offers staff to the curator, and not to the secretary, whose list gives no roles") func lists() async throws {
+        try await story { secretary, client, place in
+            let hers: String = try await secretary.get(place + "/lists").body
+            let curators: String = try await school.signedIn("S1", at: client).get(place + "/lists").body
+            for offer in ["/list-examples/staff", "сотрудников или классов", "родителей и сотрудников"] {
+                #expect(curators.contains(offer) && !hers.contains(offer), "\(offer)")
+            }
+            #expect(hers.contains("/list-examples/pupils") && hers.contains("/list-examples/guardians"))
+            #expect(hers.contains("Новых сотрудников загружает куратор") && !curators.contains("Новых сотрудников загружает куратор"))
+        }
+    }
 }
