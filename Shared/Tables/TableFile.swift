@@ -1,4 +1,5 @@
 public import Foundation
+import Kernel
 
 /// An imported file of any supported format: its sheets, or its text split by each possible separator.
 public struct TableFile: Sendable {
@@ -103,8 +104,14 @@ public struct TableFile: Sendable {
 
     /// The bytes of a file or a pipe, of which no more is read than ``TableLimits`` allow.
     ///
-    /// - Throws: ``FileRefused``, or why the file cannot be opened.
+    /// - Throws: ``FileRefused``, or `FileUnreadable`.
     public static func bytes(atPath path: String) throws -> Data {
+        do { return try limitedBytes(atPath: path) } catch let refused as FileRefused { throw refused } catch {
+            throw FileUnreadable(path, after: error)
+        }
+    }
+
+    private static func limitedBytes(atPath path: String) throws -> Data {
         let handle = try FileHandle(forReadingFrom: URL(filePath: path))
         defer { try? handle.close() }
         var facts = stat()

@@ -83,8 +83,12 @@ import Testing
     }
 
     @Test("a file that is not there, or is no mapping, is refused by name") func brokenFile() async throws {
-        await #expect(throws: ConfigurationRefused.self) {
-            try await ServiceConfiguration.load(file: "/nowhere/x.yaml", environment: Self.required, settings: Setting.common)
+        let folder: String = FileManager.default.temporaryDirectory.path
+        for (file, cause) in [("/nowhere/x.yaml", "there is no such file"), (folder, "this is a folder, not a file")] {
+            let refused: ConfigurationRefused? = await #expect(throws: ConfigurationRefused.self) {
+                try await ServiceConfiguration.load(file: file, environment: Self.required, settings: Setting.common)
+            }
+            expectEqual(refused?.faults, ["\(file): \(cause)"])
         }
         try await expectEqual(faults("- a\n- b\n").count, 1)
     }

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Support
 import Tables
 import Testing
@@ -115,5 +116,20 @@ import Testing
         defer { try? FileManager.default.removeItem(at: path) }
         try FileHandle(forWritingTo: path).truncate(atOffset: 300 << 20)
         #expect(throws: TableLimits.tooLarge) { try NamedRows(contentsOfFile: path.path, as: ShapesTests.menu).rows.count }
+    }
+
+    @Test("A command's file that is missing, a folder or forbidden is named with the cause") func unreadable() throws {
+        let folder: URL = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let locked: String = folder.path + "/locked.csv"
+        #expect(FileManager.default.createFile(atPath: locked, contents: Data("a;b".utf8), attributes: [.posixPermissions: 0]))
+        var causes: [String: String] = [folder.path + "/none.csv": "there is no such file", folder.path: "this is a folder, not a file"]
+        // Root reads a file whatever its mode.
+        if geteuid() != 0 { causes[locked] = "this user has no permission to read the file" }
+        for (path, cause) in causes {
+            let error: FileUnreadable? = #expect(throws: FileUnreadable.self) { try TableFile.bytes(atPath: path) }
+            expectEqual(error?.description, "\(path): \(cause)")
+        }
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Kernel
 import Postgres
 import RabbitMQ
 
@@ -19,7 +20,10 @@ struct TopologyCommand<S: SchoolService>: AsyncParsableCommand {
         let opened = try await Opened(S.self, options)
         var topology = try S.topology(try opened.unconnectedParts())
         for file in with {
-            let other = try JSONDecoder().decode(Topology.self, from: Data(contentsOf: URL(filePath: file)))
+            let other: Topology
+            do { other = try JSONDecoder().decode(Topology.self, from: Data(contentsOf: URL(filePath: file))) } catch {
+                throw FileUnreadable(file, after: error)
+            }
             topology = try topology.merging(other)
         }
         let encoder = JSONEncoder()

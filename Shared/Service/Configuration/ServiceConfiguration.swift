@@ -1,5 +1,6 @@
 import Configuration
 import Foundation
+import Kernel
 import Synchronization
 import SystemPackage
 
@@ -85,7 +86,7 @@ public struct ServiceConfiguration: Sendable {
         do {
             return (try await FileProvider<YAMLSnapshot>(parsingOptions: options, filePath: FilePath(file)), seen.keys)
         } catch {
-            throw ConfigurationRefused(faults: ["\(file): \(error)"])
+            throw ConfigurationRefused(faults: [FileUnreadable(file, after: error).description])
         }
     }
 

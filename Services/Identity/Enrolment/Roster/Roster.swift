@@ -61,11 +61,11 @@ struct Roster: Sendable {
     init(paths: [String]) throws {
         for path in paths {
             var isFolder: ObjCBool = false
-            guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
-                throw RosterUnreadable(path: path, reason: "there is no such file")
-            }
             var files = [path]
-            if isFolder.boolValue {
+            if FileManager.default.fileExists(atPath: path, isDirectory: &isFolder), isFolder.boolValue {
+                guard FileManager.default.isExecutableFile(atPath: path) else {
+                    throw RosterUnreadable(path: path, reason: "this user has no permission to open the folder")
+                }
                 files = Self.fileNames.map { path + "/" + $0 }.filter { FileManager.default.fileExists(atPath: $0) }
                 guard !files.isEmpty else { throw RosterUnreadable(path: path, reason: "the folder has no roster files") }
             }
