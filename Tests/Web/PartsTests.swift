@@ -135,7 +135,7 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         let teacher = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Анна")
         try expectEqual(
             addresses(visit(sections: ["gradebook", "people"], viewer: teacher)), [
-                "gradebook", "reports", "people", "announcements", "messages", "appeals", "letters", "profile",
+                "gradebook", "reports", "people", "alert-applications", "announcements", "messages", "appeals", "letters", "profile",
             ])
         // One who works here and has a child here finds the same page once.
         try expectEqual(addresses(visit(sections: ["meals"], viewer: mother)).count { $0 == "meals" }, 1)

@@ -113,6 +113,16 @@ import Testing
         try expectEqual(menu(opening(Self.worker, sections: ["timetable"]), at: "timetable").areas.first?.links.count, 1)
     }
 
+    @Test("The office finds families' applications for alerts in the list of all sections, and in no row") func alertApplications() throws {
+        let address: String = "/notifier/applications"
+        let office: Signposts = try menu(opening(Self.worker, sections: ["people"]), at: "messages")
+        expectEqual(office.areas.flatMap(\.links).filter { $0.address == address }.map(\.title), ["Заявления на информирование"])
+        let rows: [[Signposts.Link]] = [office.top, office.within, office.bar, office.counted]
+        #expect(!rows.joined().contains { $0.address == address })
+        let teacher: Signposts = try menu(opening(Self.worker, sections: ["gradebook"]), at: "messages")
+        #expect(!teacher.areas.flatMap(\.links).contains { $0.address == address })
+    }
+
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
         let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
         expectEqual(words(try menu(both, at: "subsidies").top), "Сегодня, [Месяц], Лицевой счёт")

@@ -54,9 +54,11 @@ public struct CopyEndpoint<Template: SchoolTemplate>: Sendable {
         let modes: [TemplatePart: TemplatePart.Mode] = try inputs.modes(in: reader)
         do {
             try await database.transaction { tx in
-                guard let school: SchoolRecord = try Directory.school(id, in: tx),
-                    try visit.schoolsToCopy(into: id, in: tx).contains(where: { $0.id == source })
-                else { throw Problem.notFound }
+                guard let school: SchoolRecord = try Directory.school(id, in: tx) else { throw Problem.notFound }
+                guard school.takesCopies else {
+                    throw Problem(.conflict, "Nothing can be copied into a school that is closed or has a closing day.")
+                }
+                guard try visit.schoolsToCopy(into: id, in: tx).contains(where: { $0.id == source }) else { throw Problem.notFound }
                 let target = TemplateTarget(
                     school, modes: modes, by: visit.viewer.personID, at: visit.now, isPreview: seen == nil, outbox: outbox)
                 let preview = CopyPreview(try read(source, visit.now, tx).apply(to: target, in: tx), from: source, visit)
@@ -81,7 +83,7 @@ public struct CopyEndpoint<Template: SchoolTemplate>: Sendable {
         return CopyPage(
             title: visit.tr(words.title), section: words.section, school: school.name, hint: visit.tr(words.hint), action: address(id, nil),
             notice: isSaved ? visit.tr(words.done) : outdated, fields: sources.isEmpty ? [] : inputs.fields(sources, form, visit),
-            preview: preview)
+            takesCopies: school.takesCopies, preview: preview)
     }
 }
 

@@ -4,6 +4,7 @@ public import Foundation
 public import Messaging
 public import Postgres
 import Service
+import Web
 
 /// The options of a command that copies a template from one school to many.
 public struct CopyOptions: ParsableArguments, Sendable {
@@ -59,7 +60,7 @@ public struct CopyOptions: ParsableArguments, Sendable {
         for typed in to {
             let id: UUID = try await SchoolOption.school(typed, option: "--to", in: database)
             guard id != source else { throw ValidationError("«\(typed)» is the school to copy from.") }
-            guard let school = try await database.read({ try Directory.school(id, in: $0) }), school.closedOn == nil else {
+            guard let school = try await database.read({ try Directory.school(id, in: $0) }), school.takesCopies else {
                 throw ValidationError("«\(typed)» is closed.")
             }
             if !schools.contains(where: { $0.id == id }) { schools.append(school) }

@@ -13,8 +13,9 @@ struct CopyPage: Page {
     let hint: String
     let action: String
     let notice: String?
-    /// Empty if the user administers no other school.
+    /// Empty if the user administers no other school, or this one takes no copies.
     let fields: [Field]
+    let takesCopies: Bool
     let preview: CopyPreview?
 }
 

@@ -121,4 +121,27 @@ import Testing
         expect(copy.terms == source.terms && copy.bells == source.bells && copy.breaks == source.breaks)
         try await expect(command("--to", "Третья", "--replace", "terms", "holidays", "bells").contains("«Третья»: 0 changes"))
     }
+
+    @Test("A school with a closing day takes no copy by the page or by the command, but can be the source", arguments: [0, 30])
+    func closed(inDays days: Int) async throws {
+        try await school.story { client in
+            try await prepare()
+            let address: String = root + "/year-copy"
+            let both: Browser = try await school.reader(curator, client)
+            let preview: String = try await both.post(address, ["from": school.school.text]).body
+            let seen: String = String(try #require(preview.firstMatch(of: /name="seen" value="([^"]+)"/)).output.1)
+            let closing: SchoolChanged = SchoolChanged(
+                schoolID: second, version: 2, name: "Вторая", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                closedOn: SchoolZone.moscow.day(of: School.noon) + days)
+            try await school.database.transaction { try Directory.apply([Told(closing)], in: $0) }
+
+            try await expectEqual(both.post(address, ["from": school.school.text, "seen": seen]).status, .conflict)
+            let page: String = try await both.get(address).body
+            expect(page.contains("ничего скопировать нельзя") && !page.contains("name=\"from\"") && !page.contains("У вас такой нет"))
+            try await expect(!both.get(root + "/needs").body.contains(address))
+            await #expect(throws: ValidationError.self) { try await command("--to", "Вторая") }
+            try await expect(template(of: second).terms.isEmpty)
+            try await expectEqual(both.post("/journal/schools/\(school.school.text)/year-copy", ["from": second.text]).status, .ok)
+        }
+    }
 }
