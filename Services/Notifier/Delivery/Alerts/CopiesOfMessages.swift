@@ -6,7 +6,7 @@ import Web
 
 /// The profile's fragment that switches e-mail copies of messages on or off (MS-08, NT-04).
 ///
-/// It is the same choice as on «Подписка», shown on «Профиль – Мои данные».
+/// It is the same choice as on «Уведомления», shown on «Профиль – Мои данные».
 struct CopiesOfMessages: Encodable, Sendable {
     let isOn: Bool
     /// Whether the user is mailed who has written to him.

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The «Подписка» page, where a user chooses alerts, channels and quiet hours (NT-03 to NT-07, NT-09, BY-13).
+/// The «Уведомления» page, where a user chooses alerts, channels and quiet hours (NT-03 to NT-07, NT-09, BY-13).
 struct SubscriptionPage: Page {
     struct Box: Encodable, Sendable, Equatable {
         let value: String

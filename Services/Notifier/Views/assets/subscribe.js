@@ -1,4 +1,5 @@
-// «Подписка»: <form data-push="KEY"> lets this browser be told. The browser is asked, and what its push service gives goes into the form.
+// «Уведомления»: <form data-push="KEY"> lets this browser be told.
+// The browser is asked, and what its push service gives goes into the form.
 "use strict";
 
 for (const form of /** @type {NodeListOf<HTMLFormElement>} */ (document.querySelectorAll("form[data-push]"))) {

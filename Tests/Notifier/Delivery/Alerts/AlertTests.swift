@@ -244,7 +244,7 @@ import Testing
         }
     }
 
-    @Test("MS-08, NT-04: from his profile a pupil too has copies of his messages sent, and stops them; «Подписка» says the same")
+    @Test("MS-08, NT-04: from his profile a pupil too has copies of his messages sent, and stops them; «Уведомления» says the same")
     func copiesFromTheProfile() async throws {
         let school = TalkingSchool(seed: 7)
         let pupil = school.pupil(0)

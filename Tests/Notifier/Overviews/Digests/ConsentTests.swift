@@ -41,7 +41,7 @@ import Testing
         #expect(text.contains("Егор") == (own && egor))
     }
 
-    @Test("ID-38: «Подписка» says so while a consent keeps its letters back") func subscription() async throws {
+    @Test("ID-38: «Уведомления» says so while a consent keeps its letters back") func subscription() async throws {
         try await school.open()
         try await school.withClient { [school] client in
             for (holds, version) in [(false, Int64(0)), (true, 1)] {

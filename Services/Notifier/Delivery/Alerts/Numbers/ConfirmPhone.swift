@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The handlers by which a user asks for a code and enters it on the «Подписка» page (TX-1).
+/// The handlers by which a user asks for a code and enters it on the «Уведомления» page (TX-1).
 struct ConfirmPhone: Sendable {
     static let code: Input<String> = Input.digits("code", .tr("Code from the message"), count: PhoneCodes.length)
         .assisted(autocomplete: "one-time-code")

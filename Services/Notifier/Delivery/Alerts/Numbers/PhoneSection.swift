@@ -1,7 +1,7 @@
 import Kernel
 import Web
 
-/// The part of the «Подписка» page that says which number receives messages, and confirms the profile's (TX-1).
+/// The part of the «Уведомления» page that says which number receives messages, and confirms the profile's (TX-1).
 struct PhoneSection: Encodable, Sendable, Equatable {
     let heading: String
     let sentence: String

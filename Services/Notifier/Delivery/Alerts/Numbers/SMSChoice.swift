@@ -43,7 +43,7 @@ struct SMSChoice: Sendable {
     }
 }
 
-/// The line of the «Подписка» page that says what comes by SMS, or that nothing does.
+/// The line of the «Уведомления» page that says what comes by SMS, or that nothing does.
 struct SMSSummary: Encodable, Sendable, Equatable {
     let sentence: String
     let isEmpty: Bool

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The handlers that add, renew and remove a browser's web push subscription on the «Подписка» page.
+/// The handlers that add, renew and remove a browser's web push subscription on the «Уведомления» page.
 struct ChooseDevices: Sendable {
     struct Fields: Inputs {
         let address = Input.secret("address", maximumLength: PushAddress.maximumLength)

@@ -6,7 +6,7 @@ import Web
 
 /// Informs a user that the push service, or the end of a session, has ended a subscription of theirs.
 ///
-/// They get one e-mail, and a note on the home and «Подписка» pages until they subscribe again.
+/// They get one e-mail, and a note on the home and «Уведомления» pages until they subscribe again.
 struct LostDevices: Sendable {
     private struct Letter: Sendable {
         let sentence: String

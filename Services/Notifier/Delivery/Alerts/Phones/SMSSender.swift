@@ -19,7 +19,7 @@ enum SMSAnswer: Sendable, Equatable {
     case lost(String)
 }
 
-/// Hands one SMS to Kannel or to SMS.RU; see `deploy/manual/phones.md`.
+/// Hands one SMS to Kannel or to SMS.RU; see `deploy/manual/sms.md`.
 struct SMSSender: Sendable {
     enum Provider: String, Sendable {
         case kannel
