@@ -68,6 +68,6 @@ extension Visit {
             .joined(separator: "; ")
         return Problem(
             .conflict, "Choose the school",
-            detail: tr("Nothing was changed: you work at several schools, and the address names none of them. The choice: %@.", choices))
+            detail: tr("Nothing was changed: you have several schools, and the address names none of them. The choice: %@.", choices))
     }
 }
