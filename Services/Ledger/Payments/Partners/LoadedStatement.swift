@@ -11,12 +11,15 @@ struct LoadedStatement {
         var notes: [Sentence?] = []
         /// How many were another school's until this loading.
         var takenOver = 0
+        /// How many wait at the accountant's other schools. They are in neither `ready` nor `notes`.
+        var elsewhere: Int = 0
         /// The payments that a former account number lets be credited.
         var byFormerNumber: Set<StatementNumbers.Key> = []
     }
 
     /// The keys of its lines, in their order.
     let lineKeys: [StatementNumbers.Key]
+    private let loadingSchool: UUID?
     private let schools: [UUID]
     private let keys: Set<StatementNumbers.Key>
     private let ofOthers: Set<StatementNumbers.Key>
@@ -36,6 +39,7 @@ struct LoadedStatement {
             join statement_payment s using (partner_id, number) join register_line l using (partner_id, number)
             where l.school_id <> all(\(desks))
             """, as: UUID.self, String.self)
+        loadingSchool = bringer.school
         schools = desks
         lineKeys = all
         keys = Set(all)
@@ -47,10 +51,16 @@ struct LoadedStatement {
         var waiting = Waiting()
         for school in schools {
             let queue = try PaymentQueue(at: school, in: tx, at: now)
-            waiting.ready += queue.ready.count { keys.contains(Self.key(of: $0)) }
+            let ready: Int = queue.ready.count { keys.contains(Self.key(of: $0)) }
             waiting.byFormerNumber.formUnion(queue.ready.filter(\.isByFormerNumber).map(Self.key(of:)))
-            waiting.notes += queue.unclear.filter { keys.contains(Self.key(of: $0.payment)) }
+            let notes: [Sentence?] = queue.unclear.filter { keys.contains(Self.key(of: $0.payment)) }
                 .map { Self.note(on: $0.payment, $0.doubt) }
+            if school == loadingSchool {
+                waiting.ready = ready
+                waiting.notes = notes
+            } else {
+                waiting.elsewhere += ready + notes.count
+            }
             waiting.takenOver += (queue.ready + queue.unclear.map(\.payment)).count {
                 ofOthers.contains(Self.key(of: $0))
             }

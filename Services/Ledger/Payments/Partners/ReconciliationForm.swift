@@ -79,7 +79,8 @@ struct ReconciliationForm: Sendable {
                 throw FieldErrors([place: refusal.filled(visit.tr(refusal.text))])
             }
             if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
-            let bringer = RegisterBringer(school: school, desks: schools, person: visit.viewer.personID)
+            let reach: [UUID] = try register.reach(from: school, among: schools, in: tx)
+            let bringer = RegisterBringer(school: school, desks: reach, person: visit.viewer.personID)
             let report: CellAccount = try register.bringAndReport(
                 of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
             try Self.keep(report, of: fileName, school, visit, in: tx)

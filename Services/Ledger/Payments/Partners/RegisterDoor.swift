@@ -45,11 +45,12 @@ extension ListDoor {
             ? SchoolBank.open(context.school, in: tx, at: context.now)
             : tx.partners().first { $0.name == context.about }
         guard let partner = chosen else { throw Problem.notFound }
-        let schools: [UUID] = try tx.deskSchools(of: context.viewer)
-        let bringer = RegisterBringer(school: context.school, desks: schools, person: context.viewer.personID)
         let register = PartnerRegister(table)
+        let desks: [UUID] = try tx.deskSchools(of: context.viewer)
+        let schools: [UUID] = try register.reach(from: context.school, among: desks, in: tx)
+        let bringer = RegisterBringer(school: context.school, desks: schools, person: context.viewer.personID)
         defer { context.done.add(table.rows.count) }
-        if let refusal = try register.refusalAsCaterers(at: schools, in: tx) {
+        if let refusal = try register.refusalAsCaterers(at: desks, in: tx) {
             return ListOutcome([], isNews: false, bad: [], remarks: [refusal], stored: [])
         }
         let days = Set(register.lines.map(\.day))
@@ -102,7 +103,10 @@ extension ListDoor {
             ]
             if found.matchedDebits > 0 { counts.append(.init("outgoing payments matched to orders", found.matchedDebits)) }
             if marked > 0 { counts.append(.init("orders marked as paid", marked)) }
-            let remarks: [Sentence] = try review.remarks(paying: found.orders, in: tx) + found.remarks
+            var remarks: [Sentence] = try review.remarks(paying: found.orders, in: tx) + found.remarks
+            if left.elsewhere > 0 {
+                remarks.append(Sentence("Payments that wait at your other schools with this bank account: %@.", "\(left.elsewhere)"))
+            }
             var outcome: ListOutcome = try answer(counts, isNews: isNews || marked > 0 || review.hasAddedFacts(in: tx), remarks)
             if left.ready > 0 { outcome.previewRemarks = [Sentence("Loading credits nothing. After it, press «Credit all».")] }
             outcome.rowCount = register.lines.count + register.debits.count

@@ -29,8 +29,11 @@ struct TendRegisters: ScheduledJob {
         return try words + digests + placeLines(in: tx, limit: limit)
     }
 
-    /// Gives a line without a school to its account's. If nobody has the account, it goes to the school with most
+    /// Gives a line without a school to its account's. If nobody has the account, a register's line goes to the school with most
     /// lines in that register, else with most payments by that partner, else to the only school there is.
+    ///
+    /// A statement's line shows its payer, so its school is never guessed. It goes to the school whose bank account it has reached,
+    /// or to the only school there is, and otherwise waits until its statement is loaded for a school.
     ///
     /// - Parameter limit: the most lines that one statement changes; nil for all.
     @discardableResult
@@ -46,20 +49,27 @@ struct TendRegisters: ScheduledJob {
         guard ofAccounts != limit else { return ofAccounts }
         let guessed: Int = try tx.execute(
             """
-            with guess as materialized (
+            with only_school as materialized (
+                select mode() within group (order by school_id) as id from meals_account having count(distinct school_id) = 1
+            ), guess as materialized (
                 select d.partner_id, d.day, coalesce(
                     (select mode() within group (order by o.school_id) from register_line o
                         where o.partner_id = d.partner_id and o.day = d.day),
                     (select mode() within group (order by m.school_id)
                         from partner_payment p join meals_account m on m.id = p.account_id
                         where p.partner_id = d.partner_id),
-                    (select mode() within group (order by school_id) from meals_account
-                        having count(distinct school_id) = 1)) as school_id
+                    (select id from only_school)) as school_id
                 from (select distinct partner_id, day from register_line where school_id is null) d
             )
             update register_line l set school_id = guessed.school_id from (
-                select o.partner_id, o.number, g.school_id from register_line o join guess g using (partner_id, day)
-                where o.school_id is null and g.school_id is not null limit \(limit)) guessed
+                select * from (
+                    select o.partner_id, o.number,
+                        case when s.number is null then g.school_id
+                            else coalesce(s.school_id, (select id from only_school)) end as school_id
+                    from register_line o join guess g using (partner_id, day)
+                    left join statement_payment s on s.partner_id = o.partner_id and s.number = o.number
+                    where o.school_id is null
+                ) found where school_id is not null limit \(limit)) guessed
             where l.school_id is null and (l.partner_id, l.number) = (guessed.partner_id, guessed.number)
             """)
         return ofAccounts + guessed

@@ -45,6 +45,8 @@ struct UnclearPaymentPage: Page {
     let partner: String
     let payment: PaymentRow
     let isSettled: Bool
+    /// Whether it names an account that no pupil of this school has or had.
+    let namesUnknownAccount: Bool
     let ways: Ways?
     /// Lets a payment that was set aside wait again.
     let reopenPath: String?
@@ -102,7 +104,9 @@ extension UnclearPaymentPage {
         let listed: ListedPayment = read.payment
         title = visit.tr("Payment of %@", visit.money(listed.amount))
         partner = name
-        payment = PaymentRow(listed, doubt: read.queue.unclear.first { $0.payment == listed }?.doubt, visit)
+        let doubt: PaymentQueue.Doubt? = read.queue.unclear.first { $0.payment == listed }?.doubt
+        payment = PaymentRow(listed, doubt: doubt, visit)
+        namesUnknownAccount = doubt == .unknownAccount
         isSettled = !listed.waits
         ways = listed.waits ? Ways(listed, read.proposals, form) : nil
         reopenPath =

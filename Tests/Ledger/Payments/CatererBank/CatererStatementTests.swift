@@ -55,6 +55,7 @@ import Testing
             try await expectEqual(school.get("\(root)/bank-payments/15?partner=\(partner)").status, .notFound)
             let checked: String = try await clerk.get("\(root)/bank-payments/15?partner=\(partner)&account=0270000001").body
             #expect(checked.contains("/15/assignment"))
+            expect(checked.contains("Платёж за такого ученика верните"))
             for _ in 1...2 { try await expectEqual(send(15, "assignment", ["account": "0270 000 001"]).status, .seeOther) }
             for (number, payer) in [(11, "Белова"), (15, "Зуев")] {
                 let seen: Browser.Seen = try await atSchool(number)
