@@ -40,7 +40,11 @@ enum WhenStaffChange {
             guard known.isStaff else { return }
             let school: UUID = schools.contains(known.schoolID) ? known.schoolID : schools.first ?? known.schoolID
             let isChanged: Bool = school != known.schoolID || known.isOpen == schools.isEmpty
-            if school != known.schoolID { try tx.openBooks(of: school, version: 0, zone: .moscow, at: now) }
+            if school != known.schoolID {
+                try tx.openBooks(of: school, version: 0, zone: .moscow, at: now)
+                // `note_crossing` dates a move by the same clock as the account's movements.
+                try tx.execute("select set_config('ledger.moved_at', \(String(now.timeIntervalSince1970)), true)")
+            }
             let updated: Int = try tx.execute(
                 """
                 update meals_account m

@@ -66,7 +66,7 @@ struct HolderClaims {
                 (c.made_at at time zone coalesce(
                     (select time_zone from school_books where school_id = c.from_school_id),
                     (select time_zone from meals_account where id = c.account_id)))::date as day
-            from school_crossing c where c.from_school_id = \(school) or c.to_school_id = \(school) order by c.number
+            from school_crossing c where (c.from_school_id = \(school) or c.to_school_id = \(school)) and c.amount <> 0 order by c.number
             """, as: Crossing.self)
         var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx) + openingBalances(in: tx)
         claims += try depositedCash(in: tx)

@@ -73,6 +73,8 @@ struct MonthBooks: Sendable {
         """
 
     /// What the accounts of the school's pupils held before and after a month, and what was paid in and moved (SM-6).
+    ///
+    /// An account belongs to the school that had it at the month's end.
     func accounts(in month: Month, _ transaction: borrowing Transaction) throws -> [MealMonthAccount] {
         let start = zone.start(of: month.first)
         let end = zone.start(of: month.next.first)
@@ -80,7 +82,7 @@ struct MonthBooks: Sendable {
             """
             select m.person_id, since.paid_in, m.balance - since.later as balance,
                 m.balance - since.whole as opening, since.transferred
-            from meals_account m
+            from \(EarlierAccounts.of(school, at: end)) m
             cross join lateral (
                 select coalesce(sum(moved) filter (where made_at < \(end) and kind in ('topUp', 'return')), 0)::bigint as paid_in,
                     coalesce(sum(moved) filter (where made_at >= \(end)), 0)::bigint as later,
@@ -93,7 +95,7 @@ struct MonthBooks: Sendable {
                     offset 0
                 ) line where made_at >= \(start)
             ) since
-            where m.school_id = \(school) and not m.is_staff order by m.person_id
+            where not m.is_staff order by m.person_id
             """
         ) { row in
             try MealMonthAccount(

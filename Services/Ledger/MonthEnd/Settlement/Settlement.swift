@@ -41,7 +41,7 @@ struct Settlement: Equatable {
     }
 
     let lines: [Line]
-    /// Owed to the payers when the period began and when it ended: what was on all their accounts.
+    /// Owed to the payers when the period began and when it ended: what was on the accounts that the school had then.
     let opening: Money
     let closing: Money
     /// What the payers' accounts paid in the period for other months' meals, less what they paid for its own at another time.
@@ -99,36 +99,47 @@ extension Transaction {
     /// The settlement of a school from one moment until before another.
     func settlement(of school: UUID, from: Date, until: Date) throws -> Settlement {
         let lines = try settlementLines(of: school, from: from, until: until)
-        // What is on the accounts now, less what has moved since. A transfer names an account of every child whose money it moves.
+        // Each end of the period counts the accounts that the school had then: what is on them now, less what has moved since.
+        // A transfer names an account of every child whose money it moves.
         // The charges' time is compared outside `offset 0`: inside, the planner may search all schools' charges of the period for each account.
         let (opening, closing) = try first(
             """
-            with own as (select id, person_id, balance from meals_account where school_id = \(school)),
-            held as (select id from account where person_id = any(array(select person_id from own))),
-            line as (
-                select k.decided_at as made_at, -k.amount as moved from own cross join lateral (
+            with own as (
+                select id, person_id, balance, bool_or(is_start) as at_start, bool_or(not is_start) as at_end from (
+                    select *, true as is_start from \(EarlierAccounts.of(school, at: from)) m
+                    union all select *, false from \(EarlierAccounts.of(school, at: until)) m
+                ) m group by id, person_id, balance
+            ), held as (
+                select id, person_id in (select person_id from own where at_start) as at_start,
+                    person_id in (select person_id from own where at_end) as at_end
+                from account where person_id = any(array(select person_id from own))
+            ), line as (
+                select k.decided_at as made_at, -k.amount as moved, own.at_start, own.at_end from own cross join lateral (
                     select decided_at, amount from charge
                     where account_id = own.id and payee_id is not null
                         and position > \(EarlierPlace.ofCharges(of: "own.id", before: from)) offset 0
                 ) k where k.decided_at >= \(from)
                 union all
-                select t.made_at, e.amount from (
-                    select t.id, t.made_at, t.other_id from held cross join lateral (
-                        select id, made_at, other_id from transfer where account_id = held.id and made_at >= \(from)
+                select t.made_at, e.amount, e.account_id in (select id from held where at_start),
+                    e.account_id in (select id from held where at_end)
+                from (
+                    select t.id, t.made_at from held cross join lateral (
+                        select id, made_at from transfer where account_id = held.id and made_at >= \(from)
                         union all
-                        select id, made_at, other_id from transfer where other_id = held.id and made_at >= \(from)
-                    ) t group by t.id, t.made_at, t.other_id
+                        select id, made_at from transfer where other_id = held.id and made_at >= \(from)
+                    ) t group by t.id, t.made_at
                 ) t
                 cross join lateral (select account_id, amount from entry where transfer_id = t.id and position is not null offset 0) e
-                where t.other_id is null or e.account_id in (select id from held)
             )
-            select (owed.sum - since.beginning)::bigint, (owed.sum - since.ending)::bigint
+            select coalesce(sum(amount) filter (where at_start), 0)::bigint, coalesce(sum(amount) filter (where at_end), 0)::bigint
             from (
-                select coalesce((select sum(balance) from own), 0)
-                    + coalesce((select sum(balance) from subsidy where meals_id = any(array(select id from own))), 0) as sum
-            ) owed, (
-                select coalesce(sum(moved), 0) as beginning, coalesce(sum(moved) filter (where made_at >= \(until)), 0) as ending from line
-            ) since
+                select balance as amount, at_start, at_end from own
+                union all
+                select balance, meals_id in (select id from own where at_start), meals_id in (select id from own where at_end)
+                from subsidy where meals_id = any(array(select id from own))
+                union all
+                select -moved, at_start, at_end and made_at >= \(until) from line
+            ) parts
             """, as: Money.self, Money.self) ?? (.zero, .zero)
         return Settlement(lines: lines, opening: opening, closing: closing)
     }

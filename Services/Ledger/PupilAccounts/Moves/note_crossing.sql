@@ -1,5 +1,6 @@
--- revision 1
+-- revision 2
 -- Fills school_crossing, whoever moves an account or posts to it: also a copy of the service that knows no such table.
+-- The move of an empty account is recorded too, because reports of earlier months need to know where the account was.
 -- A meal that is one row of `charge` is always paid to the account's own school, so sales at the till do not come here.
 create or replace function note_crossing() returns trigger language plpgsql set search_path from current set enable_seqscan = off as $$
 declare
@@ -36,7 +37,7 @@ begin
     return null;
 end $$;
 create or replace trigger meals_account_crosses after update of school_id on meals_account
-    for each row when (old.school_id <> new.school_id and new.balance <> 0) execute function note_crossing();
+    for each row when (old.school_id <> new.school_id) execute function note_crossing();
 create or replace trigger charge_crosses after insert on charge
     for each row when (new.purchase = 'service' and new.payee_id is not null) execute function note_crossing();
 create or replace trigger transfer_crosses after insert on transfer

@@ -81,21 +81,61 @@ import Testing
         try await school.decide([shared, school.charge(school.egor, 23)])
         try await school.withdraw([shared], at: december)
         try await school.decide([school.charge(school.timur, 29)], at: december)
+        func pupils(of id: UUID, at moment: Date) -> [UUID] {
+            school.children.filter { ($0 == school.egor && moment > school.now ? other : school.school) == id }
+        }
         for (id, iso) in [school.school, other].flatMap({ id in ["2026-10", "2026-11", "2026-12"].map { (id, $0) } }) {
             let month = try #require(Month(iso))
             let (from, until) = (SchoolZone.moscow.start(of: month.first), SchoolZone.moscow.start(of: month.next.first))
             let settlement = try await school.database.read { try $0.settlement(of: id, from: from, until: until) }
             let plain = try await school.database.rows(
                 """
-                select coalesce(sum(moved) filter (where made_at < \(from)), 0)::bigint, coalesce(sum(moved), 0)::bigint
-                from account_line l join account a on a.id = l.line_of join meals_account m on m.person_id = a.person_id
-                where m.school_id = \(id) and made_at < \(until)
+                select coalesce(sum(moved) filter (where made_at < \(from) and a.person_id = any(\(pupils(of: id, at: from)))), 0)::bigint,
+                    coalesce(sum(moved) filter (where a.person_id = any(\(pupils(of: id, at: until)))), 0)::bigint
+                from account_line l join account a on a.id = l.line_of where made_at < \(until)
                 """, as: Money.self, Money.self)
             #expect(settlement.opening == plain.first?.0 && settlement.closing == plain.first?.1, "\(iso)")
-            #expect(settlement.closing > .zero)
+            expectEqual(settlement.closing == .zero, id == other && iso == "2026-10")
         }
         // What the pupil ate before he moved stays with the supplier who served it.
         try await expectEqual(month("2026-10").dueToSupplier, .roubles(24))
+    }
+
+    @Test("SC-08, SM-6: a move stands in its own month and changes no earlier one, even if the account is empty", arguments: [0, 300])
+    func laterMove(spent: Int) async throws {
+        try await school.open()
+        let (other, december): (UUID, Date) = (UUID.v7(), school.now + 12 * 86_400)
+        let left: Int64 = Int64(300 - spent)
+        try await school.topUp(school.egor, 100, at: school.now - 30 * 86_400)
+        try await school.topUp(school.egor, 200)
+        if spent > 0 { try await school.decide([school.charge(school.egor, Int64(spent), .collective)], at: december - 60) }
+        func move(to target: UUID, version: Int64, at moment: Date) async throws {
+            let pupil = PupilChanged(
+                personID: school.egor, version: version, schoolID: target, accountNumber: "0270000002", pupilCode: "I44F2EUE2")
+            try await school.database.transaction { [school] in
+                try WhenPupilAppears(pupil: pupil, version: version).react(in: $0, school.outbox, at: moment)
+            }
+        }
+        /// Returns the opening, the moved and the closing roubles, and the pupil's balance on the meal sheet if he is on it.
+        func figures(_ id: UUID, _ iso: String) async throws -> [Int64] {
+            let month: Month = try #require(Month(iso))
+            let sums: [Money] = try await school.database.read { [school] tx -> [Money] in
+                let found: Settlement = try tx.settlement(of: id, in: month, .moscow)
+                let sheet: [MealMonthAccount] = try MonthBooks.of(id, in: tx)?.accounts(in: month, tx) ?? []
+                let balances: [Money] = sheet.filter { $0.personID == school.egor }.map(\.balance)
+                return [found.opening, found.moved, found.closing] + balances
+            }
+            return sums.map { $0.kopecks / 100 }
+        }
+        try await move(to: other, version: 2, at: december)
+        for isBack in [false, true] {
+            if isBack { try await move(to: school.school, version: 3, at: december + 31 * 86_400) }
+            try await expectEqual(figures(school.school, "2026-11"), [100, 0, 300, 300])
+            for iso in ["2026-10", "2026-11"] { try await expectEqual(figures(other, iso), [0, 0, 0]) }
+            try await expectEqual(figures(school.school, "2026-12"), [300, -left, 0])
+            try await expectEqual(figures(other, "2026-12"), [0, left, left, left])
+        }
+        try await expectEqual(figures(school.school, "2027-01"), [0, left, left, left])
     }
 
     @Test("What was booked for meals on a day is told when it has changed, and once more when the day is over")
