@@ -28,6 +28,7 @@ struct ContractForm {
             if same == nil {
                 try check(first, in: tx)
                 try checkRepeat(of: party, from: first)
+                if try isFirst(party, from: first, in: tx) { contract = terms.contract(on: first) }
             }
         } else {
             if isAnother {
@@ -66,6 +67,23 @@ struct ContractForm {
         guard !terms.contracts.contains(where: { $0.startsOn == first }) else {
             throw FieldErrors(inputs.startsOn, visit.tr("Another contract begins on this day."))
         }
+    }
+
+    /// Returns whether a new contract is the school's first: it has begun, and no other supplier, sale, payment or closing precedes it.
+    ///
+    /// Stored beside the first contract, it would leave that one without a supplier and with empty acts.
+    private func isFirst(_ party: SupplyParty, from first: Day, in tx: borrowing Transaction) throws -> Bool {
+        let only: MealContract = terms.contract(on: first)
+        guard terms.contracts.count == 1, first <= visit.today, (only.supplier ?? party) == party else { return false }
+        let school: UUID = terms.school
+        let hasPast: Bool? = try tx.first(
+            """
+            select exists (select from closed_month where school_id = \(school))
+                or exists (select from supplier_payment where school_id = \(school) and paid_on < \(first))
+                or exists (select from cash_movement where school_id = \(school) and day < \(first))
+                or exists (select from meal_line where supplier_id = \(OrganisationAccount.supplier.id(of: school)) and day < \(first))
+            """, as: Bool.self)
+        return hasPast == false
     }
 
     /// Refuses a contract that stands with the same details and another first day, on this day or next after it.

@@ -78,6 +78,21 @@ import Testing
         }
     }
 
+    @Test("SM-11: a school's first contract leaves no nameless one before it, unless meals were served earlier", arguments: [false, true])
+    func firstContract(hasEarlierMeal: Bool) async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let path: String = "/ledger/schools/\(school.school.text)"
+            try await school.lunch(school.masha, on: school.today - (hasEarlierMeal ? 11 : 10), "все", 10_000, rate: 10_000)
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/supplier/contracts", Self.successor).status, .seeOther) }
+            let terms: SupplyTerms = try await school.database.read { try SupplyTerms(of: school.school, in: $0) }
+            let names: [String] = terms.contracts.map { $0.supplier?.details.name ?? "" }
+            expectEqual(names, hasEarlierMeal ? ["", "ООО «Каша»"] : ["ООО «Каша»"])
+            try await expectEqual(accountant.get("\(path)/month?month=2026-11").body.contains("Поставщик не указан"), hasEarlierMeal)
+        }
+    }
+
     @Test("SM-10: a first closing asks about the months before the first sale, and closes only those chosen", arguments: ["", "2026-09"])
     func earlierMonths(since: String) async throws {
         try await Cabinet.story(school) { cabinet in
