@@ -50,6 +50,10 @@ struct DeskPage: Page {
     let isToday: Bool
     let code: String
     let codeError: String?
+    /// Where the account opens, if it is at another of the reader's schools.
+    let elsewherePath: String?
+    /// The notice that the account was found by its number in the former system.
+    let formerNotice: String?
     let purse: Purse?
     /// Whether the account belongs to a member of staff.
     let isStaff: Bool
@@ -97,19 +101,21 @@ extension DeskPage {
         let isLookup: Bool = visit.query(DeskInputs.part) == DeskInputs.accountPart
         let isToday: Bool = !isLookup && code.isEmpty && child == nil && doneID == nil
         let read = try await database.read { tx -> Reading in
-            let schools = Set(
-                try Directory.places(of: visit.viewer, .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID))
+            let desks: [UUID] = try tx.deskSchools(of: visit.viewer.at(nil))
+            let schools: Set<UUID> = Set(desks.filter(visit.viewer.isAt))
             var account: Account?
+            var search: DeskSearch?
             if let child {
                 account = try tx.account(of: child, at: visit.now)
             } else if !code.isEmpty {
-                account = try tx.accounts(.typed(code), at: visit.now).first
+                search = try DeskSearch(code, desks: desks, visit, in: tx)
+                account = search?.account
             }
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
                 school: try account?.schoolID ?? visit.school(among: schools, in: tx),
                 waiting: try account == nil && !isLookup ? queues(tx) : Queues(),
-                account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
+                account: account, search: search, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), visit), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in
                     try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil }
@@ -121,8 +127,8 @@ extension DeskPage {
         self.init(
             title: isToday ? visit.tr("Today") : visit.tr("Personal account"), section: isToday ? "desk" : "account", isToday: isToday,
             code: purse?.accountNumber ?? code,
-            codeError: !code.isEmpty && purse == nil
-                ? visit.tr("No account has this number or code. Check the digits on the contract.") : nil,
+            codeError: read.search?.error(visit), elsewherePath: read.search?.address(of: code),
+            formerNotice: read.search?.notice(about: code, visit),
             purse: purse, isStaff: read.account?.isStaff ?? false, form: typed ?? Typed(id: .v7(at: visit.now)),
             formPath: read.account.flatMap(Self.formAddress(of:)),
             done: read.done.map {
@@ -150,6 +156,7 @@ extension DeskPage {
         let school: UUID?
         let waiting: Queues
         let account: Account?
+        let search: DeskSearch?
         let receipts: [Receipt]
         let taken: (sum: Money, count: Int, inDesk: Money?)
         let left: LeaverTotals

@@ -40,6 +40,8 @@ struct CatererDebtsPage: Page {
     let aheadText: String
     /// The sentence that names the schools whose acts the sum lacks.
     let lacking: String?
+    /// Whether any row may have debts of the parents' money, which the sums leave out.
+    let mayOweBalances: Bool
     let nothing: StateBlock
 }
 
@@ -69,6 +71,7 @@ extension CatererDebtsPage {
         ahead = rows.map(\.ahead).total
         aheadText = visit.money(ahead)
         lacking = behind.isEmpty ? nil : visit.tr("The sum lacks the acts that are not closed at: %@.", behind.joined(separator: ", "))
+        mayOweBalances = rows.contains { $0.mayOweBalances }
         nothing = .empty(visit.tr("No contract is linked to you"), visit.tr("A school's acts appear when its director links the contract."))
     }
 }

@@ -12,6 +12,7 @@ struct AccountantsQueues {
         var hasCrossingsOrOrders: Bool = false
         var missingDeposits: Int = 0
         var openingLists: Int = 0
+        var elsewhere: [WaitingElsewhere] = []
 
         init() {}
 
@@ -22,6 +23,7 @@ struct AccountantsQueues {
             hasCrossingsOrOrders = try row["may_owe"]
             missingDeposits = try row["missing_deposits"]
             openingLists = try row["opening_lists"]
+            elsewhere = try row["elsewhere", as: JSON<[WaitingElsewhere]>.self].value
         }
     }
 
@@ -29,8 +31,10 @@ struct AccountantsQueues {
     /// Nil for a school that loads no statements.
     let bank: BankAgreement?
     let visit: Visit
+    /// The accountant's other schools, whose lines come last.
+    var others: [UUID] = []
 
-    /// Returns one line for each queue, the most urgent first. Every count reads the school's own rows alone.
+    /// Returns one line for each queue, the most urgent first. Every count reads one school's rows alone.
     func lines(in tx: borrowing Transaction) throws -> [WaitingLine] {
         var lines: [WaitingLine] = []
         let counts: Counts = try readCounts(in: tx)
@@ -71,7 +75,7 @@ struct AccountantsQueues {
                 count: try WaitingRegister.all(of: school, on: visit.today, in: tx).count,
                 address: Routes.address("/ledger/schools/{school}/certificate-money", school)))
 
-        return lines
+        return lines + counts.elsewhere.flatMap { $0.lines(visit) }
     }
 
     private func payments(in tx: borrowing Transaction) throws -> [WaitingLine] {
@@ -136,12 +140,13 @@ struct AccountantsQueues {
                 (select count(*) from card_difference where school_id = \(school) and ended_at is null) as card_differences,
                 (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0)
                     as former_staff,
-                exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
+                exists (select from school_crossing where (from_school_id = \(school) or to_school_id = \(school)) and amount <> 0)
                     or exists (select from opening_list where school_id = \(school) and operator is not null)
                     or exists (select from cash_deposit where school_id = \(school) and cancelled_at is null and holder is not null)
                     or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
                 (select count(*) from opening_list where school_id = \(school) and is_confirmed is null) as opening_lists,
-                \(CashDeposit.countOfMissing(at: school)) as missing_deposits
+                \(CashDeposit.countOfMissing(at: school)) as missing_deposits,
+                \(WaitingElsewhere.column(of: others)) as elsewhere
             """, as: Counts.self)
         return counts ?? Counts()
     }

@@ -12,14 +12,16 @@ extension DeskPage {
 
     /// Adds up the schools' lines that lead to one page. A line that leads to one of several schools names it.
     private static func queues(for visit: Visit, in tx: borrowing Transaction) throws -> Queues {
-        let schools: [UUID] = try tx.deskSchools(of: visit.viewer)
+        let all: [UUID] = try tx.deskSchools(of: visit.viewer.at(nil))
+        let schools: [UUID] = all.filter(visit.viewer.isAt)
+        let others: [UUID] = all.filter { !schools.contains($0) }
         var lines: [WaitingLine] = []
         var verdicts: [String] = []
         for school in schools {
             let name: String? = try schools.count > 1 ? Directory.school(school, in: tx)?.name : nil
             let bank: BankAgreement? = try BankAgreement(of: school, on: visit.today, in: tx)
             if let verdict = bank?.verdict(visit) { verdicts.append(name.map { "\($0): \(verdict)" } ?? verdict) }
-            for line in try AccountantsQueues(school: school, bank: bank, visit: visit).lines(in: tx) where line.count > 0 {
+            for line in try AccountantsQueues(school: school, bank: bank, visit: visit, others: others).lines(in: tx) where line.count > 0 {
                 if let same = lines.firstIndex(where: { $0.address == line.address && $0.title == line.title }) {
                     let count: Int = lines[same].count + line.count
                     lines[same] = WaitingLine(title: line.title, count: count, address: line.address)

@@ -63,6 +63,17 @@ struct ListedPayment: Sendable, Equatable {
         try all(at: school, "p.number is null and d.number is null order by l.day, l.number", in: tx)
     }
 
+    /// Returns SQL for the number of those payments, where the school is an SQL expression.
+    static func countOfWaiting(at school: SQL) -> SQL {
+        """
+        (select count(*) from register_line l
+        left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
+        left join statement_payment s on s.partner_id = l.partner_id and s.number = l.number and s.amount = l.amount
+        \(decision)
+        where l.school_id = \(school) and p.number is null and d.number is null)
+        """
+    }
+
     /// Returns the lines of statements with one of these sums that wait, or were marked as not ours for no stated reason.
     static func unexplained(of amounts: [Money], since: Day, at school: UUID, in tx: borrowing Transaction) throws -> [ListedPayment] {
         let condition: SQL = """

@@ -57,6 +57,44 @@ extension SchoolOfTests {
 @Suite("Opening balances", .database(LedgerService.migrations)) struct OpeningTests {
     let school = SchoolOfTests()
 
+    @Test("IN-5: the desk finds a former number, and tells of another school's accounts and tasks only an accountant who works there")
+    func atTheDesk() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let second: UUID = .v7()
+            let told = SchoolChanged(
+                schoolID: second, version: 1, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
+            let roles: [RoleHeld] = [school.school, second].map { RoleHeld(schoolID: $0, role: .accountant, classID: nil) }
+            let rights: [Told<RightsChanged>] = [
+                Told(RightsChanged(personID: school.accountant, version: 2, roles: roles, children: [], ended: false)),
+                Told(RightsChanged(personID: cabinet.otherAccountant, version: 2, roles: [roles[1]], children: [], ended: false)),
+            ]
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(told)], in: tx)
+                try Directory.apply(rights, in: tx)
+            }
+            let stranger: Browser = try await cabinet.reader(cabinet.otherAccountant, sections: ["desk"])
+            let (here, there): (String, String) = ("/ledger/desk?school=\(school.school.text)", "/ledger/desk?school=\(second.text)")
+            let list: OpeningListSent = school.list([350, 10, 20], numbers: ["0041200731", "0041200732", "41200732"])
+            try await school.hear(list)
+            try await expect(accountant.get(there).body.contains("Подтвердить остатки из прежней системы · Школа"))
+            try await expect(!stranger.get(there).body.contains("Подтвердить остатки"))
+            try await expect(school.answer(list) == nil)
+            try await expect(!accountant.get(there).body.contains("Подтвердить остатки"))
+
+            let found: String = try await accountant.get("\(here)&code=41200731").body
+            expect(found.contains("I44F2EUE1") && found.contains("найден по номеру из прежней системы"))
+            let shared: String = try await accountant.get("\(here)&code=0041200732").body
+            expect(shared.contains("у нескольких счетов") && !shared.contains("I44F2EUE"))
+            for code in ["0270000001", "0041200731"] {
+                let page: String = try await accountant.get("\(there)&code=\(code)").body
+                expect(page.contains("в другой вашей школе: Школа") && page.contains("Открыть счёт") && !page.contains("I44F2EUE1"))
+                try await expect(stranger.get("\(there)&code=\(code)").body.contains("Счёта с таким номером или ИДН нет"))
+            }
+        }
+    }
+
     @Test("IN-1, IN-2, IN-3: the accountant confirms numbers and sums, nobody is alerted, and the former operator owes the total")
     func confirming() async throws {
         try await Cabinet.story(school) { cabinet in

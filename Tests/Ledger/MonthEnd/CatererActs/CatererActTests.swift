@@ -146,7 +146,9 @@ private struct Debts: Decodable {
             }
             try await office.link(school.school, to: office.caterer)
             try await expectEqual(holders(), [nil, nil])
+            try await expect(!office.manager.get("\(office.path)/acts").body.contains("только за питание"))
             _ = try await office.accountant.post("\(office.schoolPath)/holders", ["kind": "supplier"])
+            try await expect(office.manager.get("\(office.path)/acts").body.contains("только за питание"))
             _ = try await office.accountant.post("\(office.schoolPath)/supplier/details", SupplierPaymentTests.supplier)
             try await expectEqual(holders(), [office.caterer, office.caterer])
             _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
