@@ -18,6 +18,8 @@ struct CatererMenuPage: Page {
         let changed: String?
         /// Asks to publish the day again, because the cycle differs from what some schools have.
         let outdated: String?
+        /// Names the schools and grades for which the published menu has no ration.
+        let withoutRation: String?
         let lacksPrice: Bool
         let canPublish: Bool
     }
@@ -65,6 +67,8 @@ extension CatererMenuPage {
         /// The schools that have no meals, by day, as far as `CountPortions` has looked ahead.
         let resting: [Day: [UUID]]
         let products: [Product]
+        /// By school: what decides the ration of each class.
+        let classes: [UUID: Set<Eater>]
 
         init(around day: Day?, changed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
             if let named: UUID = MenuOwner(of: visit).caterer {
@@ -86,6 +90,15 @@ extension CatererMenuPage {
                 """, as: Day.self, UUID.self)
             resting = Dictionary(grouping: daysOff) { $0.0 }.mapValues { $0.map { $0.1 } }
             products = try Product.all(of: caterer, and: changed, in: tx)
+            classes = try Eater.ofClasses(at: schools.map(\.id), in: tx)
+        }
+
+        /// Returns «Школа № 7 (классы: 5, 7)» if the school's menu of a day has no ration for some of its classes.
+        private func gradesWithoutRation(at school: SchoolRecord, on day: Day, _ visit: Visit) -> String? {
+            let menu: [MenuOfDay.Served] = served[school.id]?[day] ?? []
+            let lacking: [Eater] = (classes[school.id] ?? []).filter { $0.meals(of: menu).isEmpty }
+            let grades: [String] = Set(lacking.compactMap(\.grade)).sorted().map { "\($0)" }
+            return grades.isEmpty ? nil : visit.tr("%@ (grades: %@)", school.name, grades.joined(separator: ", "))
         }
 
         func address(_ day: Day, week: Int? = nil) -> String {
@@ -114,6 +127,8 @@ extension CatererMenuPage {
             let canPublish: Bool = isComing && !meals.isEmpty && !lacksPrice
             let planned: [PublishedMeal] = meals.compactMap(\.served)
             let isOutdated: Bool = feeding.contains { written.author(at: $0, on: day) == .caterer && !has(planned, at: $0.id, on: day) }
+            let supplied: [SchoolRecord] = feeding.filter { isComing && written.author(at: $0, on: day) == .caterer }
+            let lacking: [String] = supplied.compactMap { gradesWithoutRation(at: $0, on: day, visit) }
             return DayRow(
                 date: day.iso, title: visit.format.longDate(day), meals: meals.map { CyclePage.Meal($0, withRation: true, visit) },
                 published: published,
@@ -124,6 +139,9 @@ extension CatererMenuPage {
                         : visit.tr("Schools with your menu: %@ of %@.", published, feeding.count),
                 changed: changed.isEmpty ? nil : PublishCateredDay.Outcome.changedBySchool.line(naming: changed, visit),
                 outdated: canPublish && isOutdated ? visit.tr("These dishes differ from the published ones. Publish the day again.") : nil,
+                withoutRation: lacking.isEmpty
+                    ? nil
+                    : visit.tr("Your menu has no ration for some classes, so they cannot order: %@.", lacking.joined(separator: "; ")),
                 lacksPrice: lacksPrice, canPublish: canPublish)
         }
 

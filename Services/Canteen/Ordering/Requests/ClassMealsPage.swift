@@ -194,8 +194,8 @@ extension ClassMealsPage {
     private static func nothing(_ read: Reading, _ visit: Visit) -> StateBlock {
         if read.isOfOthers { return RequestAhead.otherPupils(visit) }
         if read.places.isDayOff { return .dayOff(visit) }
-        return .empty(
-            visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        let rations: String? = read.isLedLater ? nil : Routes.address("/canteen/classes/{class}/rations", read.record.id)
+        return read.places.nothingServed(choosingAt: rations, visit)
     }
 
     private static func notes(_ places: [Place], free: Money?, _ visit: Visit) -> [Tag] {

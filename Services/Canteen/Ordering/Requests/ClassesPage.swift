@@ -57,6 +57,8 @@ extension ClassesPage {
                     visit.trn(refused, "%d could not pay", "%d could not pay")
                 } else if !isOpen, own.contains(where: { $0.isOrdered && !$0.isKeptHome }), !isConfirmed, read.day <= visit.today {
                     visit.tr("who ate?")
+                } else if read.places.classesWithoutRation.contains(record.id), read.places.awaitsRequest(of: record.id) {
+                    visit.tr("no ration in the menu")
                 } else if isOpen, counts.isEmpty, read.places.awaitsRequest(of: record.id) {
                     visit.tr("no request")
                 } else {
@@ -78,7 +80,7 @@ extension ClassesPage {
             ? RequestAhead.otherPupils(visit)
             : read.places.isDayOff
                 ? .dayOff(visit)
-                : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+                : read.places.nothingServed(visit)
     }
 
     /// The address of the user's only class, to redirect to; nil unless there is exactly one.

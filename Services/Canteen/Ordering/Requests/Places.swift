@@ -82,6 +82,10 @@ struct Places: Sendable {
     let orders: MealOrders
     /// Children for whom the menu has nothing.
     let unserved: [ChildRecord]
+    /// Whether the school has published a menu for the day, whoever it is for.
+    let hasMenu: Bool
+    /// The classes of which no pupil has a ration in the published menu.
+    let classesWithoutRation: Set<UUID>
     /// The school's meal calendar; a child whose class has a day off has only the places that were already charged.
     let calendar: MealCalendar
     /// Whether it is a day off for all of these children.
@@ -163,5 +167,8 @@ struct Places: Sendable {
         }
         self.all = all.filter { $0.bill != nil || !classesOff.contains(classID($0.child)) }
         self.unserved = unserved.filter { !classesOff.contains(classID($0)) }
+        hasMenu = !served.isEmpty
+        let lacking: [UUID] = served.isEmpty ? [] : unserved.compactMap(classID).filter { !classesOff.contains($0) }
+        classesWithoutRation = Set(lacking).subtracting(all.compactMap { classID($0.child) })
     }
 }

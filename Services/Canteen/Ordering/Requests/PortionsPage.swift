@@ -74,7 +74,7 @@ struct Portions: Encodable, Sendable, Equatable {
     let silent: String?
     /// Classes that eat nothing because of a trip.
     let onTrip: String?
-    /// Sentences on who stays at home and why, and on pupils whom an order has moved during the day.
+    /// Sentences on who stays at home and why, on pupils whom an order has moved during the day, and on classes without a ration.
     let notes: [String]
     let nothing: StateBlock
 }
@@ -90,7 +90,8 @@ extension Portions {
         deadline = rules.sentence(on: day, shifts: Set(places.all.map(\.shift)), at: now, in: school.zone, visit) { isOpen, closes in
             isOpen ? visit.tr("Classes order until %@", closes) : visit.tr("Ordering closed at %@", closes)
         }
-        notes = places.homeWords(of: records, visit) + [places.finishingWords(visit)].compactMap(\.self)
+        let remarks: [String?] = [places.finishingWords(visit), places.rationWords(of: records, visit)]
+        notes = places.homeWords(of: records, visit) + remarks.compactMap(\.self)
         summary = places.meals.map { meal in "\(visit.tr(meal.title)): \(ordered.count { $0.meal == meal })" }.joined(separator: ", ")
         shifts = CookingTotals.sentencesByShift(of: ordered, meals: places.meals, visit)
         totals = CookingTotals.all(of: ordered, meals: places.meals, visit)
@@ -151,7 +152,7 @@ extension Portions {
             ? .empty(visit.tr("Nobody is said to come yet"), visit.tr("The usual orders do not count on this day."))
             : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
         return places.all.isEmpty
-            ? places.isDayOff ? .dayOff(visit) : noMenu
+            ? places.isDayOff ? .dayOff(visit) : places.hasMenu ? places.nothingServed(visit) : noMenu
             : places.all.allSatisfy(\.isKeptHome)
                 ? .empty(visit.tr("No meals on this day"), visit.tr("All pupils stay at home."))
                 : noOrders

@@ -7,7 +7,7 @@ import Service
 
 /// Stores the portions of today and the coming days for each school that has a municipality or a caterer (CT-8).
 ///
-/// It counts the same places as the kitchen's own page, so the two agree.
+/// It counts the same places as the kitchen's own page, so the two agree. Past days that it missed are counted afterwards.
 struct CountPortions: ScheduledJob {
     static let name: String = "counts of portions"
     /// How many days ahead are counted: enough to see past the winter holidays.
@@ -15,6 +15,8 @@ struct CountPortions: ScheduledJob {
     static let daysKept: Int = 62
     /// How often the days after a school's next day with meals are counted.
     static let pauseOfLaterDays: TimeInterval = 3600
+    /// How many missed days with a menu one round counts for a school, so that a long outage does not hold up today's counts.
+    static let missedDaysPerRound: Int = 5
 
     let context: JobContext
     var pause: Duration { .seconds(180) }
@@ -22,13 +24,17 @@ struct CountPortions: ScheduledJob {
     /// - Returns: how many days were counted.
     func round(at now: Date) async throws -> Int {
         let schools: [SchoolRecord] = try await database.read { tx in
-            try Directory.openSchools(at: now, in: tx).filter { Self.isRead($0, on: $0.zone.day(of: now)) }
+            try Directory.openSchools(at: now, in: tx).filter { Self.isRead($0, from: $0.zone.day(of: now) - Self.daysKept) }
         }
         // No zone's day is earlier than yesterday's in Moscow.
         let earliest: Day = SchoolZone.moscow.day(of: now) - 1
         return try await Round.run(in: database) { round in
             try await round.shareSchools(schools, id: \.id) { school in
-                try await database.transaction { try Self.count(school, at: now, in: $0) }
+                try await database.transaction { tx in
+                    let isServed: Bool = Self.isRead(school, from: school.zone.day(of: now))
+                    let coming: Int = try isServed ? Self.count(school, at: now, in: tx) : 0
+                    return try coming + Self.countMissedDays(of: school, at: now, in: tx)
+                }
             }
             try await round.cleanUp("old counts") {
                 _ = try await Batches().delete(
@@ -39,9 +45,9 @@ struct CountPortions: ScheduledJob {
         }
     }
 
-    /// Whether a municipality or a caterer may read the school's counts of today or of a later day.
-    private static func isRead(_ school: SchoolRecord, on today: Day) -> Bool {
-        school.has(module: "canteen") && (school.municipalityID != nil || school.admissions.contains { today <= $0.last ?? today })
+    /// Whether a municipality or a caterer may read the school's counts of a day or of a later one.
+    private static func isRead(_ school: SchoolRecord, from day: Day) -> Bool {
+        school.has(module: "canteen") && (school.municipalityID != nil || school.admissions.contains { day <= $0.last ?? day })
     }
 
     private static func count(_ school: SchoolRecord, at now: Date, in tx: borrowing Transaction) throws -> Int {
@@ -57,7 +63,7 @@ struct CountPortions: ScheduledJob {
         let stored: [Day: String] = Dictionary(recent) { $1 }
         var counted: Int = 0
         for day in days {
-            let state: PortionDay.State = !calendar.hasMeals(day) ? .dayOff : calendar.served.contains(day) ? .counted : .noMenu
+            let state: PortionDay.State = Self.state(of: day, by: calendar)
             guard stored[day] != state.rawValue || state == .counted && day <= next else { continue }
             var count: PortionDay = PortionDay(school: school.id, day: day, state: state, countedAt: now)
             if state == .counted { try fill(&count, of: school, in: tx) }
@@ -65,6 +71,41 @@ struct CountPortions: ScheduledJob {
             counted += 1
         }
         return counted
+    }
+
+    /// Counts the past days that have no count from their end, or have gained a menu since, the latest first.
+    ///
+    /// Before the school's first stored day, only days with a menu are counted: it may not have used the canteen then.
+    private static func countMissedDays(of school: SchoolRecord, at now: Date, in tx: borrowing Transaction) throws -> Int {
+        let today: Day = school.zone.day(of: now)
+        let calendar: MealCalendar = try MealCalendar.of(school.id, from: today - daysKept, through: today - 1, in: tx)
+        let rows: [(Day, String, Date)] = try tx.rows(
+            "select day, state, counted_at from portion_day where school_id = \(school.id) and day < \(today) order by day",
+            as: Day.self, String.self, Date.self)
+        let settled: [Day] = rows.compactMap { day, state, countedAt in
+            let hasGainedMenu: Bool = state == PortionDay.State.noMenu.rawValue && calendar.served.contains(day)
+            return !hasGainedMenu && countedAt >= school.zone.date(day + 1, .midnight) - PortionDay.maximumAge ? day : nil
+        }
+        let first: Day = rows.first?.0 ?? today
+        let past: [Day] = (1...daysKept).map { today - $0 }
+        var counted: Int = 0
+        var filled: Int = 0
+        for day in past where !settled.contains(day) && (day >= first || calendar.served.contains(day)) {
+            guard filled < missedDaysPerRound else { break }
+            var count: PortionDay = PortionDay(school: school.id, day: day, state: state(of: day, by: calendar), countedAt: now)
+            if count.state == .counted {
+                try fill(&count, of: school, in: tx)
+                count.diets = []
+                filled += 1
+            }
+            try count.save(in: tx)
+            counted += 1
+        }
+        return counted
+    }
+
+    private static func state(of day: Day, by calendar: MealCalendar) -> PortionDay.State {
+        !calendar.hasMeals(day) ? .dayOff : calendar.served.contains(day) ? .counted : .noMenu
     }
 
     private static func fill(_ count: inout PortionDay, of school: SchoolRecord, in tx: borrowing Transaction) throws {

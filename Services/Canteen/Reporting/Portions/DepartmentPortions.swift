@@ -24,6 +24,8 @@ struct DepartmentPortions: Encodable, Sendable, Equatable {
     let totalText: String
     /// Says how many schools have no menu.
     let missingMenus: String?
+    /// The total of the menus' column: the missing menus, or else the published ones.
+    let menus: String
     /// Names the schools that the sum lacks.
     let lacking: String?
     let counted: String?
@@ -45,6 +47,7 @@ struct DepartmentPortions: Encodable, Sendable, Equatable {
         total = known.isEmpty ? nil : known.reduce(0, +)
         totalText = text(total)
         missingMenus = missing == 0 ? nil : visit.tr("no menu: %@", missing)
+        menus = missingMenus ?? visit.tr("published: %@", stored.values.count { $0.state == .counted })
         lacking = schools.filter { stored[$0.id]?.portions == nil }.listedNames.map { visit.tr("No data on portions: %@.", $0) }
         counted = Array(stored.values).countedWords(visit)
         file = Routes.address("/canteen/municipalities/{municipality}/today.xlsx", municipality)
@@ -58,7 +61,7 @@ struct DepartmentPortions: Encodable, Sendable, Equatable {
         var lines: [[Spreadsheet.Value]] = rows.map { row in
             [.text(row.name), Day(row.day).map { .day($0) } ?? .text(row.day), value(row.portions), .text(row.menu)]
         }
-        lines.append([.text(visit.tr("All schools")), .text(""), value(total), .text(missingMenus ?? "")])
+        lines.append([.text(visit.tr("All schools")), .text(""), value(total), .text(menus)])
         for case let note? in [lacking, counted] { lines.append([.text(note)]) }
         let titles: [String] = [visit.tr("School"), visit.tr("Day"), visit.tr("Portions"), visit.tr("Menu")]
         let sheet: Spreadsheet = Spreadsheet(name: visit.tr("Portions"), titles: titles, rows: lines)

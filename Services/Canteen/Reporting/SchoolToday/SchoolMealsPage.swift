@@ -64,7 +64,8 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             ? visit.trn(all[first].ordered, "lunch is ordered", "lunches are ordered")
             : visit.trn(all.first?.ordered ?? 0, "portion is ordered", "portions are ordered")
         classes = records.compactMap { record in byClass[record.id].map { ClassRow(name: record.name.text, counts: counts($0)) } }
-        notes = places.homeWords(of: records, visit) + [places.finishingWords(visit)].compactMap(\.self)
+        let remarks: [String?] = [places.finishingWords(visit), places.rationWords(of: records, visit)]
+        notes = places.homeWords(of: records, visit) + remarks.compactMap(\.self)
         let attended = places.attendedClasses.subtracting(places.classesOnTrip)
         let awaited = records.filter { attended.contains($0.id) && places.awaitsRequest(of: $0.id) }
         let silent = awaited.filter { byClass[$0.id]?.contains(where: \.isOrdered) != true }
@@ -75,7 +76,9 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             silent.count > Self.maximumNamed
             ? visit.trn(silent.count, "No request from %d class.", "No request from %d classes.")
             : visit.tr("No request from %@.", silent.map(\.name.text).joined(separator: ", "))
-        note = all.isEmpty ? visit.tr("There is no menu for today.") : (others + (silent.isEmpty ? [] : [unordered])).joined(separator: " ")
+        let unserved: String =
+            places.hasMenu ? visit.tr("The menu has no ration for today's pupils.") : visit.tr("There is no menu for today.")
+        note = all.isEmpty ? unserved : (others + (silent.isEmpty ? [] : [unordered])).joined(separator: " ")
     }
 }
 

@@ -119,6 +119,30 @@ import Testing
         }
     }
 
+    @Test("CT-7: a class without a ration is named to the caterer and the kitchen, and its page gives the cause") func ration() async throws
+    {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await plan(Self.lunch("Суп", ration: "5-11 классы"))
+            let office: Browser = try await counter.reader(manager)
+            let teacher: Browser = try await counter.reader(canteen.classTeacher)
+            let ofClass: String = "/canteen/classes/\(canteen.ownClass.text)"
+            let week: String = "/canteen/caterer/menu?day=\(monday.iso)"
+            try await expect(teacher.get("\(ofClass)/meals?day=\(monday.iso)").body.contains("ещё не опубликовала"))
+            try await publish(office)
+            let order: String = try await teacher.get("\(ofClass)/meals?day=\(monday.iso)").body
+            expect(order.contains("нет рациона для этих учеников") && order.contains("\(ofClass)/rations"))
+            expect(!order.contains("ещё не опубликовала"))
+            let kitchen: String = try await counter.reader(canteen.cook).get("/canteen/kitchen/portions?day=\(monday.iso)").body
+            expect(kitchen.replacing("\u{a0}", with: " ").contains("нет рациона для классов: 3 «Б»."))
+            try await expect(office.get(week).body.replacing("\u{a0}", with: " ").contains("Школа № 7 (классы: 3)"))
+
+            try await plan(Self.lunch("Суп"))
+            try await publish(office)
+            try await expect(!office.get(week).body.contains("нет рациона"))
+        }
+    }
+
     @Test("CT-7: a day is published only where the caterer is admitted on it, and replaces a former caterer's") func admitted() async throws
     {
         try await Counter.story(canteen) { counter in

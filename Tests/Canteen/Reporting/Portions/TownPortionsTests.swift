@@ -41,6 +41,7 @@ import Testing
         struct Today: Decodable {
             let rows: [Row]
             let total: Int?
+            let menus: String
             let lacking: String?
         }
 
@@ -98,7 +99,7 @@ import Testing
     }
 
     /// Publishes a lunch of one dish, such as «Борщ,250», and orders it for some pupils.
-    private func serve(_ dish: String, at school: UUID, on day: Day, to pupils: [UUID]) async throws {
+    private func serve(_ dish: String, at school: UUID, on day: Day, to pupils: [UUID], at moment: Date? = nil) async throws {
         let lines: [String] = ["1-4 классы", "5-11 классы"].map { "\($0),,\(day),Обед,\(dish),80" }
         let text: String = (["ration,shift,date,meal,dish,yield_g,price_rub"] + lines).joined(separator: "\n")
         let menu: ImportMenu = ImportMenu(try NamedRows(text: text), school: school)
@@ -106,7 +107,7 @@ import Testing
         let order: OrderMeals = OrderMeals(
             school: school, day: day, isStanding: false, side: .schoolClass,
             choices: Set(pupils.map { OrderMeals.Choice(child: $0, meal: .lunch, isWanted: true) }), by: canteen.classTeacher)
-        try await canteen.database.transaction { try order.run(in: $0, at: canteen.morning) }
+        try await canteen.database.transaction { try order.run(in: $0, at: moment ?? canteen.morning) }
     }
 
     @discardableResult
@@ -152,6 +153,29 @@ import Testing
             expectEqual(last.schools.map(\.portions), [1])
             let later: Caterer = try await read("/canteen/caterer.json?day=\(monday)", by: manager, counter)
             expect(later.schools.isEmpty && later.meals.isEmpty)
+        }
+    }
+
+    @Test("CT-8: days that an outage left with an early count or none are counted afterwards, once") func outage() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await canteen.database.transaction { tx in
+                let alone: SchoolChanged = SchoolChanged(
+                    schoolID: canteen.school, version: 3, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                    admissions: [CatererAdmission(catererID: caterer, first: canteen.today - 30, last: canteen.today - 1)])
+                _ = try Directory.apply([Told(alone)], in: tx)
+            }
+            try await count(at: canteen.now - 2 * 86_400)
+            let days: [Day] = [canteen.today - 3, canteen.today - 2, canteen.today - 1]
+            for day in days {
+                try await serve("Борщ,250", at: canteen.school, on: day, to: [canteen.masha], at: canteen.now - 4 * 86_400)
+            }
+            try await expectEqual(count(), 3)
+            for day in days {
+                let page: Caterer = try await read("/canteen/caterer.json?day=\(day)", by: manager, counter)
+                expectEqual(page.schools.map(\.portions), [1])
+            }
+            try await expectEqual(count(), 0)
         }
     }
 
@@ -226,6 +250,7 @@ import Testing
             expectEqual(page.today.rows.map(\.portions), [2, nil, nil])
             expectEqual(page.today.rows.map(\.menu), ["опубликовано", "нет меню", "нет меню"])
             expectEqual(page.today.total, 2)
+            expectEqual([stale.today.menus, page.today.menus], ["опубликовано: 0", "нет меню: 2"])
             expectEqual(page.today.lacking, "Нет данных о порциях: Школа № 8, Школа № 9.")
             let reader: Browser = try await counter.reader(officer)
             try await expect(reader.get(line).body.contains("data-row=\"\(canteen.school.text)\""))
