@@ -14,6 +14,8 @@ struct ChildTransferPage: Page {
         let school: Field?
         let schoolID: String
         let schoolName: String
+        /// Whether the chosen school is not the child's own.
+        let changesSchool: Bool
         let schoolClass: Field?
     }
 
@@ -60,6 +62,7 @@ struct ChildTransferPage: Page {
             let classes = read.classes.map { (value: $0.id, title: $0.name.description) }
             wish = Wish(
                 school: read.schools.count > 1 ? schools : nil, schoolID: school.id.text, schoolName: school.name,
+                changesSchool: school.id != read.place.schoolID,
                 schoolClass: classes.isEmpty ? nil : form.field(inputs.schoolClass, among: classes, blank: visit.tr("choose")))
         } else {
             wish = nil
@@ -87,8 +90,11 @@ struct ChildTransferPage: Page {
         ) throws -> Reading? {
             guard let record = try Directory.child(child, in: transaction), let name = record.name else { return nil }
             let all: [SchoolRecord] = try Directory.schools(in: transaction)
-            // A school that is about to close takes nobody either.
-            let schools: [SchoolRecord] = all.filter { $0.closedOn == nil }
+            let withClasses: [UUID] = try transaction.rows(
+                "select id from school s where exists (select from class c where c.school_id = s.id and not c.ended)", as: UUID.self)
+            // A school that is about to close takes nobody, and neither does a provider of clubs, which has no classes.
+            let offered: Set<UUID> = Set(withClasses + [record.schoolID])
+            let schools: [SchoolRecord] = all.filter { $0.closedOn == nil && offered.contains($0.id) }
             let chosen = schools.contains { $0.id == school } ? school ?? record.schoolID : record.schoolID
             return Reading(
                 child: child, name: name.full, accent: record.accent.rawValue,

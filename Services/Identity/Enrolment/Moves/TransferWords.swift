@@ -29,6 +29,8 @@ struct TransferCard: Encodable, Sendable {
     let reason: String?
     let parts: [Part]
     let hasParts: Bool
+    /// Whether the pupil goes to another school, so that his free meals and meal orders stay behind.
+    let changesSchool: Bool
     /// The services that are still waited for, by name.
     let missing: String?
     /// Since when, and when they were asked once more.
@@ -66,6 +68,7 @@ struct TransferCard: Encodable, Sendable {
         reason = record.reason
         parts = isOver ? [] : record.parts.map { visit.line($0, hasMoved: TransferRule.hasMoved(record.state), seesMoney: seesMoney) }
         hasParts = !parts.isEmpty
+        changesSchool = !isOver && record.from.schoolID != record.to.schoolID
         let names = record.missing.map { visit.name(of: $0) }
         missing = isOver || names.isEmpty ? nil : names.joined(separator: ", ")
         since = missing.map { _ in
@@ -97,7 +100,7 @@ extension Visit {
         switch partner {
         case .ledger: tr("Account")
         case .access: tr("Cards")
-        case .canteen: tr("Diet and meals")
+        case .canteen: tr("Diet and purchases")
         case .journal: mentionsMarks ? tr("Diary and marks") : tr("Studies")
         }
     }

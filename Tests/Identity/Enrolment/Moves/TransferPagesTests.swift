@@ -46,13 +46,15 @@ import Web
             let other = try #require(page.body.firstMatch(of: /<option value="([^"]+)">Гимназия на горе/)).output.1
             let classes = try await mother.get("\(path)?school=\(other)")
             #expect(classes.body.contains("7\u{a0}«А»") && classes.body.contains("8\u{a0}«А»"))
+            let anew: String = "льготу оформляют и еду заказывают заново"
+            expect(classes.body.contains(anew) && !page.body.contains(anew))
             // Bad input is answered beside the field.
             let empty = try await mother.post(path, ["school": String(other), "class": ""])
             #expect(empty.status == .unprocessableContent && empty.body.contains("Выберите класс.") && empty.body.contains("class-wrong"))
             let asked = try await mother.post(path, ["school": String(other), "class": target.text])
             #expect(asked.location == path + "?done=asked")
             let waiting = try await mother.get(asked.location ?? "")
-            for text in ["Заявление передано", "ждёт ответа принимающей школы", "Ещё ждём:", "Счёт, Карты, Диета и питание, Дневник и оценки", "Отозвать"] {
+            for text in ["Заявление передано", "ждёт ответа принимающей школы", "Ещё ждём:", "Счёт, Карты, Диета и покупки, Дневник и оценки", "Отозвать"] {
                 #expect(waiting.body.contains(text), "\(text)")
             }
             let twice = try await mother.post(path, ["class": target.text])
@@ -75,6 +77,7 @@ import Web
             #expect(inbox.body.contains("aria-current=\"page\">Движение учащихся"))
             let one = try await receiver.get("/identity/transfers/\(id.text)")
             for text in ["2 карты", "можно переводить", "ещё нет ответа", "Принять", "Причина отказа"] { #expect(one.body.contains(text), "\(text)") }
+            expect(one.body.contains(anew))
             let mute = try await receiver.post("/identity/transfers/\(id.text)/refusal", ["reason": ""])
             #expect(mute.status == .unprocessableContent && mute.body.contains("Напишите причину"))
             let taken = try await receiver.post("/identity/transfers/\(id.text)/confirmation")
@@ -86,7 +89,7 @@ import Web
             // Canteen does not answer: it is named with the time since when, and can be asked again, though not at once.
             for partner in TransferPartner.allCases where partner != .canteen { try await two.answer(id, partner, .done, version: 2, count: 1) }
             let waits = try await receiver.get("/identity/transfers/\(id.text)")
-            #expect(waits.body.contains("Ещё ждём: Диета и питание, с ") && !waits.body.contains("Повторить запрос"))
+            #expect(waits.body.contains("Ещё ждём: Диета и покупки, с ") && !waits.body.contains("Повторить запрос"))
             try await expectEqual(receiver.post("/identity/transfers/\(id.text)/reminder").status, .conflict)
             try await two.school.database.execute("update transfer set asked_at = asked_at - interval '2 hours', decided_at = decided_at - interval '2 hours'")
             try await expect(receiver.get("/identity/transfers/\(id.text)").body.contains("Повторить запрос"))
@@ -103,6 +106,18 @@ import Web
             for text in ["7\u{a0}«А», Гимназия на горе", "завершён", "на новом месте", "Раньше"] { #expect(done.body.contains(text), "\(text)") }
             let json = try await mother.get(path + ".json", accept: "application/json")
             #expect(json.body.contains("\"state\":\"done\""))
+        }
+    }
+
+    @Test("SC-01: the form offers no organisation without classes") func withoutClasses() async throws {
+        try await story { client, two in
+            let path: String = "/identity/children/\(try await two.school.id("P1").text)/transfer"
+            let target: UUID = try await two.classOfOther(7)
+            let mother: Browser = try await browser(client, "olga")
+            try await expect(mother.get(path).body.contains("Гимназия на горе"))
+            try await two.school.database.execute(
+                "update class set ended = true where school_id = (select school_id from class where id = \(target))")
+            try await expect(!mother.get(path).body.contains("Гимназия на горе"))
         }
     }
 
