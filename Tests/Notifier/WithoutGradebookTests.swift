@@ -7,6 +7,7 @@ import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Notifier
 
@@ -150,6 +151,19 @@ import Testing
         expect(daily.subject.hasPrefix("Егор: ") && daily.subject.unbound.contains("вход не отмечен"), "\(daily.subject)")
         let tuesday: String = try await page(at: week.at(1, 10))
         expect(!tuesday.contains("вход не отмечен"), "\(tuesday)")
+    }
+
+    @Test("BS-3: in the evening the status no longer announces the start of lessons") func evening() async throws {
+        try await week.tell(isImported: false)
+        try await dropTimetable(start: TimeOfDay("08:30"))
+        let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let told: [String] = try await school.database.read { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.egor, in: tx))
+            return try [7, 20].map { hour in
+                words.status(of: try ChildDay(child, on: school.day, for: Sharing(guardianWith: []), at: school.at(hour), in: tx))
+            }
+        }
+        expectEqual(told, [words.tr("lessons from %@", "8:30"), words.tr("lessons are over")])
     }
 
     @Test("BS-3: a trip earlier in the week is no missing entry") func pastTrip() async throws {

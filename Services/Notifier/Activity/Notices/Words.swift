@@ -254,7 +254,9 @@ struct Words: Sendable {
     private func transfer(_ state: TransferState, to place: String, from firstDay: Day?) -> String {
         switch state {
         case .confirmed: return tr("Joins %@ on %@", place, firstDay.map { format.date($0) } ?? "")
-        case .done: return tr("Now learns in %@; the account, cards and meals have moved there", place)
+        case .done:
+            return tr("Now learns in %@; the account and cards stay valid", place)
+                + ". " + tr("After a change of school, free meals and meal orders are arranged anew")
         case .refused: return tr("The move to %@ was declined; the transfer page says why", place)
         case .withdrawn: return tr("The request to move to %@ is withdrawn", place)
         case .asked: return tr("A move to %@ was requested; nothing changes until the school confirms", place)

@@ -96,7 +96,7 @@ extension LetterContent.Draft {
             return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : words.trn(lessons, "%d lesson", "%d lessons")
         default: break
         }
-        return words.status(of: story)
+        return words.status(of: story, isRecord: true)
     }
 
     /// The topics of the lessons since the last letter, but for those that stand with a mark (NT-02).

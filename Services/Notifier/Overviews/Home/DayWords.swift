@@ -14,18 +14,23 @@ struct AccountWords: Sendable {
 /// A child's day in words, for the home page and for letters alike.
 extension Words {
     /// Returns a short phrase on where the child is, to be shown beside the child's name.
-    func status(of day: ChildDay) -> String {
+    ///
+    /// - Parameter isRecord: whether a letter tells of the day, and so names the start of lessons also after their end.
+    func status(of day: ChildDay, isRecord: Bool = false) -> String {
+        func lessons(from start: TimeOfDay?) -> String {
+            start != nil && day.areLessonsOver && !isRecord ? tr("lessons are over") : schoolDay(from: start)
+        }
         if let kind = day.homeKind, day.presence == .unknown, day.trip == nil { return status(atHome: kind) }
         // Who is not told of passages is not told that there was none.
-        if !day.sharing.attendance, let routine = day.routine { return schoolDay(from: routine.start) }
-        if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
+        if !day.sharing.attendance, let routine = day.routine { return lessons(from: routine.start) }
+        if !day.sharing.attendance, let first = day.lessons.first { return lessons(from: first.startsAt) }
         if let trip = day.trip { return whereabouts(on: trip, day) }
         if let limited = statusUpToHorizon(of: day) { return limited }
         return switch day.presence {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
         case .unknown where day.isExcused: tr("absent with a note")
-        case .unknown where day.routine != nil: day.awaitsEntry ? tr("entry not recorded") : schoolDay(from: day.routine?.start)
+        case .unknown where day.routine != nil: day.awaitsEntry ? tr("entry not recorded") : lessons(from: day.routine?.start)
         case .unknown where day.lessons.isEmpty: tr("no lessons today")
         case .unknown where day.areLessonsOver: day.awaitsEntry ? tr("no entry was recorded") : tr("lessons are over")
         case .unknown where day.awaitsEntry && day.wasSeenAtSchool: tr("no entry was recorded")

@@ -34,7 +34,9 @@ extension Words {
         case .stays: tr("%@: the transfer from %@ is called off", name, place)
         case .rightsEnded: tr("%@: a parent%@ has no rights from %@, and that parent's permissions and notes do not hold", name, parent, day)
         case .rightsRestored: tr("%@: a parent%@ has all rights again, because their ending is cancelled", name, parent)
-        case .arrived: tr("%@: account, cards and meals have arrived in %@", name, place)
+        case .arrived:
+            tr("%@: account, cards and diet have arrived in %@", name, place)
+                + ". " + tr("After a change of school, free meals and meal orders are arranged anew")
         }
     }
 }

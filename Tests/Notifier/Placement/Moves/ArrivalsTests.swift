@@ -82,7 +82,8 @@ import Testing
         try await expect(page("/notifier/home", school.mother).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
         try await expect(page("/notifier/home", school.masha).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
         try await hear(event(.done, version: 3))
-        try await expect(page("/notifier/home", school.mother).1.contains("Теперь учится в новом классе"))
+        let (_, moved) = try await page("/notifier/home", school.mother)
+        expect(moved.contains("Теперь учится в новом классе") && moved.contains("льготное питание оформляют и еду заказывают заново"))
         try await expect(!page("/notifier/home", school.aunt).1.contains("Гимназия"))
     }
 
