@@ -174,7 +174,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             pupil.seenAt = TimeOfDay("08:40")
             expectEqual([12, 18, 19].map { pupil.sightings.state(at: $0 * 3600).isInside }, [true, true, false])
             let page: String = try await head.get(root + "/today").body
-            expect(page.contains("В школе ") && !page.contains("Сегодня пришли"))
+            expect(page.contains("В школе ") && !page.contains("Сегодня пришли") && !page.contains("Кто сегодня пришёл"))
         }
     }
 

@@ -124,11 +124,17 @@ struct ClassPresence: Sendable {
         }
     }
 
-    /// Returns «24 из 26» for some classes, or where their pupils are if none of them is counted.
+    /// Whether some classes expect pupils, and nothing is known of any of them.
+    static func lackData(_ classes: [ClassPresence]) -> Bool {
+        classes.contains { $0.all > 0 } && classes.allSatisfy { $0.unheard.count == $0.all }
+    }
+
+    /// Returns «24 из 26» for some classes, «нет данных» if nothing is known, or where their pupils are if none of them is counted.
     static func share(of classes: [ClassPresence], _ visit: Visit) -> String {
         let all: Int = classes.map(\.all).reduce(0, +)
         if all == 0, let ahead = classes.first(where: { $0.ofOtherShift > 0 }) { return visit.tr("Shift %@", ahead.shift) }
         if all == 0, classes.contains(where: { !$0.atHome.isEmpty }) { return visit.tr("at home") }
+        if lackData(classes) { return visit.tr("no data") }
         return visit.tr("%@ of %@", classes.map(\.here).reduce(0, +), all)
     }
 }
@@ -183,15 +189,19 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
         let shifted: Int = sum(classes, \.ofOtherShift)
         atHome = home == 0 ? nil : home
         ofOtherShift = shifted == 0 ? nil : shifted
-        let count: String = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)
+        let lacksData: Bool = ClassPresence.lackData(classes)
+        let known: String = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)
+        let unknown: String = isDayOver ? visit.tr("Who came today: no data") : visit.tr("In school now: no data")
+        let count: String = lacksData ? unknown : known
         let byShift: [Int: [ClassPresence]] = Dictionary(grouping: classes.filter { $0.all + $0.ofOtherShift > 0 }, by: \.shift)
         if byShift.count > 1 {
             let present: Int = sum(classes, \.inside)
             inside = present
-            heading = isDayOver ? count : visit.tr("In school now: %@", present)
+            heading = isDayOver || lacksData && present == 0 ? count : visit.tr("In school now: %@", present)
             shifts = byShift.sorted { $0.key < $1.key }.map { shift, some in
                 let due: Int = sum(some, \.all)
                 if due == 0 { return visit.tr("Shift %@ has not begun", shift) }
+                if ClassPresence.lackData(some) { return visit.tr("Shift %@: no data", shift) }
                 return visit.tr("Shift %@: %@ of %@ came", shift, sum(some, \.came), due)
             }
         } else {

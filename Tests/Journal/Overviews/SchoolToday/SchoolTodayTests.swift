@@ -177,7 +177,8 @@ import Web
         expect(after.here == 1 && after.missing.isEmpty && after.unclear.count == 1)
         try await school.serve(at: School.noon.addingTimeInterval(6 * 3600)) { [school, root] client in
             let page = try await Self.text(school.reader(school.director, client), root + "/today")
-            expect(page.contains("уроки закончились") && page.contains("Сегодня пришли 0 из 2") && page.contains("нет сведений: 2"))
+            expect(page.contains("уроки закончились") && page.contains("Кто сегодня пришёл: нет данных"))
+            expect(page.contains("нет сведений: 2") && !page.contains("пришли 0"))
         }
     }
 
