@@ -4,13 +4,27 @@ import Postgres
 
 extension Transaction {
     /// Proposes the number of a school's next payment order: one row of numbers a year, whoever is paid.
+    ///
+    /// A former operator numbers his orders himself, so his numbers are only passed over on their own day.
     func nextOrderNumber(of school: UUID, on today: Day) throws -> Int {
-        let last: Int? = try first(
-            """
-            select coalesce(max(number), 0) from (\(Self.orders(of: school))) o
-            where day >= date_trunc('year', \(today)::date::timestamp)::date
-            """, as: Int.self)
-        return (last ?? 0) % 999_999 + 1
+        let (last, taken): (Int, [Int]) =
+            try rows(
+                """
+                select coalesce(max(number) filter (where not is_foreign), 0),
+                    coalesce(array_agg(number::bigint) filter (where is_foreign and stands and day = \(today)), '{}')
+                from (
+                    select o.*, o.id in (
+                        select h.id from holder_order h join opening_list l using (school_id)
+                        where h.school_id = \(school) and l.is_confirmed and h.debtor #>> '{details,inn}' = l.operator ->> 'inn'
+                    ) as is_foreign
+                    from (\(Self.orders(of: school))) o
+                ) o
+                where day >= date_trunc('year', \(today)::date::timestamp)::date
+                """, as: Int.self, [Int].self
+            ).first ?? (0, [])
+        var next: Int = last % 999_999 + 1
+        for number in taken.sorted() where number == next { next = next % 999_999 + 1 }
+        return next
     }
 
     /// Whether another order of the school has this number and day, by which a bank tells orders apart.
