@@ -61,7 +61,7 @@ import Testing
             "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CatererBank", "CardPayments", "PayingIn", "AutoTopUps"],
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange", "Opening"],
             "Certificates": [],
-            "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "CatererActs", "BankLines", "Settlement"],
+            "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "CatererActs", "Settlement"],
             "Overviews": ["SchoolToday", "Waiting", "Export", "Closing", "TownMonth"],
             "Commands": [],
         ],

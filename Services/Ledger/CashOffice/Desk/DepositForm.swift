@@ -54,7 +54,8 @@ struct DepositForm: Inputs {
                 guard known.0 != amount || known.1 != day || known.2 != key else { return }
                 throw FieldErrors(inputs.amount, visit.tr("This form has recorded another sum, day or account. Look at the list first."))
             }
-            let passage: CashPassage? = try CashPassage.offered(under: SupplyTerms(of: school, in: tx)).first { $0.key == key }
+            let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+            let passage: CashPassage? = CashPassage.offered(under: terms).first { $0.key == key }
             guard key == nil || passage != nil else {
                 throw FieldErrors(inputs.passage, visit.tr("This organisation is not entered as a receiver of the parents' money."))
             }
@@ -76,6 +77,9 @@ struct DepositForm: Inputs {
                     \(visit.viewer.personID), \(visit.now))
                 """)
             try CashDeposit.claimLines(at: school, in: tx, at: visit.now) { deposit, _ in deposit.id == id }
+            for caterer in Set(terms.contracts.compactMap(\.caterer)) {
+                try HeldSchools(of: caterer, in: tx).claimDeposits(in: tx, at: visit.now) { deposit, _ in deposit.id == id }
+            }
         }
         return .seeOther(Routes.address("/ledger/schools/{school}/cash", school, query: ["month": Month(of: day).iso, "saved": 1]))
     }

@@ -26,6 +26,8 @@ struct HolderOrderForm {
     let database: Database
 
     /// Stores an order for no more than is left to pay. The same form twice stores one.
+    ///
+    /// A statement that was loaded before settles the order as a later one would.
     func order(_ visit: Visit) async throws -> Answer {
         let inputs: Ordering = Self.ordering
         let school: UUID = try visit.uuid("school")
@@ -35,6 +37,7 @@ struct HolderOrderForm {
         // The claims are several sums of one moment, which sales at the till would pull apart under the lock.
         let claims: [HolderClaim] = try await database.read { try HolderDebt.named(by: visit, in: $0).claims }
         try await database.transaction { tx in
+            try tx.lockRegisters()
             try tx.lockPayouts(of: school)
             let debt: HolderDebt = try HolderDebt.named(by: visit, among: HolderDebt.all(claims, HolderOrder.all(of: school, in: tx)))
             let known: Contents? = debt.orders.first { $0.id == id }
@@ -57,6 +60,8 @@ struct HolderOrderForm {
                 values (\(id), \(school), \(debt.creditor.school), \(JSON(debt.debtor)), \(JSON(debt.creditor)), \(number), \(day),
                     \(amount), \(JSON(payee)), \(visit.viewer.personID), \(visit.now))
                 """)
+            try OwnTransfers.claimStored(forOrderOf: day, to: debt.creditor.school, by: visit.viewer.personID, in: tx, at: visit.now)
+            try MarkPaidOrders.run(forNew: id, visit, in: tx)
         }
         return try Self.back(visit)
     }

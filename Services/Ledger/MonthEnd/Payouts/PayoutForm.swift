@@ -34,7 +34,7 @@ struct PayoutForm {
     func order(_ visit: Visit) async throws -> Answer {
         let inputs: Ordering = Self.ordering
         let (payee, number, day, seen) = try await visit.formReader().read(inputs.payee, inputs.number, inputs.day, inputs.kopecks)
-        return try await change(visit) { payout, school, tx in
+        return try await change(visit) { [outbox] payout, school, tx in
             guard !payout.isPaid else { throw Self.paidAlready(visit) }
             guard !payout.lacksRights else { throw try CashOutForm.errors(.hasLapsed, visit) }
             guard payout.isWaiting, seen.map({ Int64($0) == payout.amount.kopecks }) ?? true else {
@@ -56,6 +56,8 @@ struct PayoutForm {
                     bic = excluded.bic, correspondent = excluded.correspondent, made_by = excluded.made_by,
                     made_at = excluded.made_at, payer = excluded.payer
                 """)
+            let isCashOut: Bool = try !tx.bankCashOuts(of: school, id: payout.id).isEmpty
+            try MarkPaidOrders.run(forNew: payout.id, visit, in: tx, cashOutWith: isCashOut ? outbox : nil)
         }
     }
 

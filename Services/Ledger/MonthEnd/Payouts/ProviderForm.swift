@@ -62,6 +62,7 @@ struct ProviderForm {
                     \(payee.kpp), \(payee.account), \(payee.bank), \(payee.city), \(payee.bic), \(payee.correspondent),
                     \(payee.kbk), \(payee.oktmo), \(visit.viewer.personID), \(visit.now), \(payer.map { JSON($0) }), \(vatPercent))
                 """)
+            try MarkPaidOrders.run(forNew: id, visit, in: tx)
         }
         return try Self.back(visit)
     }

@@ -33,6 +33,7 @@ struct PaySupplier: Sendable {
 
     /// Records the payment, or throws ``Refused``.
     func run(in tx: borrowing Transaction, at now: Date) throws {
+        try tx.lockRegisters()
         try tx.lockSupplierPayments(of: school)
         let all: SupplierAccounts = try SupplierAccounts(of: school, in: tx)
         let chosen: MealContract = try all.terms.contract(contract) ?? all.contract(for: month, on: paidOn)
@@ -58,6 +59,7 @@ struct PaySupplier: Sendable {
             guard amount <= left else { throw Refused.beyondAct(left: left) }
         }
         try tx.post(payment, of: school, by: by, at: now)
+        try OwnTransfers.claimStored(forOrderOf: paidOn, to: school, by: by, in: tx, at: now)
     }
 
     private func payer(under terms: SupplyTerms) throws -> SupplyParty? {

@@ -61,6 +61,10 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
         case .closedAccount: visit.tr("the account is closed; hand the payment to its school")
         case .maybeCredited: PaymentRow(payment, doubt: .maybeCredited, visit).state
         case .sharedFormerNumber: PaymentRow(payment, doubt: .sharedFormerNumber, visit).state
+        case .setAside(let school):
+            visit.tr(
+                "its number is among the set-aside rows of the opening balances; hand it to the school (%@)", schools.name(of: school) ?? ""
+            )
         case .beforeOpening: PaymentRow(payment, doubt: .beforeOpening, visit).state
         }
     }

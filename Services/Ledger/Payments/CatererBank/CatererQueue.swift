@@ -18,6 +18,8 @@ struct CatererQueue: Sendable {
         case sharedFormerNumber
         /// It names a former number and is not dated after the opening day.
         case beforeOpening
+        /// Its former number is that of a row which this school has set aside, and so has no account.
+        case setAside(at: UUID)
     }
 
     private(set) var ready: [(payment: ListedPayment, school: UUID)] = []
@@ -31,6 +33,7 @@ struct CatererQueue: Sendable {
 
     init(of waiting: [ListedPayment], _ schools: HeldSchools, in tx: borrowing Transaction) throws {
         let former: [StatementNumbers.Key: [FormerFit]] = try FormerFit.all(of: waiting, schools, in: tx)
+        let setAside: [StatementNumbers.Key: UUID] = try FormerFit.schoolsOfSetAsideRows(for: waiting, schools, in: tx)
         let numbers: [String] = waiting.map(\.account) + former.values.joined().map(\.account)
         let accounts: [String: HeldSchools.Destination] = try schools.destinations(of: numbers, in: tx)
         for payment in waiting {
@@ -46,7 +49,8 @@ struct CatererQueue: Sendable {
                 continue
             }
             guard let number = meant.first, let account = held(number) else {
-                unclear.append((payment, payment.account.isEmpty ? .noAccount : .notHeld))
+                let doubt: Doubt = payment.account.isEmpty ? .noAccount : .notHeld
+                unclear.append((payment, setAside[payment.statementKey].map(Doubt.setAside) ?? doubt))
                 continue
             }
             if !fits.isEmpty { byFormerNumber[payment.statementKey] = number }

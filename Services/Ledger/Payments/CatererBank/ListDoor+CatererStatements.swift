@@ -52,7 +52,8 @@ extension ListDoor {
         ]
         if loaded.creditedBefore > 0 { counts.append(.init("credited before", loaded.creditedBefore)) }
         if loaded.elsewhere > 0 { counts.append(.init("wait at schools", loaded.elsewhere)) }
-        var outcome = ListOutcome(counts, isNews: loaded.gained > 0, bad: [], remarks: found.remarks, account: account, stored: stored)
+        let isNews: Bool = loaded.gained > 0 || loaded.recognised > 0
+        var outcome = ListOutcome(counts, isNews: isNews, bad: [], remarks: found.remarks, account: account, stored: stored)
         if !queue.ready.isEmpty { outcome.previewRemarks = [Sentence("Loading credits nothing. After it, press «Credit all».")] }
         outcome.rowCount = statement.lines.count
         outcome.withdrawn =
@@ -83,6 +84,7 @@ extension ListDoor {
         case .closedAccount: Sentence("Payment %@ waits: its account is closed.", number)
         case .sharedFormerNumber: Sentence("Payment %@ waits: its former account number fits several accounts.", number)
         case .beforeOpening: Sentence("Payment %@ waits: the opening balance may contain it.", number)
+        case .setAside: Sentence("Payment %@ waits: its number is among the set-aside rows of the opening balances.", number)
         case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum from another source in these days.", number)
         }
     }

@@ -9,6 +9,8 @@ struct LoadCatererStatement {
         let keys: [StatementNumbers.Key]
         /// How many payments nobody had loaded, or have come to her from a school.
         let gained: Int
+        /// How many this loading has found to be the money of an order.
+        let recognised: Int
         let creditedBefore: Int
         /// How many wait at a school.
         let elsewhere: Int
@@ -23,6 +25,7 @@ struct LoadCatererStatement {
         let waits: Bool
         /// Whether a caterer's accountant has had it before.
         let wasKept: Bool
+        let order: UUID?
 
         init(row: DatabaseRow) throws {
             key = try StatementNumbers.Key(partnerID: row["partner_id"], number: row["number"])
@@ -32,6 +35,7 @@ struct LoadCatererStatement {
             isPaid = try row["is_paid"]
             waits = try row["waits"]
             wasKept = try row["was_kept"]
+            order = try row["order_id"]
         }
     }
 
@@ -64,10 +68,16 @@ struct LoadCatererStatement {
         let added: Set<StatementNumbers.Key> = Set(keys).subtracting(before.map(\.key))
         let creditor = RegisterBringer(school: caterer, desks: schools.terms.map(\.school), person: by)
         try OwnTransfers(lines: lines, keys: keys, added: added, bringer: creditor).claim(in: tx, at: now)
+        // The accountant may have let a deposit's line wait again, so only lines that are new to her are matched.
+        let kept: Set<StatementNumbers.Key> = Set(before.filter(\.wasKept).map(\.key))
+        let fresh: Set<StatementNumbers.Key> = Set(keys).subtracting(kept)
+        try schools.claimDeposits(in: tx, at: now) { _, line in fresh.contains(line) }
         let after: [Line] = try stored(keys, in: tx)
         let ofOthers: Set<StatementNumbers.Key> = Set(before.filter { $0.keeper != caterer }.map(\.key))
+        let orders: [StatementNumbers.Key: UUID] = before.reduce(into: [:]) { $0[$1.key] = $1.order }
         return Loaded(
             keys: keys, gained: added.count + after.count { $0.keeper == caterer && ofOthers.contains($0.key) },
+            recognised: after.count { $0.order != nil && $0.order != orders[$0.key] },
             creditedBefore: after.count(where: \.isPaid), elsewhere: after.count { $0.waits && $0.keeper != caterer })
     }
 
@@ -91,7 +101,7 @@ struct LoadCatererStatement {
         try tx.records(
             """
             select k.partner_id, k.number, l.school_id, s.day, s.account_number, p.number is not null as is_paid,
-                p.number is null and d.number is null as waits, s.caterer_id is not null as was_kept
+                p.number is null and d.number is null as waits, s.caterer_id is not null as was_kept, d.order_id
             from \(Self.table(of: keys))
             join statement_payment s on s.partner_id = k.partner_id and s.number = k.number
             left join register_line l on l.partner_id = k.partner_id and l.number = k.number

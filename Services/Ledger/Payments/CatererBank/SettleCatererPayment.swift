@@ -63,7 +63,7 @@ struct SettleCatererPayment: Sendable {
         let queue: CatererQueue = try CatererQueue(of: [payment], HeldSchools(of: caterer, in: tx), in: tx)
         switch queue.unclear.first?.doubt {
         case nil: return queue.byFormerNumber[payment.statementKey] ?? payment.account
-        case .noAccount, .notHeld: throw Refusal.notHeld
+        case .noAccount, .notHeld, .setAside: throw Refusal.notHeld
         case .closedAccount: throw Refusal.closedAccount
         case .maybeCredited, .sharedFormerNumber, .beforeOpening: throw Refusal.settledAlready
         }

@@ -23,9 +23,9 @@ struct AddStatement {
                 \(lines.map { $0.dated ?? $0.day }), \(lines.map(\.account)), \(lines.map(\.amount)),
                 \(lines.map(\.words.payer)), \(lines.map(\.words.purpose)), \(lines.map(\.words.payerDigest)),
                 \(lines.map(\.words.purposeDigest)), \(lines.map(\.payee.account)), \(lines.map(\.payee.inn)),
-                \(lines.map(\.words.payerNumber)), \(payees))
+                \(lines.map(\.words.payerNumber)), \(lines.map(\.payerINN)), \(payees))
                 as new(partner_id, number, day, dated, account, amount, payer, purpose, payer_digest, purpose_digest,
-                    payee_account, payee_inn, payer_number, payee_school)
+                    payee_account, payee_inn, payer_number, payer_inn, payee_school)
             left join unnest(\(owners.map(\.key)), \(owners.map(\.value))) as own(number, school_id)
                 on own.number = new.account
             left join partner_payment p on p.partner_id = new.partner_id and p.number = new.number
@@ -167,12 +167,12 @@ struct AddStatement {
             """)
     }
 
-    /// Only a payment that waits has its payer and purpose stored.
+    /// Only a payment that waits has its payer, his INN and its purpose stored.
     private func keepWords(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws {
         try tx.execute(
             """
             update statement_payment s
-            set payer = b.payer, purpose = b.purpose, words_until = \(now + PayerWords.longestLife)
+            set payer = b.payer, purpose = b.purpose, payer_inn = b.payer_inn, words_until = \(now + PayerWords.longestLife)
             from (\(brought)) b
             where s.partner_id = b.partner_id and s.number = b.number and b.paid_id is null
                 and not exists (

@@ -40,6 +40,16 @@ struct CashDeposit: Sendable, Equatable, Record {
         try read("c.school_id = \(school) and \(isUnmatched)", in: tx)
     }
 
+    /// Returns these schools' deposits that wait for their line and went to the account of a holder of the parents' money.
+    static func unmatchedWithHolders(at schools: [UUID], in tx: borrowing Transaction) throws -> [CashDeposit] {
+        let isToHolder: SQL = """
+            case when c.holder is not null then not c.is_to_school else (
+                select o.is_school from desk_owner o where o.school_id = c.school_id and o.starts_on <= c.day
+                order by o.starts_on desc, o.number desc limit 1) is not true end
+            """
+        return try read("c.school_id = any(\(schools)) and \(isUnmatched) and \(isToHolder)", in: tx)
+    }
+
     /// Returns a school's deposits that went to another account than that of the cash's owner, the oldest first.
     static func passed(at school: UUID, in tx: borrowing Transaction) throws -> [CashDeposit] {
         try read("c.school_id = \(school) and c.holder is not null", in: tx)
@@ -57,9 +67,11 @@ struct CashDeposit: Sendable, Equatable, Record {
     }
 
     /// Returns the lines of statements that have the sum of one of these deposits, and are neither credited nor otherwise explained.
-    static func lines(for deposits: [CashDeposit], in tx: borrowing Transaction) throws -> [ListedPayment] {
+    ///
+    /// - Parameter keeper: whose lines are read; nil for the deposits' school.
+    static func lines(for deposits: [CashDeposit], keptBy keeper: UUID? = nil, in tx: borrowing Transaction) throws -> [ListedPayment] {
         guard let first = deposits.min(by: { $0.day < $1.day }) else { return [] }
-        return try ListedPayment.unexplained(of: deposits.map(\.amount), since: first.day - daysToBook, at: first.school, in: tx)
+        return try ListedPayment.unexplained(of: deposits.map(\.amount), since: first.day - daysToBook, at: keeper ?? first.school, in: tx)
     }
 
     /// Sets aside each of these lines that speaks of cash, names no account and fits a deposit. The caller holds `lockRegisters`.
@@ -69,14 +81,26 @@ struct CashDeposit: Sendable, Equatable, Record {
     static func claimLines(
         at school: UUID, in tx: borrowing Transaction, at now: Date, isNew: (CashDeposit, StatementNumbers.Key) -> Bool
     ) throws {
-        var waiting: [CashDeposit] = try unmatched(at: school, in: tx)
-        var free: [ListedPayment] = try lines(for: waiting, in: tx).filter { $0.account.isEmpty && speaksOfCash($0.words) }
+        try claimLines(for: unmatched(at: school, in: tx), keptBy: school, in: tx, at: now, isNew: isNew)
+    }
+
+    /// The same for the lines of a caterer. Where fewer of them fit than deposits of several schools wait, their school is unknown.
+    static func claimLines(
+        for deposits: [CashDeposit], keptBy keeper: UUID, in tx: borrowing Transaction, at now: Date,
+        isNew: (CashDeposit, StatementNumbers.Key) -> Bool
+    ) throws {
+        var waiting: [CashDeposit] = deposits
+        var unclaimed: [CashDeposit] = deposits
+        var free: [ListedPayment] = try lines(for: waiting, keptBy: keeper, in: tx).filter { $0.account.isEmpty && speaksOfCash($0.words) }
         while let deposit = waiting.first {
             let fitting: [ListedPayment] = free.filter(deposit.fits)
             let rivals: Int = waiting.count { fitting.contains(where: $0.fits) }
             waiting.removeFirst()
             let line: ListedPayment? = fitting.first { isNew(deposit, StatementNumbers.Key(partnerID: $0.partnerID, number: $0.number)) }
-            guard let line, fitting.count <= rivals else { continue }
+            let claimants: [CashDeposit] = unclaimed.filter { fitting.contains(where: $0.fits) }
+            let isOfKnownSchool: Bool = fitting.count >= claimants.count || claimants.allSatisfy { $0.school == deposit.school }
+            guard let line, fitting.count <= rivals, isOfKnownSchool else { continue }
+            unclaimed.removeAll { $0.id == deposit.id }
             try deposit.claim(line, by: nil, in: tx, at: now)
             free.removeAll { $0 == line }
         }
@@ -87,7 +111,7 @@ struct CashDeposit: Sendable, Equatable, Record {
 
     private func fits(_ line: ListedPayment) -> Bool { mayBe(line) && line.day >= day }
 
-    /// Sets a line aside as this deposit. The caller holds `lockRegisters`, and has the line from `lines(for:in:)`.
+    /// Sets a line aside as this deposit. The caller holds `lockRegisters`, and has the line from `lines(for:keptBy:in:)`.
     func claim(_ line: ListedPayment, by person: UUID?, in tx: borrowing Transaction, at now: Date) throws {
         let key: SQL = "partner_id = \(line.partnerID) and number = \(line.number)"
         try tx.execute("delete from register_decision where \(key)")
@@ -95,7 +119,7 @@ struct CashDeposit: Sendable, Equatable, Record {
             """
             insert into register_decision
                 (partner_id, number, day, account_number, amount, school_id, outcome, deposit_id, decided_by, decided_at)
-            values (\(line.partnerID), \(line.number), \(line.day), \(line.account), \(line.amount), \(school), 'notOurs', \(id),
+            values (\(line.partnerID), \(line.number), \(line.day), \(line.account), \(line.amount), \(line.school), 'notOurs', \(id),
                 \(person), \(now))
             """)
         try tx.execute(

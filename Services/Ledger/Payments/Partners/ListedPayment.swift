@@ -38,8 +38,12 @@ struct ListedPayment: Sendable, Equatable {
     let isOfAcquirer: Bool
     /// Whether it was set aside as a ``CashDeposit``.
     let isDeposit: Bool
-    /// Whether it is the money of a standing order between holders; see ``OwnTransfers``.
-    let paysOrder: Bool
+    /// Whether it is the money of a standing order between holders or to a supplier; see ``OwnTransfers``.
+    var paysOrder: Bool { paysHolder || paysSupplier }
+    let paysHolder: Bool
+    let paysSupplier: Bool
+    /// Whether it names no account and comes from the operator who held the opening balances.
+    let isFromFormerOperator: Bool
     let outcome: Outcome?
     /// The number of the order by which it was returned.
     let paper: String?
@@ -211,7 +215,13 @@ struct ListedPayment: Sendable, Equatable {
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
                 coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
                 coalesce(d.is_of_acquirer, false) as is_of_acquirer, d.deposit_id is not null as is_deposit,
-                exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_order,
+                exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_holder,
+                exists (select from supplier_payment o where o.id = d.order_id
+                    and not exists (select from supplier_payment r where r.reverses = o.id offset 0) offset 0) as pays_supplier,
+                l.account_number = '' and coalesce(s.payer_inn, '') <> '' and exists (
+                    select from opening_list o
+                    where o.school_id = any(l.school_id || array(select school_id from supply_contract where caterer_id = l.school_id))
+                        and o.is_confirmed and o.operator ->> 'inn' = s.payer_inn offset 0) as is_from_former_operator,
                 array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
                 exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,
                 p.number is null and \(twin(on: "coalesce(former.account, l.account_number)")) as has_twin
@@ -235,7 +245,8 @@ extension ListedPayment: Record {
             namesSetAsideRow: row["names_set_aside_row"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
-            isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysOrder: row["pays_order"],
+            isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysHolder: row["pays_holder"],
+            paysSupplier: row["pays_supplier"], isFromFormerOperator: row["is_from_former_operator"],
             outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
             paper: row["paper"], hasTwin: row["has_twin"])
     }

@@ -59,13 +59,16 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         if payment.paidAccount != nil { return holders(of: payment, visit) }
         if payment.isOfAcquirer { return visit.tr("ЮKassa's transfer of card payments, which are credited one by one") }
         if payment.isDeposit { return visit.tr("cash from the desk, which is on the accounts already") }
-        if payment.paysOrder { return visit.tr("another holder's payment of money that is on the pupils' accounts already") }
+        if payment.paysSupplier { return visit.tr("a school's payment to its supplier, which the school has recorded") }
+        if payment.paysHolder { return visit.tr("another holder's payment of money that is on the pupils' accounts already") }
         if payment.outcome == .notOurs { return visit.tr("not for pupils' accounts") }
         if payment.outcome == .returned {
             return payment.paper.map { visit.tr("returned to the payer by order no. %@", $0) }
                 ?? visit.tr("returned to the payer")
         }
         return switch doubt {
+        case .noAccount where payment.isFromFormerOperator:
+            visit.tr("from the former operator: if these are the opening balances, do not credit it; the school records his order")
         case .noAccount: visit.tr("waits: the account is not clear")
         case .unknownAccount: visit.tr("the school has no account %@", payment.account.spacedNumber)
         case .closedAccount: visit.tr("the pupil has left, and owes less than this")

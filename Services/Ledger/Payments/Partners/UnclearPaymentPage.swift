@@ -112,7 +112,8 @@ extension UnclearPaymentPage {
         reopenPath =
             listed.waits || listed.paidAccount != nil || listed.paysOrder
             ? nil : Routes.address("/ledger/schools/{school}/registers/{number}/reopening", school, number)
-        let isOfHolder: Bool = listed.paysOrder || OwnTransfers.isNamed(in: listed.words.purpose)
+        let isOfHolder: Bool =
+            listed.paysHolder || listed.waits && listed.isFromFormerOperator || OwnTransfers.isNamed(in: listed.words.purpose)
         debtsPath = isOfHolder ? Routes.address("/ledger/schools/{school}/holders", school) : nil
         let following: ListedPayment? = listed.waits ? nil : read.queue.unclear.first?.payment
         next = following.map { PaymentRow.address($0.number, of: $0.partnerName, at: school) }

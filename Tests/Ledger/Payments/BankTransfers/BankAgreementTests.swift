@@ -276,7 +276,8 @@ extension SchoolOfTests {
         }
     }
 
-    @Test("EX-9, BY-04: a line marks its order once, and the order's own file marks nothing") func marks() async throws {
+    @Test("EX-9, BY-04: a line marks its order once, in either sequence, and the order's own file marks nothing", arguments: [false, true])
+    func marks(isLate: Bool) async throws {
         try await Cabinet.story(school) { cabinet in
             let desk: Desk = try await Desk(cabinet)
             let school: SchoolOfTests = cabinet.school
@@ -290,6 +291,8 @@ extension SchoolOfTests {
                 try AskCashOut(id: cashOut, child: school.masha, amount: .roubles(200), way: .bank, details: "р/с", by: school.mother)
                     .run(in: tx, school.outbox, at: school.now)
             }
+            let file: Data = statement(days(20...20, from: 900, to: 0), outgoing(11, 200, on: 20), outgoing(12, 700, on: 20))
+            if isLate { try await desk.load(file) }
             for (id, number) in [(cashOut, "11"), (due.compensationID, "12")] {
                 let form: [String: String] = [
                     "name": "Домова Ирина", "account": SupplierPaymentTests.account, "bic": "044525225", "bank": "ПАО Сбербанк",
@@ -302,9 +305,9 @@ extension SchoolOfTests {
             }
             let unsent: Data = statement(outgoing(12, 700, on: 20).replacing("ДатаСписано=20.11.2026\n", with: ""))
             expectNil(try? PartnerRegister.read(unsent, name: ""))
-            let file: Data = statement(days(20...20, from: 900, to: 0), outgoing(11, 200, on: 20), outgoing(12, 700, on: 20))
             _ = try await desk.browser.get(desk.preview(file))
-            try await expectEqual(papers(), [nil])
+            try await expectEqual(papers(), [isLate ? "12" : nil])
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(isLate ? 300 : 500))
             for _ in 1...2 { try await desk.load(file) }
             try await expectEqual(papers(), ["12"])
             try await expectEqual(school.account(school.masha)?.balance, .roubles(300))
@@ -319,8 +322,9 @@ extension SchoolOfTests {
 
     @Test(
         "EX-9, SC-08: the money that follows a moved pupil pays the debt if its sum is right, and cannot be credited",
-        arguments: [(7, 3000), (812, 3000), (7, 300)])
-    func moved(number: Int, roubles: Int) async throws {
+        arguments: [(7, 3000), (812, 3000), (7, 300)], [false, true])
+    func moved(sent: (Int, Int), isLate: Bool) async throws {
+        let (number, roubles): (Int, Int) = sent
         try await Cabinet.story(school) { cabinet in
             let desk: Desk = try await Desk(cabinet)
             let school: SchoolOfTests = cabinet.school
@@ -339,10 +343,12 @@ extension SchoolOfTests {
                 }
                 return try #require(debts.first)
             }
+            let file: Data = statement(incoming(7, 3000, "За обеды", from: "Агеева Мария"), incoming(number, roubles, OwnTransfers.subject))
+            if isLate { try await expectEqual(school.bring(file, at: other.schoolID).count, 2) }
             let form: [String: String] = ["id": UUID.v7().text, "amount": "3000", "number": "7", "day": "20.11.2026"]
             let orders: String = try await "\(desk.root)/holders/debts/\(debt().id.text)/orders"
             try await expectEqual(desk.browser.post(orders, SupplierPaymentTests.payer.merging(form) { $1 }).status, .seeOther)
-            let file: Data = statement(incoming(7, 3000, "За обеды", from: "Агеева Мария"), incoming(number, roubles, OwnTransfers.subject))
+            try await expectEqual(debt().unpaid, isLate && roubles == 3000 ? .zero : .roubles(3_000))
             for _ in 1...2 { try await expectEqual(school.bring(file, at: other.schoolID).map(\.words.payer), ["Агеева Мария"]) }
             try await expectEqual(debt().unpaid, roubles == 3000 ? .zero : .roubles(3_000))
             let (decided, bank) = try await school.database.read { tx in

@@ -17,6 +17,7 @@ struct CatererBankOfTests: Sendable {
         var payer: String = "Агеева Мария"
         let purpose: String
         var payeeINN: String = ""
+        var payerINN: String = ""
     }
 
     static let accounts: [String] = ["0270000001", "0270000004", "0270000005"]
@@ -37,6 +38,7 @@ struct CatererBankOfTests: Sendable {
             Дата=\($0.day).11.2026
             Сумма=\($0.roubles).00
             Плательщик=\($0.payer)
+            ПлательщикИНН=\($0.payerINN)
             ПолучательИНН=\($0.payeeINN)
             НазначениеПлатежа=\($0.purpose)
             КонецДокумента

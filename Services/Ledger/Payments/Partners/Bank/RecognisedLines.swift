@@ -26,21 +26,24 @@ struct RecognisedLines {
     }
 
     private mutating func readIncoming(_ lines: [PartnerRegister.Line], keys: [StatementNumbers.Key], in tx: borrowing Transaction) throws {
-        let states: [(Bool, Bool, Bool)] = try tx.rows(
+        let states: [(Bool, Bool, Bool, Bool)] = try tx.rows(
             """
-            select d.deposit_id is not null, d.order_id is not null, d.number is null and p.number is null
+            select d.deposit_id is not null, d.order_id is not null, d.number is null and p.number is null,
+                exists (select from supplier_payment o where o.id = d.order_id)
             from unnest(\(keys.map(\.partnerID)), \(keys.map(\.number))) with ordinality as k(partner_id, number, place)
             left join register_line l on l.partner_id = k.partner_id and l.number = k.number
             left join partner_payment p on p.partner_id = k.partner_id and p.number = k.number
             \(ListedPayment.decision)
             order by k.place
-            """, as: Bool.self, Bool.self, Bool.self)
+            """, as: Bool.self, Bool.self, Bool.self, Bool.self)
         let waiting: Set<PaymentMention> = Set(zip(lines, states).filter { $0.1.2 }.map { PaymentMention($0.0) })
-        for (line, (isDeposit, paysOrder, waits)) in zip(lines, states) {
+        for (line, (isDeposit, paysOrder, waits, paysSupplier)) in zip(lines, states) {
             let mention: PaymentMention = PaymentMention(line)
             let named: [String] = mention.values
             if isDeposit {
                 remarks.append(Sentence("Payment %@ of %@, %@ ₽, is recognised as cash taken to the bank: it credits nobody.", all: named))
+            } else if paysSupplier {
+                remarks.append(Sentence("Payment %@ of %@, %@ ₽, is a school's payment to its supplier: it credits nobody.", all: named))
             } else if paysOrder {
                 remarks.append(Sentence("Payment %@ of %@, %@ ₽, is recognised as another holder's order: it credits nobody.", all: named))
             }

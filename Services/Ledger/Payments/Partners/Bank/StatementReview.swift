@@ -48,6 +48,7 @@ struct StatementReview {
                 + (select count(*) from bank_debit where school_id = \(school))
                 + (select count(*) from holder_order o join register_decision d on d.order_id = o.id
                     where o.other_school_id = \(school) and o.cancelled_at is null)
+                + (select count(*) from register_decision where school_id = \(school) and order_id is not null)
             """, as: Int.self) ?? 0
     }
 }
