@@ -5,8 +5,8 @@ import Postgres
 
 /// A guardian or a cashier says that a charge was a mistake (AC-12). Nothing moves until the staff have confirmed it.
 ///
-/// The id is made by the form before it is sent, so a form sent twice asks once. The request about a meal goes to
-/// the school that served it, whose supplier gives the money back.
+/// The id is made by the form before it is sent, so a form sent twice asks once. The request goes to the school that was paid,
+/// whose supplier or provider gives the money back, even if the pupil has changed school since.
 struct AskRefund {
     let id: UUID
     let chargeID: UUID
@@ -46,7 +46,7 @@ struct AskRefund {
                 from charge k join meals_account m on m.id = k.account_id
                 left join lateral (
                     select a.school_id from leg l join account a on a.id = l.account_id
-                    where l.movement_id = k.id and a.kind = 'supplier' limit 1
+                    where l.movement_id = k.id and a.kind in ('supplier', 'provider') limit 1
                 ) served on true
                 where k.id = \(chargeID) and k.account_id = \(accountID) and k.state = 'posted'
                 """, as: Money.self, UUID.self)
