@@ -148,6 +148,8 @@ struct CatalogueServicePage: Page {
     let wrong: String?
     let subscribers: [Subscriber]
     let hasSubscribers: Bool
+    /// Why a pupil who has left may still count among the places taken.
+    let keptPlaces: String?
     let taken: Money
     let takenText: String
     let backPath: String
@@ -175,7 +177,7 @@ extension CatalogueServicePage {
             let today = try Directory.zone(of: school, in: tx).day(of: visit.now)
             guard let service = try tx.paidService(id, on: today), service.schoolID == school else { return nil }
             let subscriptions: [Subscription] = try tx.subscriptions(.service(id))
-            let running: [Subscription] = subscriptions.filter { ($0.endsOn ?? today) >= today }
+            let running: [Subscription] = subscriptions.filter { $0.isAlive(on: today) || $0.endedBy == nil }
             let away: SQL = Departure.firstDay(of: "b.person_id", from: "\(school)", today: "\(today)::date")
             let departures: [(UUID, Day?)] = try tx.rows(
                 "select b.id, \(away) from unnest(\(running.map(\.id))::uuid[], \(running.map(\.child))::uuid[]) as b (id, person_id)",
@@ -215,7 +217,9 @@ extension CatalogueServicePage {
                     since: visit.date(subscription.startsOn), state: state, isWaiting: owed != nil,
                     path: read.opensChildren ? Routes.address("/ledger/children/{child}/services", subscription.child) : nil)
             },
-            hasSubscribers: !subscriptions.isEmpty, taken: read.taken, takenText: visit.money(read.taken),
+            hasSubscribers: !subscriptions.isEmpty,
+            keptPlaces: read.left.isEmpty ? nil : visit.tr("A leaver's place is kept for seven days, in case the order is cancelled."),
+            taken: read.taken, takenText: visit.money(read.taken),
             backPath: Routes.address("/ledger/catalogue", query: ["school": school]))
     }
 }

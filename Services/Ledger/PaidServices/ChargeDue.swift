@@ -106,7 +106,17 @@ extension Transaction {
     ///
     /// - Returns: its id, also when it was noted before.
     func owe(_ period: ServicePeriod, of service: PaidService, by subscription: Subscription, at now: Date) throws -> UUID? {
-        var name = "due.\(period.key)"
+        var key: String = period.key
+        let month: Month = Month(of: period.first)
+        // The rest of a month that was charged only up to a departure, or to the service's former end, is a period of its own.
+        if service.rhythm == .month, let covered = try coveredUntil(service.id, subscription.accountID, in: month), covered < period.first {
+            key += "+\(period.first.day)"
+        }
+        var name = "due.\(key)"
+        // If a month up to a departure lapses unpaid and the pupil stays, the whole month is owed under another id.
+        if service.rhythm == .month, service.awayFrom == period.last + 1, period.last + 1 < month.next.first {
+            name += ".until.\(period.last.iso)"
+        }
         // An unpaid period lapses when its subscription ends, and is owed anew if that goes on.
         if service.rhythm != .visit, subscription.version > 1 { name += ".\(subscription.version)" }
         if service.rhythm == .visit {
@@ -122,13 +132,13 @@ extension Transaction {
             """
             insert into service_due (id, subscription_id, service_id, account_id, period, first_on, last_on, amount, what, made_at)
             values (\(UUID.derived(from: subscription.id, name)), \(subscription.id), \(service.id),
-                \(subscription.accountID), \(period.key), \(period.first), \(period.last), \(period.amount), \(service.words(period)), \(now))
+                \(subscription.accountID), \(key), \(period.first), \(period.last), \(period.amount), \(service.words(period)), \(now))
             on conflict do nothing
             """)
         return try first(
             """
             select id from service_due
-            where service_id = \(service.id) and account_id = \(subscription.accountID) and period = \(period.key) and state <> 'lapsed'
+            where service_id = \(service.id) and account_id = \(subscription.accountID) and period = \(key) and state <> 'lapsed'
             """, as: UUID.self)
     }
 }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -120,7 +121,8 @@ extension Transaction {
                 where u.ends_on is null and s.rhythm <> 'visit' and u.starts_on <= today.day and not exists (
                         select from service_due d
                         where d.service_id = u.service_id and d.account_id = u.account_id and d.state <> 'lapsed'
-                            and d.period = case s.rhythm when 'month' then to_char(today.day, 'YYYY-MM') else 'once' end)
+                            and case s.rhythm when 'month' then left(d.period, 7) = to_char(today.day, 'YYYY-MM') and d.last_on >= today.day
+                                else d.period = 'once' end)
                     and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(Self.waitsForYearChange)
                     and (s.rhythm <> 'month' or s.school_id <> all(\(resting)) or s.holidays_paid_from <= today.day)
                     and not \(ResumeSubscription.isInGrace(at: now))
@@ -165,11 +167,14 @@ extension Transaction {
             guard let subscription = try subscriptions(.one(id)).first, subscription.endsOn == nil,
                 let account = try account(of: child, at: now), account.isOpen,
                 let service = try paidService(subscription.serviceID, on: account.today), !service.isClosed,
-                service.schoolID == account.schoolID, account.today <= subscription.giverUntil ?? account.today,
-                try !Departure.isAway(account, on: account.today, in: self),
-                let period = try service.of(Directory.child(child, in: self)?.classID)
-                    .period(holding: account.today, startsOn: subscription.startsOn),
-                let due = try owe(period, of: service, by: subscription, at: now)
+                service.schoolID == account.schoolID, account.today <= subscription.giverUntil ?? account.today
+            else { return false }
+            let away: Day? = try Departure.firstDay(of: account, from: service.schoolID, in: self)
+            let own: PaidService = try service.of(Directory.child(child, in: self)?.classID, awayFrom: away)
+            let covered: Day? = service.rhythm == .month ? try coveredUntil(service.id, account.id, in: Month(of: account.today)) : nil
+            guard away.map({ account.today < $0 }) ?? true,
+                let period = own.period(holding: account.today, startsOn: subscription.firstDay(after: covered)),
+                let due = try owe(period, of: own, by: subscription, at: now)
             else { return false }
             return try ChargeDue(due: due, by: nil, notesRefusal: false).run(in: self, outbox, at: now) == .paid
         case .trip:

@@ -75,10 +75,11 @@ extension Transaction {
             }
             let pupil = pupils.first { $0.id == account.personID }
             let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
+            let end: ComingEnd = ends[account.personID] ?? ComingEnd()
             return ServicesReading(
-                account: account, services: (ofSchool + elsewhere).map { $0.of(pupil?.classID) }, subscriptions: own,
-                dues: dues.filter { $0.accountID == account.id },
-                offered: Set(offered.map(\.id)), comingEnd: ends[account.personID] ?? ComingEnd())
+                account: account, services: (ofSchool + elsewhere).map { $0.of(pupil?.classID, awayFrom: end.awayFrom) },
+                subscriptions: own, dues: dues.filter { $0.accountID == account.id },
+                offered: Set(offered.map(\.id)), comingEnd: end)
         }
     }
 }
@@ -153,11 +154,14 @@ extension Visit {
         }
         let lessons: Money = reading.dues.filter { $0.serviceID == service.id && $0.state == .due && $0.last >= today }.map(\.amount).total
         if lessons > .zero { return tr("Waiting to be paid: %@", money(lessons)) }
-        if let last = subscription.endsOn {
+        guard reading.attends(service, on: today) else { return tr("the pupil has left the school") }
+        if let end = subscription.endsOn {
+            let last: Day = reading.comingEnd.awayFrom.map { min($0 - 1, end) } ?? end
             return service.rhythm == .once ? tr("paid") : tr("ends on %@, nothing more is charged", date(last))
         }
         if subscription.startsOn > today { return tr("begins on %@", date(subscription.startsOn)) }
-        if let paid = reading.paidUntil(service.id), service.rhythm != .visit {
+        let isRefunded: Bool = reading.dues.contains { $0.serviceID == service.id && $0.last >= today && $0.refunded >= $0.amount }
+        if let paid = reading.paidUntil(service.id), service.rhythm != .visit, !isRefunded {
             return service.rhythm == .once ? tr("paid") : tr("paid until %@", date(paid))
         }
         return tr("subscribed")
@@ -176,8 +180,13 @@ extension Visit {
         // A month is charged some time after it has begun, and waits for a change of year.
         let isBegun: Bool = reading.dues.contains { $0.serviceID == service.id && $0.last >= today }
         let isAwaited: Bool = service.rhythm == .month && !isBegun && service.isOffered(on: today)
-        let running: ServicePeriod? = isAwaited ? service.period(holding: today, startsOn: subscription.startsOn) : nil
-        guard let period = running ?? service.next(after: today, startsOn: subscription.startsOn) else { return nil }
+        let covered: Day? = reading.dues.filter { $0.serviceID == service.id && $0.state != .lapsed }.map(\.last).max()
+        let from: Day = subscription.firstDay(after: covered)
+        let running: ServicePeriod? = isAwaited ? service.period(holding: today, startsOn: from) : nil
+        // The month may have been charged only up to a departure.
+        let hasRest: Bool = service.rhythm == .month && from > today && from < Month(of: today).next.first
+        let rest: ServicePeriod? = hasRest ? service.period(holding: from, startsOn: from) : nil
+        guard let period = running ?? rest ?? service.next(after: today, startsOn: subscription.startsOn) else { return nil }
         if reading.comingEnd.changeEnds(service, by: period.first) {
             return tr("It ends with the change of year; nothing more is charged.")
         }

@@ -28,6 +28,8 @@ struct PaidService: Equatable {
     var calendar: SchoolDays = SchoolDays()
     /// The class of the pupil for whom periods are asked; nil asks for the whole school.
     var schoolClass: UUID?
+    /// That pupil's first day away from the school; nil while he stays.
+    var awayFrom: Day?
 
     struct Price: Equatable {
         let from: Day
@@ -60,9 +62,12 @@ struct PaidService: Equatable {
     }
 
     /// Returns the service with the periods of a pupil of a class, whose own holidays may make a month free.
-    func of(_ schoolClass: UUID?) -> PaidService {
+    ///
+    /// - Parameter awayFrom: his first day away from the school, before which his last month ends.
+    func of(_ schoolClass: UUID?, awayFrom: Day?) -> PaidService {
         var service: PaidService = self
         service.schoolClass = schoolClass
+        service.awayFrom = awayFrom
         return service
     }
 
@@ -79,7 +84,7 @@ struct PaidService: Equatable {
 
     /// What is owed for the period that holds a day.
     func period(holding day: Day, startsOn: Day) -> ServicePeriod? {
-        terms.period(holding: day, startsOn: startsOn, price: price(on:)).flatMap { rests(in: $0) ? nil : $0 }
+        terms.period(holding: day, startsOn: startsOn, price: price(on:)).flatMap { rests(in: $0) ? nil : untilDeparture($0) }
     }
 
     /// The next period that is owed, within a year.
@@ -87,10 +92,19 @@ struct PaidService: Equatable {
         var passed: Day = day
         for _ in 0...12 {
             guard let period = terms.next(after: passed, startsOn: startsOn, price: price(on:)) else { return nil }
-            guard rests(in: period) else { return period }
+            guard rests(in: period) else { return untilDeparture(period) }
             passed = period.last
         }
         return nil
+    }
+
+    /// Returns a month in which the pupil leaves as its share up to his last day, and any other period unchanged.
+    private func untilDeparture(_ period: ServicePeriod) -> ServicePeriod {
+        guard rhythm == .month, isInCatalogue, let awayFrom, period.first < awayFrom, awayFrom <= period.last,
+            let whole = price(on: period.first)
+        else { return period }
+        let share: Money = ServiceTerms.share(of: whole, days: period.first.days(until: awayFrom), of: Month(of: period.first).length)
+        return ServicePeriod(key: period.key, first: period.first, last: awayFrom - 1, amount: share)
     }
 
     private func rests(in period: ServicePeriod) -> Bool { !isOfContract && terms.rests(in: period, by: calendar, for: schoolClass) }
@@ -155,6 +169,9 @@ struct Subscription: Equatable {
 
     /// Whether the service is his on a day.
     func holds(on day: Day) -> Bool { startsOn <= day && (endsOn.map { day <= $0 } ?? true) }
+
+    /// Returns its first day after the days that are paid or owed already.
+    func firstDay(after covered: Day?) -> Day { covered.map { max($0 + 1, startsOn) } ?? startsOn }
 
     /// Whether it is his now or will be.
     func isAlive(on day: Day) -> Bool { endsOn.map { day <= $0 } ?? true }
@@ -343,6 +360,16 @@ extension Transaction {
             """
             select max(last_on) from service_due
             where service_id = \(service) and account_id = \(account) and state = 'paid' and last_on >= \(day)
+            """, as: Day?.self) ?? nil
+    }
+
+    /// The last day that is paid or owed of a child's monthly service in a month; nil when no day of that month is.
+    func coveredUntil(_ service: UUID, _ account: UUID, in month: Month) throws -> Day? {
+        try first(
+            """
+            select max(last_on) from service_due
+            where service_id = \(service) and account_id = \(account) and state <> 'lapsed'
+                and first_on >= \(month.first) and first_on < \(month.next.first)
             """, as: Day?.self) ?? nil
     }
 

@@ -6,6 +6,8 @@ import Kernel
 /// What is owed at once: a month, a visit or the whole of a service, and what it costs. A rule without I/O (ID-35).
 struct ServicePeriod: Equatable {
     /// Names it among the periods of a child's service, so that it is owed once: `2026-11`, `2026-11-20`, `once`.
+    ///
+    /// A second due of a month is stored with its first day, as `2026-11+21`.
     let key: String
     let first: Day
     /// The last day, included. What has not been paid by then lapses: no money, no service (AC-11).

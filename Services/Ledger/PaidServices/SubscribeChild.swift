@@ -34,9 +34,8 @@ struct SubscribeChild {
         guard account.isOpen else { throw SubscriptionRefused.noAccount }
         guard !known.contains(where: { $0.endsOn == nil }) else { throw SubscriptionRefused.subscribedAlready }
         guard offer.isOffered(on: account.today), try transaction.isOffered(offer, to: child) else { throw SubscriptionRefused.noService }
-        guard try !Departure.isAway(account, on: max(account.today, offer.terms.from), in: transaction) else {
-            throw SubscriptionRefused.noService
-        }
+        let away: Day? = try Departure.firstDay(of: account, from: offer.schoolID, in: transaction)
+        if let away, away <= max(account.today, offer.terms.from) { throw SubscriptionRefused.noService }
         // Whoever left and is still there until the end of what he has paid, stays.
         if let leaving = known.first(where: { $0.isAlive(on: account.today) }) {
             try transaction.execute(
@@ -51,8 +50,8 @@ struct SubscribeChild {
         let startsOn = max(account.today, offer.terms.from)
         let isPaid = try transaction.paidUntil(service, accountID, from: account.today) != nil
         if offer.rhythm == .once, isPaid { throw SubscriptionRefused.subscribedAlready }
-        let schoolClass: UUID? = try Directory.child(child, in: transaction)?.classID
-        let period = offer.rhythm == .visit ? nil : offer.of(schoolClass).period(holding: account.today, startsOn: startsOn)
+        let own: PaidService = try offer.of(Directory.child(child, in: transaction)?.classID, awayFrom: away)
+        let period = offer.rhythm == .visit ? nil : own.period(holding: account.today, startsOn: startsOn)
         let due = isPaid ? .zero : period?.amount ?? .zero
         if let agreed, agreed != due { throw SubscriptionRefused.priceChanged(due) }
         guard due <= account.available || due == .zero else { throw SubscriptionRefused.notEnough(due, account.available) }
@@ -63,7 +62,7 @@ struct SubscribeChild {
             """)
         try tell(id, account, in: transaction, outbox)
         guard let period, due > .zero, let subscription = try transaction.subscriptions(.one(id)).first,
-            let owed = try transaction.owe(period, of: offer, by: subscription, at: now)
+            let owed = try transaction.owe(period, of: own, by: subscription, at: now)
         else { return }
         _ = try ChargeDue(due: owed, by: by, notesRefusal: true).run(in: transaction, outbox, at: now)
     }
@@ -100,7 +99,7 @@ struct EndSubscription {
         else { throw SubscriptionRefused.noService }
         guard subscription.endsOn == nil else { return false }
         let paid = try transaction.paidUntil(service.id, accountID, from: account.today)
-        let endsOn: Day
+        var endsOn: Day
         switch Leaving(service.rhythm, paidUntil: paid, today: account.today) {
         case .afterPaid(let last): endsOn = last
         case .paidForGood:
@@ -108,6 +107,10 @@ struct EndSubscription {
             endsOn = account.today
         // A visit of today may still be noted; what is paid by the month ends with the day before.
         case .atOnce: endsOn = service.rhythm == .visit ? account.today : account.today - 1
+        }
+        // A leaver's service ends on his last day at the school, whatever is paid and however late the job comes to it.
+        if mayResume, let away = try Departure.firstDay(of: account, from: service.schoolID, in: transaction), away <= account.today {
+            endsOn = min(endsOn, away - 1)
         }
         try transaction.execute(
             """

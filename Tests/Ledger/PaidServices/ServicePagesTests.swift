@@ -149,8 +149,10 @@ import Web
                 }
                 let page = try await mother.get(path).body
                 #expect(page.contains("спишется 1\u{a0}декабря") == (days == nil) && page.contains("с выбытием") == (days != nil))
+                expectEqual([page.contains("оплачено по"), page.contains("ученик выбыл из школы")], [days != 0, days == 0])
                 let list = try await cabinet.reader(deputy).get("/ledger/schools/\(school.school.text)/services/\(id)")
                 #expect(list.status == .ok && list.body.contains("ученик выбыл из школы с") == (days == 0))
+                expectEqual(list.body.contains("остаётся занятым семь дней"), days == 0)
             }
         }
     }

@@ -177,6 +177,58 @@ import Testing
         try await expectEqual(family.balance(), .roubles(590))
     }
 
+    private func dues() async throws -> [String] {
+        try await school.database.rows(
+            "select first_on || ' ' || last_on || ' ' || amount || ' ' || state from service_due order by first_on, last_on",
+            as: String.self)
+    }
+
+    @Test("the month of a known departure is charged up to the last day, and its rest once if the pupil stays", arguments: [false, true])
+    func lastMonth(stays: Bool) async throws {
+        try await open()
+        try await subscribe()
+        try await place(version: 3, coming: school.today + 12)
+        try await chargeServices(day: 11)
+        if stays { try await place(version: 4) }
+        for day in [11, 12, 12, 13] { try await chargeServices(day: day) }
+        let rest: [String] = stays ? ["2026-12-02 2026-12-31 29032 paid"] : []
+        try await expectEqual(dues(), ["2026-11-20 2026-11-30 11000 paid", "2026-12-01 2026-12-01 967 paid"] + rest)
+        try await expect(school.firstDifference() == nil)
+    }
+
+    @Test("who subscribes before a known departure pays up to his last day") func subscribesBeforeLeaving() async throws {
+        try await open()
+        try await place(version: 3, coming: school.today + 5)
+        try await subscribe()
+        try await expectEqual(dues(), ["2026-11-20 2026-11-24 5000 paid"])
+    }
+
+    @Test("a leaver's subscription ends on his last day, although the month is paid and the job comes late", arguments: Order.allCases)
+    func lastDay(_ order: Order) async throws {
+        try await open()
+        try await subscribe()
+        try await enter(order)
+        try await chargeServices(day: 2)
+        let last: Day = order == .rights ? school.today + 10 : school.today - 1
+        try await expectEqual(school.database.rows("select ends_on from subscription", as: Day.self), [last])
+    }
+
+    @Test("AC-12: after a transfer, the school that was paid decides on the refund of a service, a meal or a purchase at the buffet")
+    func refundAfterTransfer() async throws {
+        try await open()
+        try await subscribe()
+        try await school.decide([school.charge(school.masha, 100, .collective), school.charge(school.masha, 50, .personal)])
+        try await enter(.transfer)
+        try await school.database.transaction { tx in
+            for charge in try tx.rows("select id from charge where state = 'posted'", as: UUID.self) {
+                try AskRefund(id: .v7(), chargeID: charge, child: school.masha, amount: .roubles(10), reason: "Ошибка", by: school.mother)
+                    .run(in: tx, at: school.now)
+            }
+        }
+        let deciding: [UUID] = try await school.database.rows("select school_id from refund_request", as: UUID.self)
+        expectEqual(deciding, [school.school, school.school, school.school])
+    }
+
     @Test("a pupil who is moved at noon by an order dated back eats at the old school on that day", arguments: [false, true])
     func lunch(isTransfer: Bool) async throws {
         try await open()

@@ -24,8 +24,13 @@ enum Departure {
 
     /// Whether the holder of an account will have left its school by a day.
     static func isAway(_ account: Account, on day: Day, in tx: borrowing Transaction) throws -> Bool {
-        guard !account.isStaff else { return false }
-        let first: SQL = firstDay(of: "\(account.personID)", from: "\(account.schoolID)", today: "\(account.today)::date")
-        return try tx.first("select coalesce(\(first) <= \(day), false)", as: Bool.self) ?? false
+        try firstDay(of: account, from: account.schoolID, in: tx).map { $0 <= day } ?? false
+    }
+
+    /// Returns the first day on which the holder of an account is away from a school; nil while he stays, and for an employee.
+    static func firstDay(of account: Account, from school: UUID, in tx: borrowing Transaction) throws -> Day? {
+        guard !account.isStaff else { return nil }
+        let first: SQL = firstDay(of: "\(account.personID)", from: "\(school)", today: "\(account.today)::date")
+        return try tx.first("select \(first)", as: Day?.self) ?? nil
     }
 }
