@@ -43,6 +43,11 @@ enum GateGaps {
         try stored(of: [school], in: tx).flatMap { $0.overdue(at: now) }
     }
 
+    /// Returns those of some schools at which the data of a building are missing.
+    static func schools(among schools: [UUID], at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
+        Set(try stored(of: schools, in: tx).filter { !$0.overdue(at: now).isEmpty }.map(\.schoolID))
+    }
+
     private static func stored(of schools: [UUID], in tx: borrowing Transaction) throws -> [PassagesConfirmed] {
         try tx.rows("select confirmation from gate_confirmation where school_id = any(\(schools))", as: JSON<PassagesConfirmed>.self)
             .map(\.value)

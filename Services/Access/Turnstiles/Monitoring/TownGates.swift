@@ -12,7 +12,7 @@ struct TownGates: Encodable, Sendable {
         let name: String
         /// The devices in service that have ever been heard.
         let working: Int
-        /// Nil if the school has no such device.
+        /// Nil if the school has no such device, or if its gate data are missing while none is reported as silent.
         let silent: Int?
         let words: String
         let isAlarming: Bool
@@ -21,7 +21,7 @@ struct TownGates: Encodable, Sendable {
     let municipality: String
     let rows: [Row]
     let total: String
-    /// Names the schools whose devices have never been heard, and which the total therefore lacks.
+    /// Names the schools that have devices but no figure, and which the total therefore lacks.
     let gap: String?
     let sheet: String
 
@@ -40,27 +40,48 @@ struct TownGates: Encodable, Sendable {
 
     init(for visit: Visit, _ database: Database) async throws {
         let id: UUID = try visit.uuid("municipality")
-        let (town, schools, counts) = try await database.read { tx -> (SchoolRecord, [SchoolRecord], [(UUID, Int, Int)]) in
+        let (town, schools, counts, late) = try await database.read { tx -> (SchoolRecord, [SchoolRecord], [(UUID, Int, Int)], Set<UUID>) in
             guard let town = try Directory.school(id, in: tx), town.isMunicipality else { throw Problem.notFound }
             let schools: [SchoolRecord] = try Directory.teachingSchools(ofMunicipality: id, at: visit.now, in: tx)
-            return (town, schools, try Self.counts(at: schools.filter { $0.has(module: "entrance") }.map(\.id), in: tx))
+            let gated: [UUID] = schools.filter { $0.has(module: "entrance") }.map(\.id)
+            return (town, schools, try Self.counts(at: gated, in: tx), try GateGaps.schools(among: gated, at: visit.now, in: tx))
         }
         let bySchool: [UUID: (working: Int, silent: Int)] = Dictionary(counts.map { ($0.0, ($0.1, $0.2)) }) { $1 }
-        func words(working: Int, silent: Int, hasDevices: Bool) -> String {
-            if working > 0 { return visit.tr("%@ of %@", silent, working) }
+        func words(_ silent: Int?, of working: Int, hasDevices: Bool) -> String {
+            if let silent { return visit.tr("%@ of %@", silent, working) }
             return hasDevices ? visit.tr("no data") : visit.tr("no turnstiles")
         }
-        municipality = town.name
-        rows = schools.map { school in
+        let all: [Row] = schools.map { school in
             let own: (working: Int, silent: Int) = bySchool[school.id] ?? (0, 0)
+            // A silence is reported later than the school's own pages say that the data are missing. Until then zero would be a guess.
+            let isKnown: Bool = own.silent > 0 || own.working > 0 && !late.contains(school.id)
+            let silent: Int? = isKnown ? own.silent : nil
             return Row(
-                id: school.id, name: school.name, working: own.working, silent: own.working == 0 ? nil : own.silent,
-                words: words(working: own.working, silent: own.silent, hasDevices: bySchool[school.id] != nil), isAlarming: own.silent > 0)
+                id: school.id, name: school.name, working: own.working, silent: silent,
+                words: words(silent, of: own.working, hasDevices: bySchool[school.id] != nil), isAlarming: own.silent > 0)
         }
-        total = words(working: counts.map(\.1).reduce(0, +), silent: counts.map(\.2).reduce(0, +), hasDevices: !counts.isEmpty)
-        let unheard: [String] = schools.filter { bySchool[$0.id]?.working == 0 }.map(\.name)
-        gap = unheard.isEmpty ? nil : visit.tr("No turnstile of these schools has sent anything yet: %@.", unheard.joined(separator: "; "))
+        municipality = town.name
+        rows = all
+        let sum: (working: Int, silent: Int)? = Self.sum(of: all)
+        total = words(sum?.silent, of: sum?.working ?? 0, hasDevices: !counts.isEmpty)
+        func names(where isLacking: (Row) -> Bool) -> String? {
+            let found: [String] = all.filter(isLacking).map(\.name)
+            return found.isEmpty ? nil : found.joined(separator: "; ")
+        }
+        let unheard: String? = names { bySchool[$0.id]?.working == 0 }
+        let delayed: String? = names { $0.working > 0 && $0.silent == nil }
+        let gaps: [String] = [
+            unheard.map { visit.tr("No turnstile of these schools has sent anything yet: %@.", $0) },
+            delayed.map { visit.tr("The turnstiles' data of these schools are missing at present: %@.", $0) },
+        ].compactMap(\.self)
+        gap = gaps.isEmpty ? nil : gaps.joined(separator: " ")
         sheet = Routes.address("/access/municipalities/{municipality}/today.xlsx", id)
+    }
+
+    /// Adds up the rows that have a figure; nil if none has.
+    private static func sum(of rows: [Row]) -> (working: Int, silent: Int)? {
+        let known: [Row] = rows.filter { $0.silent != nil }
+        return known.isEmpty ? nil : (known.map(\.working).reduce(0, +), known.compactMap(\.silent).reduce(0, +))
     }
 
     /// Returns each school that has devices in service, with how many of them have been heard, and how many are silent.
@@ -78,9 +99,8 @@ struct TownGates: Encodable, Sendable {
     private func file(_ visit: Visit) throws -> Answer {
         let title: String = visit.tr("Silent turnstiles")
         func cells(_ name: String, _ some: [Row], or words: String) -> [TableCell] {
-            let working: Int = some.map(\.working).reduce(0, +)
-            guard working > 0 else { return [.text(name), .text(words)] }
-            return [.text(name), .number(working), .number(some.compactMap(\.silent).reduce(0, +))]
+            guard let sum = Self.sum(of: some) else { return [.text(name), .text(words)] }
+            return [.text(name), .number(sum.working), .number(sum.silent)]
         }
         let sum: TableRow = TableRow(cells(visit.tr("All schools"), rows, or: total), .total)
         let table: DataTable = DataTable(

@@ -21,7 +21,7 @@ import Testing
         try Directory.apply([Told(ClassChanged(classID: .v7(), schoolID: school, version: 1, grade: 1, letter: "Я"))], in: tx)
     }
 
-    @Test("CT-2, CT-8: devices that were never heard are no zero, and more schools need no more statements") func rows() async throws {
+    @Test("CT-2, CT-8: unheard devices and missing data are no zero, and more schools need no more statements") func rows() async throws {
         try await site.story { [self] client in
             let address: String = "/access/municipalities/\(town.text)/today"
             try await site.database.transaction { [self] tx in
@@ -38,9 +38,19 @@ import Testing
             let few: StatementLog = StatementLog()
             _ = try await few.noting { try await officer.get(address + "/line") }
 
+            try await site.database.execute("update device set last_seen_at = \(site.now - 7200)")
+            for isMissing in [false, true] {
+                let event: PassagesConfirmed = PassagesConfirmed(
+                    schoolID: site.school, checkedAt: .distantFuture, day: Day(daysSince1970: 0), passageCount: 0,
+                    buildings: [.init(buildingID: site.school, completeUntil: isMissing ? site.now - 7200 : .distantFuture)])
+                try await site.database.transaction { try GateGaps.store([event], in: $0) }
+                let shown: String = try await officer.get(address + "/line").body.replacing("\u{A0}", with: " ")
+                expectEqual(shown.contains("0 из 2"), !isMissing)
+                expectEqual(shown.contains("нет данных турникетов этих школ: Набережная."), isMissing)
+            }
+
             try await site.database.transaction { [self] tx in
                 for number in 1...99 { try join(.v7(), "Школа \(number)", in: tx) }
-                try tx.execute("update device set last_seen_at = \(site.now - 7200)")
                 try tx.execute(
                     "insert into device_silence (device_id, id, since) select id, id, last_seen_at from device where name = 'gate-2'")
             }
