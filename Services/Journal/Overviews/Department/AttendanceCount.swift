@@ -27,15 +27,16 @@ struct AttendanceCount: Sendable, Equatable {
 extension AttendanceCount {
     /// Counts a day up to a moment, by the rules of the class's page.
     init(of school: SchoolRecord, on day: Day, at now: Date, in tx: borrowing Transaction) throws {
-        let days: [ClassToday]
-        if day < school.zone.day(of: now) {
-            let members: [UUID: [ChildRecord]] = try Directory.pupils(ofSchool: school.id, on: day, in: tx).reduce(into: [:]) {
-                if let home = $1.classID { $0[home, default: []].append($1) }
-            }
-            days = try ClassToday.of(Directory.classes(members.keys.sorted(), in: tx), on: day, school.zone, members: members, in: tx)
-        } else {
-            days = try ClassToday.of(Directory.classes(ofSchool: school.id, in: tx), on: day, school.zone, in: tx)
+        // The schools are counted one after another. Their pupils go by the orders' days, so a transfer that is carried out in
+        // between puts nobody into two schools.
+        let members: [UUID: [ChildRecord]] = try Directory.pupils(ofSchool: school.id, on: day, in: tx).reduce(into: [:]) {
+            if let home = $1.classID { $0[home, default: []].append($1) }
         }
+        var classes: Set<UUID> = Set(members.keys)
+        // A class without members may still have pupils who finish the day in it.
+        if day >= school.zone.day(of: now) { classes.formUnion(try Directory.classes(ofSchool: school.id, in: tx).map(\.id)) }
+        let records: [ClassRecord] = try Directory.classes(classes.sorted(), in: tx)
+        let days: [ClassToday] = try ClassToday.of(records, on: day, school.zone, members: members, in: tx)
         let time: TimeOfDay = school.zone.timeOfDay(of: min(now, school.zone.date(day + 1, .midnight) - 1))
         // Outside the calendar a class without a timetable is only assumed to learn, and an assumption must not enter a sum.
         let isKnown: Bool = days.contains { !$0.members.isEmpty && $0.timetable.schoolDays.byCalendar(day) != nil }

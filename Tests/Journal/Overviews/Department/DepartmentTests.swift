@@ -108,6 +108,14 @@ struct DepartmentTests: ClassChangeSuite {
         try await expectEqual(count(), AttendanceCount())
     }
 
+    @Test("CT-2: a pupil counts at his new school from his first day, even before the transfer is carried out") func moved() async throws {
+        try await openTown()
+        try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: lyceum, classID: theirClass)])
+        try await expectEqual(count()?.pupils, 2)
+        try await tell(school.masha, version: 3, coming: [ComingMove(day: day(20), schoolID: lyceum, classID: theirClass)])
+        try await expectEqual(count(), AttendanceCount(pupils: 1, expected: 1))
+    }
+
     @Test("CT-8: a school outside a municipality is not counted") func outside() async throws {
         try await open()
         try await expectEqual(count(), nil)

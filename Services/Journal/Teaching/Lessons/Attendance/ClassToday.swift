@@ -52,7 +52,7 @@ package struct ClassToday: Sendable {
 
     /// Returns the day of each class, in the given order, with no more SQL statements than one class takes.
     ///
-    /// - Parameter members: the pupils of each class on a past day, by class ID; nil takes the present ones.
+    /// - Parameter members: the pupils of each class on that day, by class ID; nil takes the present ones.
     package static func of(
         _ records: [ClassRecord], on day: Day, _ zone: SchoolZone, members: [UUID: [ChildRecord]]? = nil,
         in transaction: borrowing Transaction
