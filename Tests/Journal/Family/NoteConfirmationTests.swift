@@ -48,7 +48,8 @@ struct NoteConfirmationTests: ClassChangeSuite {
             let round: DiscrepancyRound = DiscrepancyRound(context: JobContext(school.database, school.outbox))
             try await round.round(at: School.noon)
             try await round.round(at: School.noon.addingTimeInterval(3600))
-            try await expect(teacher.get(classPath + "/today").body.contains("но отмечено отсутствие"))
+            let page: String = try await teacher.get(classPath + "/today").body
+            expect(page.contains("но отмечено отсутствие") && !page.contains("Записка была отправлена"))
             try await expectEqual(teacher.post("\(classPath)/absence-notes/\(id.text)/confirmation").status, .seeOther)
             try await expect(!teacher.get(classPath + "/today").body.contains("но отмечено отсутствие"))
             try await round.round(at: School.noon.addingTimeInterval(3900))
@@ -142,6 +143,12 @@ struct NoteConfirmationTests: ClassChangeSuite {
         try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
         let listed: [UUID] = try await waiting(in: theirClass)
         expectEqual(Set(listed), Set([past, coming]))
+        try await school.setOnlyRole(.director, of: school.stranger, at: lyceum)
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.stranger, client)
+            let page: String = try await School.opened("/journal/classes/\(theirClass.text)/today", by: head)
+            expectEqual(page.ranges(of: "Записка была отправлена").count, 2)
+        }
         try await school.database.transaction { [self] tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: lyceum, only: theirClass, in: tx)
             guard let note = try AbsenceNote.locked(past, of: school.masha, in: tx) else { throw Problem.notFound }

@@ -17,6 +17,8 @@ struct ClassTodayPage: Page {
         let why: String
         let words: String?
         let sent: String
+        /// Says that the note was sent to another school; nil for a note of this one.
+        let origin: String?
         let files: [AttachedLink]
         let hasFiles: Bool
         let confirmation: String
@@ -228,10 +230,13 @@ extension ClassTodayPage {
 
     private static func note(_ note: AbsenceNote, of name: String, _ read: ClassReading, _ visit: Visit) -> Note {
         let files: [AttachedFile]? = read.files[note.id]
+        let origin: String? =
+            note.schoolID == read.record.schoolID
+            ? nil : visit.tr("The note was sent to another school. The present class teacher confirms it, for the days there too.")
         return Note(
             name: name, profile: read.links.pupil(note.personID), when: AbsenceWords.term(of: note, visit),
             why: AbsenceWords.reason(note.reason, visit),
-            words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now),
+            words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now), origin: origin,
             files: (files ?? []).map {
                 $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", note.personID, note.id), for: visit)
             }, hasFiles: files != nil,
