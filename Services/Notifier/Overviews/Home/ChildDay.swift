@@ -75,6 +75,12 @@ struct ChildDay: Sendable {
     @inline(never) var homeworkSubjects: [SubjectHomework] { comes.nextDay?.subjects ?? [] }
     /// What hangs on its tasks, in the same order.
     @inline(never) var homeworkFiles: [(task: UUID, file: HomeworkFile)] { comes.nextDay?.homeworkFiles ?? [] }
+    /// The days of the period of ``homeKind``; only this day if ``comes`` does not list the period.
+    @inline(never) var daysAtHome: HomeDays? {
+        guard let homeKind else { return nil }
+        let listed: HomeDays? = comes.homeDays.first { $0.kind == homeKind && $0.first <= day && day <= $0.last }
+        return listed ?? HomeDays(kind: homeKind, first: day, last: day)
+    }
     var isToday: Bool { zone.day(of: now) == day }
     /// Lessons and clubs wherever they are held, in the order in which they begin.
     var timetable: [LessonSlot] { (lessons + elsewhere).sorted { $0.startsAt < $1.startsAt } }

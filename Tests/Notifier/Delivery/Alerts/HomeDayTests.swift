@@ -250,6 +250,18 @@ import Web
         #expect(morning.contains("Маша: </span>\(status)</p>") && !morning.contains("/today\""))
     }
 
+    @Test("HM-5: on a day of a suspension, the letter's opening has all the period's days") func daysOfOpening() async throws {
+        try await open()
+        let first: Day = monday
+        let evening: Date = at(first, 19)
+        try await hear([period(.suspended, first...(first + 2), changedAt: school.at(14))], at: school.at(14))
+        let home: HomeDays? = try await school.database.read { [school] tx -> HomeDays? in
+            guard let child = try Directory.child(school.masha, in: tx) else { return nil }
+            return try ChildDay(child, on: first, for: Sharing(guardianWith: [.diary]), at: evening, in: tx).daysAtHome
+        }
+        expectEqual([home?.first, home?.last], [first, first + 2])
+    }
+
     @Test("A letter tells the nearest days first, and an early end in one line") func nearestFirst() async throws {
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .english, zone: .moscow)
         let far: HomeDays = HomeDays(kind: .holidays, first: monday + 14, last: monday + 20)

@@ -55,7 +55,7 @@ extension ChildOpening {
                 .passage, he: words.tr("was (he) at school from %@ to %@", from, until),
                 she: words.tr("was (she) at school from %@ to %@", from, until), noun: words.tr("a school day from %@ to %@", from, until))
         }
-        if let kind = story.homeKind { return atHome(HomeDays(kind: kind, first: story.day, last: story.day), .passage) }
+        if let home = story.daysAtHome { return atHome(home, .passage) }
         let sum: Money = changed.compactMap { if !$0.isEnded, case .topUp(let amount, _) = $0.facts { amount } else { nil } }.total
         return sum > .zero ? maker.circumstance(.payment, words.tr("the account was topped up by %@", words.format.money(sum))) : nil
     }
