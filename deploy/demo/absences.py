@@ -10,6 +10,17 @@ from sign_ins import signed_in_once
 ILL_IN = {"2Б": 3, "4Б": 8, "6В": 2, "7Г": 3, "9В": 2, "10А": 1}
 
 
+def sent_home(demo: Demo) -> set[str]:
+    """The roster numbers of the pupils whose class a period such as a quarantine keeps at home today."""
+    return {number for (number,) in demo.ask(
+        "select p.roster_number from journal.home_period h"
+        " join journal.directory_class c on c.school_id = h.school_id and (c.id = any(h.class_ids) or c.grade = any(h.grades)"
+        "   or h.class_ids = '{}' and h.grades = '{}' and h.pupil_id is null)"
+        " join journal.directory_pupil p on p.class_id = c.id"
+        f" where h.kind <> 'mayStayHome' and not h.is_withdrawn and '{demo.today}' between h.first_on and h.last_on"
+        " and h.shift is null and p.roster_number is not null")}
+
+
 def release(demo: Demo, teacher: OpenerDirector, klass: str, pupil: str) -> list[tuple[OpenerDirector, str, dict[str, str]]]:
     """Somebody who was ill for long takes no part in physical education for two weeks, and then another two."""
     known = demo.ask(f"select from journal.lesson_release where person_id = '{pupil}' and until_on >= '{demo.today}'")
@@ -47,7 +58,8 @@ def tell(demo: Demo) -> str:
     mother, teacher = demo.signed_in("guardian"), demo.signed_in("class-teacher")
     today = demo.today
     note = {"reason": "doctor", "from": str(today), "first": "4", "words": "К стоматологу, заберёт бабушка"}
-    calls = [(mother, f"/journal/children/{child}/absence", note)]
+    # Journal refuses a note for a day without lessons.
+    calls = [] if demo.facts["family"][0] in sent_home(demo) else [(mother, f"/journal/children/{child}/absence", note)]
     # From the end of the register: whoever tries the gradebook begins at its top, and there «н» stays «н» on every day.
     others = demo.ask(
         "select u.id from journal.directory_pupil u join journal.directory_person p on p.id = u.id"

@@ -19,6 +19,8 @@ def feed_class(demo: Demo, present: dict[str, Stay], clock: Clock) -> None:
     klass = demo.ask(f"select class_id from canteen.directory_pupil where roster_number = '{child}'")[0][0]
     eaters = {pupil for pupil, number in demo.ask(f"select id, roster_number from canteen.directory_pupil where class_id = '{klass}'")
               if number in present and number != child and present[number].includes(int(clock.passed) + 1)}
+    if not eaters:
+        return
     tutor = demo.signed_in("tutor")
     page = demo.send(tutor, f"/canteen/classes/{klass}/eaten.json?day={demo.today}&meal={clock.meal}")
     if eaten := [("eaten", row["id"]) for row in page["ordered"] if row["isOpen"] and row["id"].lower() in eaters]:

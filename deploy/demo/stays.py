@@ -5,6 +5,7 @@ import random
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from absences import sent_home
 from curriculum import AT_HOME, grade
 from hours import ARRIVAL, BELLS, Clock, bells_of
 from opening import first_grade_holidays
@@ -41,7 +42,7 @@ def stay(pupil: str, school_class: str, last_lesson: int, chance: random.Random)
 def of_today(demo: Demo, chance: random.Random) -> dict[str, Stay]:
     """Everybody who comes, by roster number: not the ill, nor a few who stay away, the same ones however often the day is played.
 
-    First-graders do not come in their own holidays.
+    First-graders do not come in their own holidays, nor does a class that has been sent home.
     """
     today = demo.today
     weekday = 5 if str(today) in demo.facts["movedDays"] else today.isoweekday()
@@ -58,7 +59,7 @@ def of_today(demo: Demo, chance: random.Random) -> dict[str, Stay]:
     if today in first_grade_holidays(today):
         pupils = [line for line in pupils if grade(line["class"]) > 1]
     older = [line["pupil_number"] for line in pupils if grade(line["class"]) > 5]
-    away = set(random.Random(str(today)).sample(older, len(pupils) // TRUANTS)) | {AT_HOME}
+    away = set(random.Random(str(today)).sample(older, len(pupils) // TRUANTS)) | {AT_HOME} | sent_home(demo)
     lessons = {line["pupil_number"]: min(last.get(line["class"], USUAL), for_note.get(line["pupil_number"], max(BELLS)))
                for line in pupils}
     return {number: stay(number, line["class"], lessons[number], chance)
