@@ -122,6 +122,27 @@ import Web
         #expect(withoutGates.contains("4 обеда") && !withoutGates.contains("дня в школе"), "\(withoutGates)")
     }
 
+    @Test("BS-2: a child whose only news is an absence note is in the digests that go anyway") func onlyNote() async throws {
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        try await dropTimetable()
+        try await keepMarks(false, version: 2)
+        let note: AbsenceNoteChanged = AbsenceNoteChanged(
+            noteID: .v7(), version: 1, personID: school.egor, schoolID: school.school, classID: school.schoolClass, from: school.day,
+            until: school.day, reason: .illness, state: .confirmed, at: week.at(4, 7))
+        let entry: Notice = Notice(
+            id: .v7(), childID: school.masha, schoolID: school.school, day: school.day, at: week.at(4, 8, 10), audience: .family,
+            topic: .attendance, facts: .entered(place: "Вход"), version: 1)
+        try await school.database.transaction { tx in
+            try WhenAbsenceIsTold.remember([Received(note)], in: tx)
+            try Notice.tell([entry], in: tx)
+        }
+        try await week.play()
+        let weekly: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
+        expect(weekly.contains("Егор") && weekly.contains("1 день отсутствия по записке"), "\(weekly)")
+        let daily: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
+        expect(daily.contains("Егор") && daily.contains("отсутствует по записке"), "\(daily)")
+    }
+
     /// Lets Masha alone enter on some days of the week, in a class that is expected at 8:30 at working gates.
     private func enter(on days: [Int]) async throws {
         try await week.tell(only: [], balance: Money(roubles: 5000))

@@ -84,6 +84,8 @@ struct ChildWeek: Sendable {
     var isWoman: Bool { child.gender == .female }
     /// Whether the week has nothing to report; a timetable and a balance alone do not count.
     var isEmpty: Bool { notices.isEmpty && taught.isEmpty && coming.isEmpty && !days.contains(where: \.missesEntry) }
+    /// Whether he missed a day or a lesson. An absence note leaves no notice where no register records the absence.
+    var hasAbsence: Bool { days.contains { $0.presence == .excused || $0.lessons.contains(.missed) } }
     var standing: [Notice] { notices.filter { !$0.isEnded } }
 
     /// The days with more missed lessons than the register has entries for.

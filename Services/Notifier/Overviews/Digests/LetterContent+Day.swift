@@ -9,7 +9,7 @@ extension LetterContent.Draft {
     /// Money for fewer school days than these is told as running out.
     private static let daysToLast = 3
 
-    /// Nil when the child has no open matter, no news and no lessons that no letter has told of.
+    /// Nil when the child has no open matter, no news, no absence with a note and no lessons that no letter has told of.
     ///
     /// - Parameters:
     ///   - changed: what changed since the last letter.
@@ -20,7 +20,7 @@ extension LetterContent.Draft {
     ) {
         let today: Day = story.day
         let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
-        guard !changed.isEmpty || !topics.isEmpty || !asked.isEmpty || story.missesEntry else { return nil }
+        guard !changed.isEmpty || !topics.isEmpty || !asked.isEmpty || story.missesEntry || story.isExcused else { return nil }
         var background: ChildReport.Background = story.background
         background.asked = asked.map(\.matter)
         background.topUp = story.account?.topUp(for: story.child.id)

@@ -154,7 +154,7 @@ struct LetterContent: Sendable, Codable {
                 let week = ChildWeek(
                     child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days,
                     schoolsWithoutMarks: material.schoolsWithoutMarks)
-                guard !week.isEmpty || !asked.isEmpty else { continue }
+                guard !week.isEmpty || !asked.isEmpty || week.hasAbsence else { continue }
                 hasNews = hasNews || !week.isEmpty
                 let trips: [TripStory.Told] = (week.isRepresentative ? days.trips(of: child.record) : []).told(
                     to: guardian.personID, seesMoney: child.sharing.money, since: guardian.since, own)
