@@ -51,6 +51,7 @@ enum ConsentFacts {
         // Canteen hides allergies when it hears that this consent does not hold. Only a withdrawal may cause that: never a lapse,
         // a cancelled paper, or another school's text.
         var holds: Bool = isGiven
+        if purpose == .personalData, !isGiven { holds = try ConsentsOf.restsOnEarlier(person, lines, in: transaction) }
         if purpose == .health, !isGiven {
             let isLastGiven: Bool? = try transaction.first(
                 """
@@ -93,8 +94,13 @@ extension ConsentPurpose {
     ///   - state: how things stand with it now.
     ///   - isOfChild: whether it is about a child, decided by who answers for him.
     ///   - isAwaited: whether the family has not decided yet, and does without what stands on it.
-    func effect(in state: ConsentState, isOfChild: Bool, isAwaited: Bool) -> String {
+    ///   - hasOther: whether another consent to personal data keeps the e-mails coming.
+    func effect(in state: ConsentState, isOfChild: Bool, isAwaited: Bool, hasOther: Bool = false) -> String {
         switch self {
+        case .personalData where hasOther:
+            state.holds
+                ? "E-mails stop only if you withdraw this consent for every school."
+                : "E-mails still come, because a consent that was given earlier or for another school is in force."
         case .personalData where isAwaited:
             isOfChild
                 ? "Without it, you get no e-mails about your child."

@@ -48,8 +48,8 @@ struct ConsentRoutes: Sendable {
                 let whole: [UUID] = try Directory.places(of: visit.viewer, .seeConsents, in: tx)
                     .filter { $0.classID == nil }.map(\.schoolID)
                 let administered: Set<UUID> = try Directory.workplaces(of: visit.viewer, .administer, in: tx)
-                let schools = try ConsentsOf.classes(for: viewer, in: tx).filter { visit.viewer.isAt($0.id) }
-                return ConsentOverviewPage(visit, schools, whole: Set(whole), administered: administered)
+                let classes = try ConsentsOf.classes(for: viewer, in: tx).filter { visit.viewer.isAt($0.schoolID) }
+                return ConsentOverviewPage(visit, classes, whole: Set(whole), administered: administered)
             }
         }
         book.page("/identity/classes/{class}/consents", .seeConsents, about: .schoolClass(parameter: "class")) { visit in
@@ -97,13 +97,15 @@ struct ConsentRoutes: Sendable {
 
     private func page(_ visit: Visit, child: UUID?, notice: String?) async throws -> ConsentsPage {
         let person = child ?? visit.viewer.personID
-        let found = try await cabinet.database.read { transaction -> (PersonName, [ConsentLine])? in
+        let found = try await cabinet.database.read { transaction -> (PersonName, [ConsentLine], Bool)? in
             guard let name = try SignedInPerson.read(person, in: transaction)?.name else { return nil }
-            return (name, try ConsentsOf.read(person, in: transaction))
+            let lines: [ConsentLine] = try ConsentsOf.read(person, in: transaction)
+            return (name, lines, try ConsentsOf.restsOnEarlier(person, lines, in: transaction))
         }
-        guard let (name, lines) = found else { throw Problem.notFound }
+        guard let (name, lines, restsOnEarlier) = found else { throw Problem.notFound }
         return ConsentsPage(
-            visit, lines, child: child.map { (id: $0, name: name) }, mayDecide: child != nil || !visit.viewer.isPupil, notice: notice)
+            visit, lines, child: child.map { (id: $0, name: name) }, mayDecide: child != nil || !visit.viewer.isPupil,
+            restsOnEarlier: restsOnEarlier, notice: notice)
     }
 
     private func decide(_ visit: Visit, about person: UUID, child: UUID?) async throws -> Answer {

@@ -55,7 +55,22 @@ enum ConsentsOf {
         return try lines([(personID, schools)], ConsentPurpose.concerning(kind), in: transaction)[personID] ?? []
     }
 
-    /// The same for all pupils of a class at once.
+    /// Returns whether e-mails rest on a consent to personal data that none of the person's present lines shows.
+    ///
+    /// A consent to a former school's text, or to a text that the school has replaced, serves until the family decides on the present one.
+    static func restsOnEarlier(_ personID: UUID, _ lines: [ConsentLine], in transaction: borrowing Transaction) throws -> Bool {
+        guard lines.allSatisfy({ $0.purpose != .personalData || $0.state == .open && !$0.hasLapsed }) else { return false }
+        let isGiven: Bool? = try transaction.first(
+            """
+            select c.given from consent c join consent_text t on t.id = c.text_id
+            where c.person_id = \(personID) and t.purpose = \(ConsentPurpose.personalData.rawValue) and c.cancelled_at is null
+                and not \(LapsedConsents.condition)
+            order by c.at desc, c.id desc limit 1
+            """, as: Bool.self)
+        return isGiven == true
+    }
+
+    /// Returns the lines of all pupils of a class at once.
     static func ofClass(
         _ classID: UUID, school: UUID, in transaction: borrowing Transaction
     ) throws -> [(id: UUID, name: PersonName, lines: [ConsentLine])] {

@@ -36,7 +36,8 @@ struct ConsentsPage: Page {
     let lines: [Line]
 
     init(
-        _ visit: Visit, _ lines: [ConsentLine], child: (id: UUID, name: PersonName)?, mayDecide: Bool, notice: String? = nil
+        _ visit: Visit, _ lines: [ConsentLine], child: (id: UUID, name: PersonName)?, mayDecide: Bool, restsOnEarlier: Bool,
+        notice: String? = nil
     ) {
         title = visit.tr("Consents")
         name = child?.name.full
@@ -47,6 +48,8 @@ struct ConsentsPage: Page {
         self.notice = notice
         self.lines = lines.map { line in
             let by = line.lastBy.map { visit.tr("by %@", $0.initials) }
+            let isCarried: Bool = restsOnEarlier && line.purpose == .personalData
+            let hasOther: Bool = isCarried || lines.contains { $0.purpose == line.purpose && $0.textID != line.textID && $0.state.holds }
             return Line(
                 title: line.title, purpose: visit.tr(line.purpose.text), school: line.schoolName, version: line.version,
                 text: Routes.address("/identity/consent-texts/{text}", line.textID), earlierText: line.earlierText, state: line.state,
@@ -57,11 +60,11 @@ struct ConsentsPage: Page {
                 action: child.map { Routes.address("/identity/children/{child}/consents/{text}", $0.id, line.textID) }
                     ?? Routes.address("/identity/profile/consents/{text}", line.textID),
                 mayGive: mayDecide && line.purpose.isAsked && line.state != .given,
-                mayWithdraw: mayDecide && line.state.holds,
+                mayWithdraw: mayDecide && (line.state.holds || isCarried),
                 effect: visit.tr(
                     line.purpose.effect(
                         in: line.state, isOfChild: child != nil || visit.viewer.isPupil,
-                        isAwaited: line.state == .open && !visit.viewer.children.isEmpty)))
+                        isAwaited: line.state == .open && !visit.viewer.children.isEmpty, hasOther: hasOther)))
         }
     }
 }
