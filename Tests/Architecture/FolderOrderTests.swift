@@ -27,7 +27,7 @@ import Testing
             "Records": ["Secrets", "Fields", "People", "Audit", "Classes", "Schools"],
             "Accounts": ["SecondFactor", "Roles", "Sessions", "Passwords", "Contact", "Gosuslugi", "PageParts"],
             "Administration": ["Versions", "Modules", "Warnings"],
-            "Onboarding": ["Consents", "Grants", "Invitations", "Registration"],
+            "Onboarding": ["Consents", "Grants", "Invitations", "Joining", "Registration"],
             "SigningIn": ["SignIn", "Recovery", "RoleOffers", "Profile", "Kiosks"],
             "Parents": ["Families", "Looks", "Contracts", "Certificates"],
             "Enrolment": [

@@ -102,7 +102,7 @@ struct MergingPreviewPage: Page {
             preview.kept.isStaff
                 ? visit.tr("Roles, phone, e-mail and SNILS stay those of the account of staff; none of them comes from the other.")
                 : visit.tr("Phone and e-mail stay those of the account that stays; what it lacks comes from the other."),
-            visit.trn(MergeAccounts.undoDays, "It can be taken back for %d day.", "It can be taken back for %d days."),
+            visit.trn(JoinAccounts.undoDays, "It can be taken back for %d day.", "It can be taken back for %d days."),
         ].compactMap(\.self)
         swapped = Routes.address("/identity/people/{person}/merging/{other}", preview.extra.id, preview.kept.id)
         canSwap = !preview.kept.isStaff

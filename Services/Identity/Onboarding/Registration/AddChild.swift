@@ -40,6 +40,9 @@ struct AddChild: Sendable {
                 // Who sees everything already keeps it, and the family its code.
                 if invitation.kind == .family, !isNew { throw NothingNew() }
                 try touched.publish(to: outbox, in: transaction)
+                try JoinListedParent(accountID: guardianID, now: now).run(after: [invitation], in: transaction, outbox)
+                // Otherwise e-mails would tell of the child without consent until the next sign-in.
+                try ConsentFacts.sayUndecided(of: guardianID, at: now, to: outbox, in: transaction)
                 try Guessing.forgiveCode(address: address, in: transaction)
                 try Audit.note(
                     .childAdded, by: guardianID, about: invitation.childID, school: invitation.schoolID, at: now, in: transaction)

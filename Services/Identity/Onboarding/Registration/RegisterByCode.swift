@@ -181,6 +181,7 @@ struct RegisterByCode: Sendable {
         try consent(of: personID, to: [invitation] + others, in: transaction, letters.outbox)
         try Audit.note(.registered, by: personID, about: personID, school: invitation.schoolID, at: now, in: transaction)
         try touched.publish(to: letters.outbox, in: transaction)
+        try JoinListedParent(accountID: personID, now: now).run(after: [invitation] + others, in: transaction, letters.outbox)
         return .registered(personID: personID, login: checked.login.text)
     }
 

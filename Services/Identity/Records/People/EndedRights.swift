@@ -65,7 +65,7 @@ struct EndedRights: Sendable {
     }
 
     /// Returns whether two names may mean one person. A missing patronymic agrees with any.
-    private static func agree(_ one: PersonName, _ other: PersonName) -> Bool {
+    static func agree(_ one: PersonName, _ other: PersonName) -> Bool {
         guard one.listed.foldedLine == other.listed.foldedLine else { return false }
         guard let first = one.patronymic, let second = other.patronymic else { return true }
         return first.isEmpty || second.isEmpty || first.foldedLine == second.foldedLine

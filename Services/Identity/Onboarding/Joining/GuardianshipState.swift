@@ -18,6 +18,8 @@ struct GuardianshipState: Codable, Sendable, Hashable {
     var endedBy: String?
     /// The last day of one that has ended; nil in a trace that the previous release wrote.
     var lastDay: Day?
+    /// True if the office entered the parent by hand, so that a complete list that omits him ends nothing; otherwise nil.
+    var isByHand: Bool?
 
     var terms: GrantTerms { GrantTerms(kept: topics, until: until, source: source) }
 
@@ -35,14 +37,16 @@ struct GuardianshipState: Codable, Sendable, Hashable {
         try transaction.records(
             """
             select child_id, relation, topics, is_primary, until_on, source, granted_by,
-                (extract(epoch from granted_at) * 1000000)::bigint as granted_at_microseconds, ended, ended_by, last_on
+                (extract(epoch from granted_at) * 1000000)::bigint as granted_at_microseconds, ended, ended_by, last_on,
+                nullif(by_hand, false) as by_hand
             from guardianship where guardian_id = \(guardian) order by child_id
             """
         ) { row in
             try GuardianshipState(
-                childID: row["child_id"], relation: row["relation"], topics: row.topics(), isPrimary: row["is_primary"], until: row["until_on"],
+                childID: row["child_id"], relation: row["relation"], topics: row.topics(), isPrimary: row["is_primary"],
+                until: row["until_on"],
                 source: row["source"], grantedBy: row["granted_by"], grantedAt: row["granted_at_microseconds"], ended: row["ended"],
-                endedBy: row["ended_by"], lastDay: row["last_on"])
+                endedBy: row["ended_by"], lastDay: row["last_on"], isByHand: row["by_hand"])
         }
     }
 
@@ -57,11 +61,11 @@ struct GuardianshipState: Codable, Sendable, Hashable {
             try transaction.execute(
                 """
                 insert into guardianship (guardian_id, child_id, relation, topics, is_primary, until_on, source, granted_by,
-                                          granted_at, ended, ended_by, last_on)
+                                          granted_at, ended, ended_by, last_on, by_hand)
                 values (\(guardian), \(state.childID), \(state.relation), \(state.topics.map(\.rawValue)), \(state.isPrimary),
                         \(state.until), \(state.source), \(state.grantedBy),
                         timestamptz 'epoch' + \(state.grantedAt) * interval '1 microsecond', \(state.ended), \(state.endedBy),
-                        \(state.lastDay))
+                        \(state.lastDay), \(state.isByHand ?? false))
                 """)
         }
     }

@@ -1,0 +1,138 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Support
+import Testing
+
+@testable import Identity
+
+@Suite("A family at two schools", .database(School.migrations)) struct SecondSchoolTests {
+    private let school: School = School(database: TestDatabase.current.database)
+    private var two: TwoSchools { TwoSchools(school: school) }
+
+    /// Lets the other school list Мария, and perhaps her brother, with a parent of the number Y9.
+    private func open(parent: String = "Ветрова,Ольга,Игоревна,f,+79160000001,", withBrother: Bool = false) async throws {
+        try await two.open()
+        let pupils: String = """
+            school,class,pupil_number,surname,given_name,patronymic,gender,birth_date
+            other,7А,Y1,Ветрова,Мария,,f,2013-04-08
+            other,7А,Y2,Ветров,Лев,,m,2013-04-08
+
+            """
+        let parents: String =
+            "pupil_number,guardian_number,relation,surname,given_name,patronymic,gender,phone,email\n"
+            + (withBrother ? ["Y1", "Y2"] : ["Y1"]).map { "\($0),Y9,мать,\(parent)\n" }.joined()
+        try await school.open(TwoSchools.other + [("pupils.csv", pupils), ("guardians.csv", parents)])
+    }
+
+    private func add(_ child: String) async throws {
+        let code: String = try await school.code(for: "Y9", child: child, in: "7А")
+        let command: AddChild = try await AddChild(guardianID: school.id("G1"), code: code, address: "10.0.0.1", now: school.now)
+        guard case .added = try await command.run(school.database, school.outbox, school.bench) else { throw NobodyHas(number: child) }
+    }
+
+    private func parents(of child: String) async throws -> [String] {
+        let id: UUID = try await school.id(child)
+        return try await school.database.rows(
+            """
+            select p.roster_number from guardianship g join person p on p.id = g.guardian_id
+            where g.child_id = \(id) and not g.ended order by 1
+            """, as: String.self)
+    }
+
+    private func lastConsent(of person: UUID) async throws -> ConsentChanged? {
+        struct Envelope: Decodable { let data: ConsentChanged }
+        let bodies: [Data] = try await school.database.rows(
+            "select body from outbox where routing_key = \(ConsentChanged.name) order by seq", as: Data.self)
+        return try bodies.map { try EventCoding.decoder.decode(Envelope.self, from: $0).data }.last { $0.personID == person }
+    }
+
+    @Test("ID-25: a mother who enters her code is one parent, and the school's curator can undo that") func joined() async throws {
+        try await open(parent: "Ветрова,Ольга,Игоревна,f,+79160000001,planted@example.org")
+        let (mother, maria): (UUID, UUID) = try await (school.id("G1"), school.id("Y1"))
+        try await school.database.execute("update guardianship set by_hand = true where child_id = \(maria)")
+        try await school.database.execute("update contact set email = null where person_id = \(mother)")
+        try await add("Y1")
+        try await expectEqual(parents(of: "Y1"), ["G1"])
+        let kept: [Bool] = try await school.database.rows(
+            """
+            select g.by_hand and g.is_primary and g.relation = 'мать' and c.email is null
+            from guardianship g join contact c on c.person_id = g.guardian_id where g.child_id = \(maria) and not g.ended
+            """, as: Bool.self)
+        expectEqual(kept, [true])
+        try await expectEqual(lastConsent(of: maria)?.holds, false)
+
+        let merging: UUID = try #require(try await school.database.rows("select id from merging", as: UUID.self).first)
+        let undo: UndoMerging = try await UndoMerging(id: merging, by: school.id("X1"), now: school.now)
+        try await school.database.transaction { [school] in try undo.run(in: $0, school.outbox) }
+        try await add("Y1")
+        try await expectEqual(parents(of: "Y1"), ["G1", "Y9"])
+    }
+
+    @Test("ID-12: a mother who registers with both schools' codes is one parent") func registered() async throws {
+        try await open(parent: "Ветрова,Ольга,,f,+79160000009,")
+        var registration: RegisterByCode = try await school.registration(code: school.code(for: "G1", child: "P1", in: "7Б"))
+        registration.otherCodes = try await school.code(for: "Y9", child: "Y1", in: "7А")
+        _ = try await school.register(registration)
+        try await expectEqual(parents(of: "Y1"), ["G1"])
+    }
+
+    @Test(
+        "ID-29: a record with another name or other contacts stays",
+        arguments: ["Ветров,Михаил,,m,+79160000001,", "Ветрова,Ольга,Павловна,f,+79160000001,", "Ветрова,Ольга,Игоревна,f,+79160000077,"])
+    func another(parent: String) async throws {
+        try await open(parent: parent)
+        try await add("Y1")
+        try await expectEqual(parents(of: "Y1"), ["G1", "Y9"])
+    }
+
+    @Test("ID-25: a code opens no other child of its record") func brother() async throws {
+        try await open(withBrother: true)
+        try await add("Y1")
+        try await expectEqual(parents(of: "Y2"), ["Y9"])
+        try await add("Y2")
+        for child in ["Y1", "Y2"] { try await expectEqual(parents(of: child), ["G1"]) }
+    }
+
+    @Test("ID-38: after a transfer the pages say that e-mails come, and the parent can stop them") func consents() async throws {
+        try await two.open()
+        let (mother, son, other): (UUID, UUID, UUID) = try await (school.id("G1"), school.id("P2"), school.place(coded: "other"))
+        let words: UUID = try #require(School.words)
+        try await school.database.transaction { [school] tx in
+            for person in [mother, son] {
+                _ = try DecideConsent(personID: person, textID: words, isGiven: true, by: mother, now: school.now).run(
+                    in: tx, school.outbox)
+            }
+            try PublishConsentText(purpose: .personalData, school: other, title: "Согласие", text: "Слова.", by: nil, now: school.now)
+                .run(in: tx)
+        }
+        try await two.moveBrother()
+        let facts: [ConsentChanged] = try await school.database.read { try ConsentFacts.page(KeysetPage(limit: 100), in: $0) }
+        expectEqual(facts.map(\.holds), [true, true])
+        let text: UUID = try #require(try await school.database.read { try ConsentsOf.read(son, in: $0) }.first?.textID)
+        try await school.withPages { client in
+            let browser: Browser = try await school.signedIn("G1", at: client)
+            let path: String = "/identity/children/\(son.text)/consents"
+            for address in [path, "/identity/profile/consents"] {
+                let page: String = try await browser.get(address).body
+                expect(page.contains("Письма приходят") && !page.contains("Пока его нет") && page.contains("value=\"no\""), "\(page)")
+            }
+            _ = try await browser.post("\(path)/\(text.text)", ["given": "no"])
+            try await expect(!browser.get(path).body.contains("Письма приходят"))
+        }
+        try await expectEqual(lastConsent(of: son)?.holds, false)
+    }
+
+    @Test("ID-38: staff of two schools see the consents of the chosen school's classes") func overview() async throws {
+        try await two.open()
+        try await school.store(.curator, of: "S1", at: "other")
+        let (here, there): (UUID, UUID) = try await (school.classID("7Б"), school.classID("7А"))
+        let other: UUID = try await school.place(coded: "other")
+        try await school.withPages { client in
+            let browser: Browser = try await school.signedIn("S1", at: client)
+            let page: String = try await browser.get("/identity/consents?school=\(other.text)").body
+            expect(page.contains(there.text) && !page.contains(here.text), "\(page)")
+        }
+    }
+}
