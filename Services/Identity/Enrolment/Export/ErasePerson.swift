@@ -15,6 +15,10 @@ struct ErasePerson: Sendable {
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         try transaction.execute("select from person where id = \(personID) for update")
+        // The accounts that were merged into this one hold the same person's name and contacts.
+        for merged in try transaction.rows("select id from person where merged_into = \(personID) order by id", as: UUID.self) {
+            try ErasePerson(personID: merged, now: now).run(in: transaction, outbox)
+        }
         try EndSessions.of([personID], because: "erased", now: now, in: transaction, outbox)
         // While it is still known whose affair it was.
         try Audit.note(.erased, by: nil, about: personID, at: now, in: transaction)
@@ -76,7 +80,8 @@ struct ErasePerson: Sendable {
     static func facts(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [PersonErased] {
         try transaction.rows(
             """
-            select p.id, p.version, max(r.done_at) from deletion_request r join person p on p.id = r.person_id
+            select p.id, p.version, max(r.done_at) from deletion_request r
+            join person p on p.id = r.person_id or p.merged_into = r.person_id
             where r.done_at is not null and \(page.condition(on: "p.id"))
             group by p.id, p.version order by p.id limit \(page.limit)
             """, as: UUID.self, Int64.self, Date.self

@@ -70,6 +70,19 @@ import Testing
         try await expectEqual(parents(of: "Y1"), ["G1", "Y9"])
     }
 
+    @Test("the erasure of a mother also erases the record that was merged into her account") func erased() async throws {
+        try await open()
+        let (mother, record): (UUID, UUID) = try await (school.id("G1"), school.id("Y9"))
+        try await add("Y1")
+        try await school.database.transaction { [school] in try ErasePerson(personID: mother, now: school.now).run(in: $0, school.outbox) }
+        let left: [String] = try await school.database.rows(
+            """
+            select concat(p.surname, p.roster_number, c.phone) from person p join contact c on c.person_id = p.id
+            where p.id = any(\([mother, record]))
+            """, as: String.self)
+        expectEqual(left, [ErasedName.surname, ErasedName.surname])
+    }
+
     @Test("ID-12: a mother who registers with both schools' codes is one parent") func registered() async throws {
         try await open(parent: "Ветрова,Ольга,,f,+79160000009,")
         var registration: RegisterByCode = try await school.registration(code: school.code(for: "G1", child: "P1", in: "7Б"))
