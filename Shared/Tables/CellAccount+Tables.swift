@@ -14,8 +14,8 @@ extension CellAccount {
             return title.map { Sentence("Table %@, rows %@", $0, last) } ?? Sentence("A table without a title, rows %@", last)
         case "Only the sheet «%@» is read. Bring this one as a file of its own.":
             return Sentence("Only one table is read. Upload each of the others as a file of its own.")
-        case "The sheet «%@» is read too. Its row 1 is counted as row %@.":
-            return Sentence("A further table is read too. Its row 1 is counted as row %@.", last)
+        case "The sheet «%@» is read too. Where a message names no sheet, its rows are counted from %@.":
+            return Sentence("A further table is read too. Where a message names no table, its rows are counted from %@.", last)
         default:
             return sentence
         }

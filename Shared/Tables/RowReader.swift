@@ -62,7 +62,11 @@ struct RowReader {
         let name = isOneOfSeveral ? sheet.name : ""
         sheets.append(Table.SheetPart(name: sheet.name, offset: offset))
         lastLine = offset + (sheet.rows.last?.number ?? 0)
-        if offset > 0 { account.guess(Sentence("The sheet «%@» is read too. Its row 1 is counted as row %@.", name, "\(offset + 1)")) }
+        if offset > 0 {
+            account.guess(
+                Sentence("The sheet «%@» is read too. Where a message names no sheet, its rows are counted from %@.", name, "\(offset + 1)")
+            )
+        }
         if sheet.isHidden { account.guess(Sentence("The sheet «%@» is read although it is hidden: no other has the list.", sheet.name)) }
         (block, blockGuesses, lostClass) = ([:], [:], nil)
         running.beginPart()
