@@ -13,8 +13,10 @@ final class SchoolCache: Sendable {
         let readAt: Date
         /// The schools at which the reader had a role at that moment.
         var workplaces: Set<UUID> = []
-        /// The schools of his children, or of himself as a pupil.
-        var ofPupils: Set<UUID> = []
+        /// The children that his token named.
+        var children: Set<UUID> = []
+        /// The school of each of his children, or of himself as a pupil.
+        var ofPupils: [UUID: UUID] = [:]
     }
 
     /// How long a change of a school may go unseen on pages. A changed name, time zone, closing day or module is seen at once.
@@ -55,7 +57,12 @@ final class SchoolCache: Sendable {
 
     /// Returns which of the reader's schools he knows as a family and which as staff; nil if they are not remembered.
     func ties(of person: UUID) -> SchoolTies? {
-        homes[person].map { kept in SchoolTies(ofFamily: kept.value.filter { kept.ofPupils.contains($0.id) }, workplaces: kept.workplaces) }
+        guard let kept = homes[person] else { return nil }
+        let ofFamily: [SchoolRecord] = kept.value.filter { kept.ofPupils.values.contains($0.id) }
+        let withoutMarks: [UUID] = ofFamily.filter { !$0.keepsMarks }.map(\.id)
+        return SchoolTies(
+            ofFamily: ofFamily, workplaces: kept.workplaces,
+            childrenWithoutMarks: Set(kept.ofPupils.filter { withoutMarks.contains($0.value) }.keys))
     }
 
     private func keptZone(_ id: UUID, at now: Date) -> SchoolZone? {
@@ -65,7 +72,7 @@ final class SchoolCache: Sendable {
 
     private func keptSchools(of viewer: Viewer, at now: Date) -> [SchoolRecord]? {
         guard let kept = homes[viewer.personID], now.timeIntervalSince(kept.readAt) < Self.seconds else { return nil }
-        return kept.value
+        return kept.children == Set(viewer.children.map(\.id)) ? kept.value : nil
     }
 
     /// The zone of the school that a subject belongs to; of the reader's own school when it is about no one in particular.
@@ -95,7 +102,8 @@ final class SchoolCache: Sendable {
     func schools(of viewer: Viewer, at now: Date, in transaction: borrowing Transaction) throws -> [SchoolRecord] {
         if let kept = keptSchools(of: viewer, at: now) { return kept }
         let pupils = viewer.children.map(\.id) + (viewer.isPupil ? [viewer.personID] : [])
-        let ofPupils: [UUID] = try Directory.children(pupils, in: transaction).map(\.schoolID)
+        let records: [ChildRecord] = try Directory.children(pupils, in: transaction)
+        let ofPupils: [UUID] = records.map(\.schoolID)
         let workplaces: [UUID] = try Directory.roles(of: viewer.personID, in: transaction).map(\.schoolID)
         var ids: [UUID] = ofPupils + workplaces
         if ids.isEmpty {
@@ -109,8 +117,10 @@ final class SchoolCache: Sendable {
             let gradebook: Int = school.outsideGradebook.map { $0.name.heapBytes + $0.address.heapBytes } ?? 0
             return school.name.heapBytes + school.modules.heapBytes + contacts + gradebook
         }
-        let kept = Kept(value: schools, readAt: now, workplaces: Set(workplaces), ofPupils: Set(ofPupils))
-        homes.store(kept, for: viewer.personID, bytes: bytes + workplaces.heapBytes + ofPupils.heapBytes)
+        let kept = Kept(
+            value: schools, readAt: now, workplaces: Set(workplaces), children: Set(viewer.children.map(\.id)),
+            ofPupils: Dictionary(records.map { ($0.id, $0.schoolID) }) { first, _ in first })
+        homes.store(kept, for: viewer.personID, bytes: bytes + workplaces.heapBytes + 3 * pupils.heapBytes)
         return schools
     }
 }

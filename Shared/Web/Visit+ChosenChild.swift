@@ -33,7 +33,13 @@ extension Visit {
         guard let route: String = entry.childRoute, let child, partlyClosed?.contains(entry.topic?.rawValue ?? "") == false else {
             return entry.address
         }
-        return route.replacing("{child}", with: child.text)
+        return route.replacing("{child}", with: (entry.needsMarks == true ? withMarks(preferring: child) : child).text)
+    }
+
+    /// Returns this child, or the first brother or sister who has marks in Zvonok if he has none.
+    private func withMarks(preferring child: UUID) -> UUID {
+        guard let without: Set<UUID> = ties?.childrenWithoutMarks, without.contains(child) else { return child }
+        return viewer.children.first { !without.contains($0.id) }?.id ?? child
     }
 
     fileprivate func own(_ id: UUID?) -> UUID? { viewer.children.first { $0.id == id }?.id }

@@ -5,6 +5,8 @@ import Foundation
 struct SchoolTies: Sendable {
     let ofFamily: [SchoolRecord]
     let workplaces: Set<UUID>
+    /// The user's children whose schools keep their marks elsewhere.
+    var childrenWithoutMarks: Set<UUID> = []
 }
 
 extension [SchoolRecord] {

@@ -190,6 +190,9 @@ import Testing
         try expectEqual(diary(opening(pupil)), ofMasha)
         expectEqual(diary(chosen, partlyClosed: ["diary"]), "/journal/diary")
         expectEqual(diary(chosen, partlyClosed: nil), "/journal/diary")
+        var ofBothKinds: Visit = chosen
+        ofBothKinds.ties = SchoolTies(ofFamily: [], workplaces: [], childrenWithoutMarks: [Self.egor])
+        expectEqual(diary(ofBothKinds), ofMasha)
     }
 
     @Test("Only a page that a person opens about his own child changes the choice") func keeping() throws {
