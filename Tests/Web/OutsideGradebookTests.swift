@@ -23,10 +23,18 @@ import Testing
         return school
     }
 
-    private func visit(_ viewer: Viewer, at schools: [SchoolRecord], sections: [String] = [], closed: Set<Topic> = []) throws -> Visit {
+    private struct Lessons: Page {
+        static let template: String = "state-page"
+        let title: String = ""
+        let section: String = "gradebook"
+    }
+
+    private func visit(
+        _ viewer: Viewer, at schools: [SchoolRecord], sections: [String] = [], closed: Set<Topic> = [], head: HTTPFields = [:]
+    ) throws -> Visit {
         Visit(
             viewer: viewer, isSignedIn: true, sections: sections, closed: closed, schools: schools, language: .russian, now: Date(),
-            zone: .moscow, method: .get, path: "/test/page", head: [:], subject: .oneself, wantsJSON: false, address: "", device: nil,
+            zone: .moscow, method: .get, path: "/test/page", head: head, subject: .oneself, wantsJSON: false, address: "", device: nil,
             parameters: [:], queryItems: Form(encoded: ""), body: Data(), catalogue: try Pages(nil, prefix: "/test").catalogue)
     }
 
@@ -62,6 +70,23 @@ import Testing
         expectEqual(teacher.menuSections.intersection(["gradebook", "diary"]), ["gradebook"])
         teacher.ties = SchoolTies(ofFamily: [usual], workplaces: [other.id])
         expectEqual(teacher.menuSections.intersection(["gradebook", "diary", Menu.outsideSection]), ["diary"])
+    }
+
+    @Test("BS-2: a teacher of both kinds of school begins at her first page of the school that she opened last") func lastSchool() throws {
+        let other: SchoolRecord = without()
+        let roles: [RoleHeld] = [
+            RoleHeld(schoolID: usual.id, role: .subjectTeacher), RoleHeld(schoolID: other.id, role: .classTeacher, classID: .v7()),
+        ]
+        let judged: Directory.Judgement = Directory.Judgement(
+            decision: .allowed, looks: [], closed: nil, zonesChangedAt: nil, rightsVersion: 1, roles: roles, schoolID: nil)
+        for (last, first) in [(usual.id, "/journal/gradebook"), (other.id, "/journal/my-class")] {
+            let head: HTTPFields = [.cookie: "__Host-school=\(last.text)", .secFetchMode: "navigate"]
+            var teacher: Visit = try visit(Self.worker, at: [usual, other], sections: ["gradebook", "class"], head: head)
+            teacher.starts = ["gradebook", "class"]
+            teacher.workplaces = try Workplaces(of: teacher, at: "/journal/gradebook", .enterLessons, .anySchool, judged)
+            let answer: Answer? = Answer.page(Lessons()).correctingSchool(of: teacher, at: "/journal/gradebook")
+            expectEqual(answer?.fields[.location], "\(first)?school=\(last.text)")
+        }
     }
 
     @Test("BS-2: a teacher begins at her class or her groups, and a pupil has no tests") func firstPages() throws {

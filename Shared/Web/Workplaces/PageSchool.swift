@@ -75,10 +75,16 @@ extension Visit {
 
 extension Answer {
     /// Returns a redirect to the same page under the address that names its school, so that a reload stays there; nil if it does already.
+    ///
+    /// A user's first page that the school's menu lacks gives way to his first page at that school.
     func correctingSchool(of visit: Visit, at address: String) -> Answer? {
         guard case .page(let page) = body, status == .ok, visit.followsLink, let school = visit.school(ofSection: page.section)?.id,
             visit.schoolInAddress.map({ $0 != school }) ?? (visit.workplaces.isOpen && visit.isNavigation)
         else { return nil }
+        let there: Visit = visit.withMenu(ofSection: page.section)
+        if address == Navigation.start(for: visit), !there.menuSections.contains(page.section) {
+            return .seeOther(SchoolLinks(school).address(Navigation.start(for: there)))
+        }
         return .seeOther(SchoolLinks(school).replacing(in: address))
     }
 
