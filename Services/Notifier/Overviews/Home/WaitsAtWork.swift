@@ -70,7 +70,7 @@ enum WaitsAtWork {
         return Array(lists.joined())
     }
 
-    /// Returns the line that counts the handed-in work which waits for the user's review, if any (HW-8).
+    /// Returns a line for each school that counts the handed-in work which waits for the user's review (HW-8).
     private static func reviews(_ visit: Visit, _ roles: [RoleHeld], in tx: borrowing Transaction) throws -> [WaitsForReader] {
         var works: [(task: UUID, child: UUID?)] = try tx.rows(
             """
@@ -79,19 +79,37 @@ enum WaitsAtWork {
             """, as: UUID.self, UUID?.self)
         guard !works.isEmpty else { return [] }
         let withoutMarks: [UUID] = try Directory.schools(roles.map(\.schoolID).withoutRepeats, in: tx).filter { !$0.keepsMarks }.map(\.id)
+        let schools: [SchoolRecord] = visit.severalWorkplaces.filter { !$0.isPartner }
+        guard !withoutMarks.isEmpty || !schools.isEmpty else { return review(of: works.map(\.task), at: nil, visit) }
+        let children: [ChildRecord] = try Directory.children(works.compactMap(\.child).withoutRepeats, in: tx)
         if !withoutMarks.isEmpty {
-            let children: [ChildRecord] = try Directory.children(works.compactMap(\.child).withoutRepeats, in: tx)
             let shown: Set<UUID?> = Set(children.filter { !withoutMarks.contains($0.schoolID) }.map(\.id))
             works.removeAll { !shown.contains($0.child) }
         }
-        guard let first = works.first else { return [] }
-        let count: Int = works.count
-        return [
-            WaitsForReader(
-                text: visit.trn(count, "%d work waits for your review", "%d works wait for your review"), action: visit.tr("Review"),
-                address: works.allSatisfy { $0.task == first.task }
-                    ? Routes.address("/journal/reviews/{assignment}", first.task) : "/journal/reviews")
-        ]
+        var lines: [WaitsForReader] = []
+        // An organisation teaches the pupils of other schools, so for its teachers a pupil's school does not tell where a task was set.
+        let classes: [UUID: [ClassRecord]] = try schools.isEmpty ? [:] : Directory.classes(ofSchools: schools.map(\.id), in: tx)
+        if schools.allSatisfy({ classes[$0.id]?.isEmpty == false }) {
+            for school in schools {
+                let pupils: Set<UUID?> = Set(children.filter { $0.schoolID == school.id }.map(\.id))
+                lines += review(of: works.filter { pupils.contains($0.child) }.map(\.task), at: school, visit)
+                works.removeAll { pupils.contains($0.child) }
+            }
+        }
+        return lines + review(of: works.map(\.task), at: nil, visit)
+    }
+
+    /// Returns the line that counts some works, given by their tasks; none without works.
+    private static func review(of tasks: [UUID], at school: SchoolRecord?, _ visit: Visit) -> [WaitsForReader] {
+        guard let first = tasks.first else { return [] }
+        var line: WaitsForReader = WaitsForReader(
+            text: visit.trn(tasks.count, "%d work waits for your review", "%d works wait for your review"), action: visit.tr("Review"),
+            address: tasks.allSatisfy { $0 == first } ? Routes.address("/journal/reviews/{assignment}", first) : "/journal/reviews")
+        if let school {
+            line.address = SchoolLinks(school.id).address(line.address)
+            if school.id != visit.namedSchool { line.text = "\(school.name): \(line.text)" }
+        }
+        return [line]
     }
 
     /// Returns a line for each parent in a class teacher's classes whose rights were ended or given back within the last week.

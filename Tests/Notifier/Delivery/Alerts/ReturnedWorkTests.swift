@@ -28,6 +28,22 @@ import Testing
         try await school.withClient { [school] in try await school.get($0, "/notifier/waiting", school.aunt).1 }
     }
 
+    @Test("HW-8: a teacher of two schools reads at which one the work waits") func twoSchools() async throws {
+        try await school.open()
+        let other: UUID = .v7()
+        let place: SchoolChanged = SchoolChanged(
+            schoolID: other, version: 1, name: "Сосновая", timeZone: "Europe/Moscow", modules: [], contacts: [])
+        let roles: [RoleHeld] = [school.school, other].map { RoleHeld(schoolID: $0, role: .subjectTeacher) }
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(place)], in: tx)
+            try Directory.apply([Told(ClassChanged(classID: .v7(), schoolID: other, version: 1, grade: 7, letter: "С"))], in: tx)
+            try Directory.apply([Told(RightsChanged(personID: school.aunt, version: 2, roles: roles, children: []))], in: tx)
+        }
+        try await hear(.handedIn, at: 10)
+        let page: String = try await waiting()
+        expect(page.contains("Набережная: 1") && page.contains("/journal/reviews/\(task.text)?school=\(school.school.text)"))
+    }
+
     @Test("HW-8: a return alerts the pupil and his family once unless it is undone, and the teacher has a count") func alert() async throws
     {
         try await school.open()
