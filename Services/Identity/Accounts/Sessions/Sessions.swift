@@ -232,6 +232,8 @@ struct SignedInPerson: Sendable, Equatable {
     /// Those that he holds at an organisation. It is known by having no classes, although it is past its founding: it has named its
     /// modules and keeps its gradebook, or was put into a municipality.
     var rolesAtOrganisations: [Role] = []
+    /// Whether he curates an organisation that may as well be a new school: none of his workplaces has named modules or has a group.
+    var isFounding: Bool = false
     /// Whether a school at which he works has classes, a guard and a librarian.
     var hasClasses: Bool = true
     var hasGuard: Bool = true
@@ -281,6 +283,12 @@ struct SignedInPerson: Sendable, Equatable {
             """, as: String.self, Bool.self, Bool.self)
         let workplaces: SQL = "any(array(select school_id from role_held where person_id = \(id) and not ended))"
         let colleagues: SQL = "select from role_held where school_id = \(workplaces) and not ended"
+        var isFounding: Bool = false
+        if held.contains(where: { $0.isAtOrganisation && $0.role == Role.curator.rawValue }) {
+            let places: [(id: UUID, isBlank: Bool)] = try transaction.rows(
+                "select id, modules = '{}' from school where id = \(workplaces)", as: UUID.self, Bool.self)
+            isFounding = try places.allSatisfy(\.isBlank) && Directory.groups(ofSchools: places.map(\.id), in: transaction).isEmpty
+        }
         return try transaction.record(
             """
             select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil,
@@ -300,7 +308,7 @@ struct SignedInPerson: Sendable, Equatable {
                 children: named(whoLeft: false), roles: held.compactMap { Role(rawValue: $0.role) },
                 closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open),
                 rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
-                rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) },
+                rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) }, isFounding: isFounding,
                 hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"],
                 willLeadClass: row["will_lead_class"], leavers: named(whoLeft: true), partlyClosed: partlyClosed)
         }

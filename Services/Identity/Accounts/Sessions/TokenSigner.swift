@@ -84,7 +84,8 @@ enum StaffSections {
 
     /// The sections at which somebody's roles begin. Whoever runs the groups of an organisation begins at its applications.
     static func starts(of person: SignedInPerson) -> [String] {
-        opened(RoleSections.ofOrganisations, by: person.rolesAtOrganisations) + RoleSections.starts(of: person.roles)
+        let applications: [String] = person.isFounding ? [] : opened(RoleSections.ofOrganisations, by: person.rolesAtOrganisations)
+        return applications + RoleSections.starts(of: person.roles)
     }
 
     /// Where somebody begins: at his work, and without any at the family's home.

@@ -201,5 +201,11 @@ import Testing
         try await expect(seen(head) == (["certificate-money", "certificate-terms"], "/ledger/certificate-money"))
         try await place(["demo"], in: "river")
         try await expect(seen(school.id("S5")) == ([], "/journal/my-class"))
+        try await place(["new"], in: "river")
+        try await expect(seen(founder) == ([], "/identity/people"))
+        let programme: GroupChanged = GroupChanged(
+            groupID: .v7(), schoolID: try await school.place(coded: "new"), version: 1, kind: .supplementary, title: "Хор", classIDs: [])
+        try await school.database.transaction { try Directory.apply([Told(programme)], in: $0) }
+        try await expect(seen(founder) == ([], "/journal/applications"))
     }
 }
