@@ -42,7 +42,7 @@ struct EnterParent: Sendable {
             where g.ended or g.source = 'family'
             """)
         guard granted > 0 else { return }
-        if hadParent == false { touched.people.formUnion(try ImportGuardians.repaint([childID], in: transaction)) }
+        if hadParent == false { touched.people.formUnion(try Accents.repaint([childID], in: transaction)) }
         try Audit.note(.parentAdded, by: by, about: parent, school: school, at: now, in: transaction)
         try touched.publish(to: outbox, in: transaction)
         try RightsOf.changed([parent], in: transaction, outbox)

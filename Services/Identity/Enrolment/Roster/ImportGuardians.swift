@@ -82,7 +82,7 @@ struct ImportGuardians: Sendable {
         let hadGuardian: [UUID] = try transaction.rows(
             "select distinct child_id from guardianship where child_id = any(\(children))", as: UUID.self)
         let granted = try grant(good, people.ids.merging(staff) { $1 }, in: transaction)
-        let repainted = try Self.repaint(Set(children).subtracting(hadGuardian), in: transaction)
+        let repainted = try Accents.repaint(Set(children).subtracting(hadGuardian), in: transaction)
 
         // Somebody who is new has his first number anyway; for him nothing has changed yet.
         let grown = granted.subtracting(people.added)
@@ -139,38 +139,5 @@ struct ImportGuardians: Sendable {
             """,
             as: UUID.self)
         return Set(granted)
-    }
-
-    /// Children whose family has just become known get colours in which brothers and sisters differ.
-    static func repaint(_ free: Set<UUID>, in transaction: borrowing Transaction) throws -> Set<UUID> {
-        guard !free.isEmpty else { return [] }
-        var siblings: [UUID: Set<UUID>] = [:]
-        for (child, sibling) in try transaction.rows(
-            """
-            select distinct a.child_id, b.child_id
-            from guardianship a join guardianship b on b.guardian_id = a.guardian_id and b.child_id <> a.child_id
-            where a.child_id = any(\(Array(free))) and not a.ended and not b.ended
-            """,
-            as: UUID.self, UUID.self)
-        {
-            siblings[child, default: []].insert(sibling)
-        }
-        guard !siblings.isEmpty else { return [] }
-        let all = siblings.values.reduce(into: Set(siblings.keys)) { $0.formUnion($1) }
-        var current: [UUID: Accent] = [:]
-        for (id, accent) in try transaction.rows(
-            "select id, accent from person where id = any(\(Array(all)))", as: UUID.self, String.self)
-        {
-            current[id] = Accent(rawValue: accent)
-        }
-        let changes = Accents.repainted(current, siblings: siblings, free: free.intersection(siblings.keys))
-        guard !changes.isEmpty else { return [] }
-        try transaction.execute(
-            """
-            update person p set accent = t.accent, version = p.version + 1
-            from unnest(\(Array(changes.keys))::uuid[], \(changes.values.map(\.rawValue))::text[]) as t (id, accent)
-            where p.id = t.id
-            """)
-        return Set(changes.keys)
     }
 }

@@ -80,7 +80,7 @@ struct AddChild: Sendable {
             }
             guard let childID = invitation.childID else { continue }
             // The school may have named him already; then the code only proves that it is he.
-            isChanged = try transaction.execute(
+            let isNew = try transaction.execute(
                 """
                 insert into guardianship as g (guardian_id, child_id, topics, is_primary, source, granted_at)
                 values (\(guardianID), \(childID), \(Topic.allCases.map(\.rawValue)),
@@ -90,7 +90,11 @@ struct AddChild: Sendable {
                     topics = excluded.topics, granted_at = excluded.granted_at, is_primary = excluded.is_primary,
                     until_on = null, granted_by = null
                 where g.ended or g.source = 'family'
-                """) == 1 || isChanged
+                """) == 1
+            if isNew, try !isSeen(childID, besides: guardianID, in: transaction) {
+                touched.people.formUnion(try Accents.repaint([childID], in: transaction))
+            }
+            isChanged = isChanged || isNew
             try invitation.use(by: guardianID, now: now, in: transaction)
         }
         guard isChanged else { return false }
@@ -98,6 +102,16 @@ struct AddChild: Sendable {
             "update person set rights_number = rights_number + 1 where id = \(guardianID)")
         touched.rights.insert(guardianID)
         return true
+    }
+
+    /// Returns whether a child or another of his guardians has a login, and so may know the child's colour.
+    private static func isSeen(_ child: UUID, besides guardian: UUID, in transaction: borrowing Transaction) throws -> Bool {
+        try transaction.first(
+            """
+            select exists (
+                select from login where person_id = any(\(child)::uuid || array(
+                    select guardian_id from guardianship where child_id = \(child) and guardian_id <> \(guardian) and not ended)))
+            """, as: Bool.self) ?? false
     }
 
     private static func letIn(

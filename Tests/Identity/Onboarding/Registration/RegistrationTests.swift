@@ -229,7 +229,11 @@ import Testing
         }
         try await expectEqual(add(pupil), .refused("This code is for the pupil, not for the parent."))
         try await expectEqual(add("AAAA-AAAA"), .refused(InvitationRefused.unknown.text))
+        let (anna, semyon) = try await (school.id("P1"), school.id("P3"))
+        try await school.database.execute("update person set accent = (select accent from person where id = \(anna)) where id = \(semyon)")
         try await expectEqual(add(irina), .added(PersonName(surname: "Ёлкин", given: "Семён")))
+        let family: SignedInPerson = try #require(try await school.database.read { try SignedInPerson.read(olga, in: $0) })
+        expectEqual(Set(family.children.map(\.accent)).count, 3)
         try await expectEqual(school.rights("G1")?.children.count, 3)
         try await expectEqual(school.rights("G1")?.version, 2)
         try await expectEqual(add(irina), .refused(InvitationRefused.used.text))
