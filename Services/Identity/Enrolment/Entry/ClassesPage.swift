@@ -98,6 +98,8 @@ struct LeaversPage: Page {
     let people: [Person]
     let isEmpty: Bool
     let empty: StateBlock
+    /// The URL of the alphabetical book, which also has the pupils who moved to another school.
+    let book: String
 
     init(_ visit: Visit, school: (id: UUID, name: String), _ leavers: [Leaver], refusal: String? = nil) {
         title = visit.tr("Have left")
@@ -117,6 +119,7 @@ struct LeaversPage: Page {
                 parents: leaver.parents)
         }
         isEmpty = leavers.isEmpty
-        empty = .empty(visit.tr("Nobody has left"), visit.tr("Pupils who leave the school are listed here, and can be taken back."))
+        book = Routes.address("/identity/schools/{school}/alphabetical-book", school.id)
+        empty = .empty(visit.tr("Nobody is on this list"), visit.tr("Pupils who leave the school are listed here, and can be taken back."))
     }
 }

@@ -43,6 +43,10 @@ struct SearchPage: Page {
     let groups: [Group]
     /// Tells a teacher whom she can find, and whom to ask about the others. It never depends on a pupil whom she may not find.
     let limits: [String]
+    /// The same search at each of the reader's other schools.
+    let otherSchools: [Link]
+    /// The same search in the alphabetical book, which also has the pupils who moved to another school; nil if somebody is found.
+    let book: String?
 
     static func add(to book: inout RouteBook, _ database: Database) {
         // A faulty catalogue stops the service at its start, and not at the first search.
@@ -60,6 +64,12 @@ struct SearchPage: Page {
         let results: SearchResults? = text.isEmpty ? nil : try Self.results(for: text, scope, in: tx)
         groups = results?.groups ?? []
         limits = try results.map { scope.findsOnlyOwnPupils && $0.mayMissSomebody } == true ? Self.limits(scope, in: tx) : []
+        let others: [SchoolRecord] = text.isEmpty ? [] : scope.otherSchools
+        otherSchools = others.map {
+            Link(title: $0.name, address: SchoolLinks($0.id).address(Routes.address("/identity/search", query: ["q": text])))
+        }
+        let offersBook: Bool = !text.isEmpty && results?.mayMissSomebody != false && scope.holdsEverywhere(.keepOrders)
+        book = offersBook ? Routes.address("/identity/schools/{school}/alphabetical-book", scope.school.id, query: ["q": text]) : nil
     }
 
     private static func limits(_ scope: SearchScope, in tx: borrowing Transaction) throws -> [String] {

@@ -9,13 +9,17 @@ import Web
 struct SearchScope: Sendable {
     let visit: Visit
     let school: SchoolRecord
+    /// The reader's other open schools at which he may search.
+    let otherSchools: [SchoolRecord]
     let classes: [ClassRecord]
     let sections: [StaffSearch.Section]
     private let roles: [RoleHeld]
 
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
         let held: [RoleHeld] = try Directory.roles(of: visit.viewer.personID, in: tx).filter { $0.holds(.searchSchool) }
-        let school: SchoolRecord = try visit.school(among: Directory.schools(held.map(\.schoolID).withoutRepeats, in: tx))
+        let schools: [SchoolRecord] = try Directory.schools(held.map(\.schoolID).withoutRepeats, in: tx)
+        let school: SchoolRecord = try visit.school(among: schools)
+        otherSchools = schools.filter { $0.id != school.id && $0.closedOn == nil }
         self.visit = visit
         self.school = school
         classes = try Directory.classes(ofSchool: school.id, in: tx)

@@ -33,6 +33,8 @@ import Web
 
         let groups: [Group]
         let limits: [String]
+        let otherSchools: [Link]
+        let book: String?
 
         subscript(key: String) -> [Hit] { groups.first { $0.key == key }?.hits ?? [] }
 
@@ -191,6 +193,22 @@ import Web
             expectEqual(failing, ["/journal/schools/\(other.text)/failing"])
             try await expectEqual(Self.find("турникет", reader, at: other).groups.map(\.key), [])
             try await expectEqual(Self.find("турникет", school.signedIn("S5", at: client))["actions"].count, 2)
+        }
+    }
+
+    @Test("the results lead to the reader's other schools, and to the book if nobody is found") func elsewhere() async throws {
+        try await story { school, client in
+            try await school.store(.deputyHead, of: "S8", at: "other")
+            let reader: Browser = try await school.signedIn("S8", at: client)
+            let (demo, other) = try await (school.place(coded: "demo"), school.place(coded: "other"))
+            let missed: Results = try await Self.find("tkrby", reader, at: other)
+            expectEqual(missed.otherSchools.map(\.address), ["/identity/search?q=tkrby&school=\(demo.text)"])
+            expectEqual(missed.book, "/identity/schools/\(other.text)/alphabetical-book?q=tkrby")
+            let found: Results = try await Self.find("tkrby", reader, at: demo)
+            expect(found.otherSchools.count == 1 && found.book == nil)
+            let ofAccountant: Results = try await Self.find("tkrby", school.signedIn("S7", at: client))
+            expect(ofAccountant.otherSchools.isEmpty && ofAccountant.book == nil)
+            try await expect(reader.get("/identity/schools/\(demo.text)/leavers").body.contains("только в алфавитной книге"))
         }
     }
 
