@@ -66,6 +66,10 @@ private func statement(_ parts: String..., of account: String = ours) -> Data {
     Data("1CClientBankExchange\nВерсияФормата=1.03\nРасчСчет=\(account)\n\(parts.joined())КонецФайла\n".utf8)
 }
 
+private func party(_ inn: String, _ account: String) -> BankParty {
+    BankParty(name: "", inn: inn, kpp: "", account: account, bank: "", city: "", bic: "", correspondent: "")
+}
+
 /// An accountant at her pages.
 private struct Desk {
     let school: SchoolOfTests
@@ -367,6 +371,41 @@ extension SchoolOfTests {
                 }
             }
             try await expectEqual(school.account(school.masha)?.balance, .roubles(3_000))
+        }
+    }
+
+    @Test("EX-9, IN-3: a former operator's order is expected among the incoming lines, and the school's own among the outgoing ones")
+    func directions() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: Desk = try await Desk(cabinet)
+            let school: SchoolOfTests = cabinet.school
+            func order(_ number: Int, from kind: MoneyHolder.Kind, inn: String, to account: String) async throws {
+                let debtor = MoneyHolder(school: school.school, kind: kind, name: "Должник", details: party(inn, ""))
+                let creditor = MoneyHolder(school: school.school, kind: account == ours ? .school : .supplier, name: "", details: nil)
+                let payee: BankParty = party("", account)
+                try await school.database.transaction { tx in
+                    _ = try tx.execute(
+                        """
+                        insert into holder_order (id, school_id, other_school_id, debtor, creditor, number, day, amount, payee, made_by,
+                            made_at, marked_by, marked_at)
+                        values (\(UUID.v7()), \(school.school), \(school.school), \(JSON(debtor)), \(JSON(creditor)), \(number),
+                            '2026-11-10', 30000, \(JSON(payee)), \(school.accountant), \(school.now), \(school.accountant), \(school.now))
+                        """)
+                }
+            }
+            func missing(_ numbers: Int...) -> [String] { numbers.map { "Order no. \($0) of 10.11.2026 for 300,00 ₽ is in no statement." } }
+            try await order(1, from: .agent, inn: "7707083893", to: ours)
+            try await order(2, from: .agent, inn: "7707083893", to: SupplierPaymentTests.account)
+            try await order(3, from: .school, inn: ourINN, to: SupplierPaymentTests.account)
+            // The school loads the statements of this agent, whose details have no account.
+            try await order(4, from: .agent, inn: ourINN, to: SupplierPaymentTests.account)
+            // The school's own payment has the number and the payee of the operator's order.
+            try await desk.load(statement(days(10...19, from: 900, to: 850), outgoing(2, 50, on: 10)))
+            try await expectEqual(desk.differences(), missing(1, 3, 4))
+            try await desk.load(statement(incoming(1, 300, OwnTransfers.subject, on: 10)))
+            try await expectEqual(desk.differences(), missing(3, 4))
+            try await desk.load(statement(outgoing(3, 300, on: 10), outgoing(4, 300, on: 10)))
+            try await expect(desk.bank().agrees)
         }
     }
 

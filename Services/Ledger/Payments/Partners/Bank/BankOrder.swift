@@ -135,6 +135,8 @@ struct BankOrder: Sendable, Record {
     }
 
     /// A payment to the supplier or from a register of certificates counts once it is recorded, and has no mark.
+    ///
+    /// The order of a caterer, an agent or a former operator leaves his own account, so it counts only if the school loads his statements.
     private static func sent(by school: UUID) -> SQL {
         """
         select p.id, 'supplier' as kind, p.id as about, p.number, p.paid_on as day, p.amount,
@@ -143,8 +145,15 @@ struct BankOrder: Sendable, Record {
         from supplier_payment p where p.school_id = \(school) and p.reverses is null and not p.is_return
         union all
         select id, 'holder', id, number, day, amount, cancelled_at is null, marked_at is not null,
-            coalesce(debtor #>> '{details,account}', ''), payee ->> 'account'
-        from holder_order where school_id = \(school)
+            coalesce(loaded.account, debtor #>> '{details,account}', ''), payee ->> 'account'
+        from holder_order h left join lateral (
+            select b.account from bank_period b
+            where h.debtor ->> 'kind' <> 'school' and b.school_id = \(school) and case
+                when h.debtor #>> '{details,account}' <> '' then b.account = h.debtor #>> '{details,account}'
+                else b.inn <> '' and b.inn = h.debtor #>> '{details,inn}' end
+            order by b.last_on desc, b.account limit 1
+        ) loaded on true
+        where h.school_id = \(school) and (h.debtor ->> 'kind' = 'school' or loaded.account is not null)
         union all
         select id, 'provider', provider_id, number, day, amount, cancelled_at is null, marked_at is not null,
             payer #>> '{details,account}', account
