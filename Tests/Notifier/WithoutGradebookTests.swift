@@ -108,13 +108,13 @@ import Web
         try await keepMarks(false, version: 2)
         for text in try #require(try await week.letter(.weekly, to: school.mother)).forms {
             #expect(text.contains("5 дней в школе и 5 обедов"), "\(text)")
-            #expect(text.contains("4 дня в школе и 1 день отсутствия по записке"), "\(text)")
+            #expect(text.contains("4 дня в школе и 1 день отсутствия с ведома школы"), "\(text)")
             #expect(!text.contains("нет уроков") && !text.contains("Полоска"), "\(text)")
         }
         let ofAunt: String = try #require(try await week.letter(.weekly, to: school.aunt)).text.unbound
         #expect(ofAunt.contains("5 дней в школе") && !ofAunt.contains("обед"), "\(ofAunt)")
         let tuesday: String = try await page(at: week.at(1, 10))
-        #expect(tuesday.contains("отсутствует по записке"), "\(tuesday)")
+        #expect(tuesday.contains("отсутствует, школа знает"), "\(tuesday)")
 
         // Lunches alone do not say on how many days a child came.
         try await school.database.execute("delete from notice where kind <> 'purchase' or day = \(school.day)")

@@ -109,7 +109,7 @@ struct RoutineWeek: Sendable {
             case nil: .lessons(0)
             case .here?: .passedGate
             case .atHome?: .atHome(.suspended)
-            case .excused?: .unknown("отсутствует по записке")
+            case .excused?: .unknown("отсутствует, школа знает")
             case .missing?, .others?: routine(of: home).map { .unknown(unseen(in: home, $0)) } ?? .lessons(DayPlan.lessons.count)
             }
         return [.letter(pupil: pupil, day: day, status, topics: 0)]

@@ -113,14 +113,17 @@ extension MatterSorter {
         guard let noted = absence(notices, isExplained: true) else { return nil }
         return Matter(
             weight: .unexplainedAbsence, headline: noted.headline.map { words.tr("%@ without a valid reason", $0) }, line: noted.line,
-            note: words.tr("the school has your note, but the teacher has entered no valid reason"), topic: noted.topic, notices: notices)
+            note: words.tr("the school knows of the absence, but the teacher has entered no valid reason"), topic: noted.topic,
+            notices: notices)
     }
 
     /// Says which days the family's notes for these lessons cover at present.
     private func notedDays(of notices: [Notice]) -> String {
         let covering: [AbsenceNote] = (background.notes ?? []).filter { note in notices.contains { $0.isCovered(by: [note]) } }
-        guard covering.count == 1, let note = covering.first, note.from < note.until else { return words.tr("The school has your note") }
-        return words.tr("The school has your note for %@", format.days(note.from, note.until))
+        guard covering.count == 1, let note = covering.first, note.from < note.until else {
+            return words.tr("The school knows of the absence")
+        }
+        return words.tr("The school knows of the absence on %@", format.days(note.from, note.until))
     }
 
     private func absence(_ notices: [Notice], isExplained: Bool) -> Matter? {

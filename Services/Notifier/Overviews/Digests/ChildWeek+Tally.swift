@@ -15,7 +15,7 @@ extension ChildWeek {
         let isKnown: Bool = seen > 0 && !days.contains { $0.presence == .unknown }
         return [
             isKnown ? words.trn(seen, "%d day at school", "%d days at school") : nil,
-            excused > 0 ? words.trn(excused, "%d day of absence with a note", "%d days of absence with a note") : nil,
+            excused > 0 ? words.trn(excused, "%d day of absence known to the school", "%d days of absence known to the school") : nil,
         ].compactMap(\.self)
     }
 
@@ -41,7 +41,7 @@ extension ChildWeek.OneDay {
         func text(_ words: Words) -> String {
             switch self {
             case .seen: words.tr("present at school")
-            case .excused: words.tr("absent with a note")
+            case .excused: words.tr("absent, the school knows")
             case .atHome(let kind): words.status(atHome: kind)
             case .noEntry: words.tr("entry not recorded")
             case .unknown: words.tr("a school day")

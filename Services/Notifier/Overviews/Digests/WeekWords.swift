@@ -168,7 +168,9 @@ struct WeekWords {
                 return lessons + [LetterWeek.Item(text: words.tr("No note yet"), isAlarm: true)]
             }
             let isAccepted = !entries.contains { $0.entry.state == .absent }
-            return lessons + [LetterWeek.Item(text: isAccepted ? words.tr("For a valid reason") : words.tr("The school has your note"))]
+            return lessons + [
+                LetterWeek.Item(text: isAccepted ? words.tr("For a valid reason") : words.tr("The school knows of the absence"))
+            ]
         }
     }
 

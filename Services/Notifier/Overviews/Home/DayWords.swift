@@ -29,7 +29,7 @@ extension Words {
         return switch day.presence {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
-        case .unknown where day.isExcused: tr("absent with a note")
+        case .unknown where day.isExcused: tr("absent, the school knows")
         case .unknown where day.routine != nil: day.awaitsEntry ? tr("entry not recorded") : lessons(from: day.routine?.start)
         case .unknown where day.lessons.isEmpty: tr("no lessons today")
         case .unknown where day.areLessonsOver: day.awaitsEntry ? tr("no entry was recorded") : tr("lessons are over")
@@ -86,7 +86,7 @@ extension Words {
             if lesson.isClub { return tr("%@ is at a club: %@.", name, lesson.subject) }
             return tr("%@ is %@, %@.", name, inLesson(lesson.number), subjectInSentence(lesson.subject))
         case .unknown:
-            if day.isExcused { return tr("%@ is absent with a note.", name) }
+            if day.isExcused { return tr("%@ is absent, and the school knows.", name) }
             guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
             if day.areLessonsOver || day.wasSeenAtSchool { return "\(name): \(status(of: day))." }
             let isAwaited = day.awaitsEntry && hasBegun(first, day)

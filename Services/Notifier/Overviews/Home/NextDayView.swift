@@ -46,7 +46,7 @@ struct NextDayView: Encodable, Sendable {
         }
         excused =
             next.isExcused
-            ? words.tr("There is an absence note for this day")
+            ? words.tr("The school knows of the absence on this day")
             : missesLessons ? words.tr("Lessons during the trip are excused") : nil
         changes = words.changes(in: day.comes)
         outings = day.outingsAtHome.filter { $0.touches(next.day, in: day.zone) }.map {

@@ -88,11 +88,11 @@ import Web
                 return try await school.get(client, "/notifier/home", school.mother).1
             }
             let fragment = "/journal/children/\(school.masha.text)/absence-in-short"
-            let excused = "Маша: </span>отсутствует по записке"
+            let excused = "Маша: </span>отсутствует, школа знает"
             let whole = try await home(1, from: nil)
             #expect(whole.contains(fragment) && whole.contains(excused))
             let own = try await school.get(client, "/notifier/home", school.masha).1
-            #expect(!own.contains(fragment) && !own.contains("по записке"))
+            #expect(!own.contains(fragment) && !own.contains("школа знает"))
             let part = try await home(2, from: 9)
             #expect(part.contains(fragment) && !part.contains(excused))
             try await expect(!home(3, from: nil, ended: true).contains(fragment))
@@ -120,7 +120,7 @@ import Web
                 try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
                 let home = try await school.get(client, "/notifier/home", school.mother).1
                 expectEqual(home.contains("/\(school.masha.text)/absence-in-short?day=\(note.from.iso)"), isShown, "\(ahead)")
-                #expect(!home.contains("/\(school.egor.text)/absence-in-short") && !home.contains("отсутствует по записке"))
+                #expect(!home.contains("/\(school.egor.text)/absence-in-short") && !home.contains("отсутствует, школа знает"))
                 try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("absence-in-short"))
             }
         }

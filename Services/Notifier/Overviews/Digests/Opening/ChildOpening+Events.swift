@@ -54,7 +54,7 @@ extension ChildOpening {
         let entries: [Notice.Attendance] = ofLessons.isEmpty && all.count == 1 ? all : ofLessons
         let days: [Day] = Set(matter.notices.filter { $0.topic != .meals }.map(\.day)).sorted()
         let isAccepted: Bool = !all.isEmpty && all.allSatisfy { $0.state == .excused }
-        let explained: String = isAccepted ? words.tr("for a valid reason") : words.tr("with a note from home")
+        let explained: String = isAccepted ? words.tr("for a valid reason") : words.tr("with the school's knowledge")
         let preposition: String = words.language == .english ? "on " : ""
         let date: String = days.allSatisfy { $0 == today } || days.count > 2 ? "" : "\(preposition)\(words.dates(days)) "
         let isRejected: Bool = !all.isEmpty && all.allSatisfy(\.isWithoutValidReason)

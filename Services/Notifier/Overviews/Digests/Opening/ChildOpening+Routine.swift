@@ -12,8 +12,8 @@ extension ChildOpening {
         clauses.removeAll { $0.weight == .excusedAbsence }
         add(
             maker.deed(
-                .excusedAbsence, he: words.tr("was (he) off school today, and the school has a note"),
-                she: words.tr("was (she) off school today, and the school has a note"), noun: words.tr("an absence note for today")))
+                .excusedAbsence, he: words.tr("was (he) off school today, and the school knows"),
+                she: words.tr("was (she) off school today, and the school knows"), noun: words.tr("an absence today known to the school")))
     }
 
     /// Counts all of the week's missed lessons where notes cover more than the register has entries for.
