@@ -114,7 +114,7 @@ create index meals_account_of_school on meals_account (school_id);
 create unique index meals_account_one_per_child on meals_account (person_id) include (id);
 create unique index meals_account_pupil_code_unique on meals_account (pupil_code);
 create trigger meals_account_crosses after update of school_id on meals_account
-    for each row when (old.school_id <> new.school_id and new.balance <> 0) execute function note_crossing();
+    for each row when (old.school_id <> new.school_id) execute function note_crossing();
 create trigger meals_account_has_right_sums after insert or update of held, daily_limit, low_below on meals_account
     for each row when (new.held < 0 or new.daily_limit < 0 or new.low_below <= 0) execute function check_account();
 create trigger meals_account_never_deleted before delete or truncate on meals_account for each statement execute function refuse_change();
@@ -1824,6 +1824,8 @@ create table statement_payment (
     payer_number text not null default '',
     -- The caterer whose accountant has kept the payment. Its school_id is then null until a school's account gets the money.
     caterer_id uuid,
+    -- The INN of the organisation that has sent a payment which had to wait. It is empty where a person has paid.
+    payer_inn text not null default '',
     constraint statement_payment_once primary key (partner_id, number)
 );
 create index statement_payment_of_caterer on statement_payment (caterer_id) where caterer_id is not null and person_id is null;
@@ -1852,7 +1854,7 @@ create table register_decision (
     decided_at timestamptz not null,
     -- The acquirer's transfer of card payments is set aside by nobody's decision.
     is_of_acquirer boolean not null default false,
-    -- The order between holders whose money the line is.
+    -- The order between holders, or the payment to a supplier, whose money the line is.
     order_id uuid,
     -- The cash from the desk that this line has brought to the bank. Its outcome is notOurs.
     deposit_id uuid references cash_deposit (id),
@@ -2497,6 +2499,10 @@ create table cash_deposit (
     made_at timestamptz not null,
     cancelled_by uuid,
     cancelled_at timestamptz,
+    -- The caterer or agent between whom and the school the cash has passed, as he was then. Null if it went to its owner's account.
+    holder jsonb,
+    -- True if the holder's cash went to the school's bank account, and false if the school's cash went to the holder's.
+    is_to_school boolean not null default false,
     constraint cash_deposit_amount_positive check (amount > 0)
 );
 create index cash_deposit_of_school on cash_deposit (school_id, day) include (amount) where cancelled_at is null;
@@ -2854,6 +2860,7 @@ union all
 -- ---- PupilAccounts/Moves/note_crossing.sql ----------------------------------------------------------------------------------------------
 
 -- Fills school_crossing, whoever moves an account or posts to it: also a copy of the service that knows no such table.
+-- The move of an empty account is recorded too, because reports of earlier months need to know where the account was.
 -- A meal that is one row of `charge` is always paid to the account's own school, so sales at the till do not come here.
 create function note_crossing() returns trigger;
 
