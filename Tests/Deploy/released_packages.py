@@ -3,6 +3,7 @@
 The tests are one story, in their order. It is played for 1.1.0, 1.0.0 and 0.3.0.
 """
 
+import contextlib
 import json
 import os
 import re
@@ -14,7 +15,7 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import Page
-from story import Story, browser_beside, on_bare_debian, todays_packages, wait_for
+from story import ROOT, Story, browser_beside, on_bare_debian, todays_packages, wait_for
 
 # isort: split
 import office
@@ -29,8 +30,15 @@ POST = """async ([address, form]) => (await fetch(address, {method: "POST", body
 
 def released_packages(commit: str) -> list[Path]:
     """As that commit's own script packs them."""
-    sources = release.sources(commit)
-    subprocess.run(["deploy/package"], cwd=sources, env=os.environ | {"ZVONOK_BIN": str(release.build(commit))}, check=True)
+    sources, programs = release.sources(commit), release.build(commit)
+    checkouts = sources / ".build" / "checkouts"
+    with contextlib.ExitStack() as cleanup:
+        # From 1.1.0 on, the script packs the dependencies' licences. Ready programs come without those sources, so today's stand in.
+        if not checkouts.exists():
+            checkouts.parent.mkdir(exist_ok=True)
+            checkouts.symlink_to(ROOT / ".build" / "checkouts")
+            cleanup.callback(checkouts.unlink)
+        subprocess.run(["deploy/package"], cwd=sources, env=os.environ | {"ZVONOK_BIN": str(programs)}, check=True)
     return sorted((sources / ".build" / "packages").glob("*.deb"))
 
 
@@ -74,6 +82,14 @@ def top_up(story: Story, director: Page, receipt: str) -> None:
 def first_dump(story: Story, service: str, kind: str) -> str:
     """The path of the oldest dump whose name begins with `kind`, on the machine."""
     return min(story.first.run(f"ls /var/backups/zvonok/{service}/{kind}-*.dump").split())
+
+
+def version_after_downgrade(story: Story, commit: str) -> str:
+    """Of the running Ledger. The units of 1.0.0 and 0.3.0 start the package's own program, which has no `.version` beside it."""
+    if commit not in ("fcc944b0", "840b9156"):
+        return running_version(story)
+    story.first.run("test /proc/$(cat /run/units/zvonok-ledger.service)/exe -ef /usr/lib/zvonok/ledger/ledger")
+    return story.first.run("dpkg-query --show zvonok-ledger").split()[1]
 
 
 def test_a_school_works_on_the_release(story: Story, director: Page, commit: str) -> None:
@@ -151,13 +167,13 @@ def test_it_gives_papers_the_export_and_a_digest(story: Story, new_page: Callabl
         office.expect_a_digest(story, next_letter)
 
 
-def test_a_restore_returns_ledger_to_the_release(story: Story, director: Page) -> None:
+def test_a_restore_returns_ledger_to_the_release(story: Story, director: Page, commit: str) -> None:
     """The restore loses the second top-up. A top-up that the older program then takes survives the next upgrade."""
     newer, backup = running_version(story), Path(first_dump(story, "ledger", "before-upgrade")).name
     story.type("apt install -y --allow-downgrades")
     story.type("zvonok-restore ledger --from /var/backups/zvonok/ledger/before-upgrade", values={"before-upgrade-TIME.dump": backup})
     story.type("zvonok-setup")
-    assert running_version(story) == story.first.run("dpkg-deb --field OLDER.deb Version").strip() != newer
+    assert version_after_downgrade(story, commit) == story.first.run("dpkg-deb --field OLDER.deb Version").strip() != newer
     assert balance(story) == 100_00
     top_up(story, director, "3")
     story.type("apt install -y ./zvonok-ledger_")

@@ -23,7 +23,7 @@ def replace_machine(story: Story) -> str:
     """Of all that zvonok-setup made or was given, only /etc/zvonok, the dumps and the archive are left. Returns what the setup says."""
     story.first.run(f"""
         systemctl stop {UNITS} rabbitmq-server postgresql
-        pg_dropcluster 15 main; pg_createcluster 15 main
+        pg_dropcluster 15 main; rm -rf /etc/postgresql/15/main; pg_createcluster 15 main
         rm -r /var/lib/rabbitmq/mnesia/* /var/lib/zvonok /etc/rabbitmq/zvonok* /etc/rabbitmq/conf.d /etc/nginx/sites-*/zvonok-setup
         rm -rf /etc/rabbitmq/enabled_plugins /etc/systemd/system/zvonok-* /etc/systemd/enabled/zvonok-* /etc/ssl/school /etc/pgbackrest""")
     return story.type("zvonok-setup --certificate /etc/zvonok/tls")
