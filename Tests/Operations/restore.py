@@ -29,7 +29,6 @@ OF_THE_RESTORE = [
     # A corrected mark that is heard again forgets the value for undoing a slip, if its family has been told of the correction.
     ("/kept", (".notice[].facts.replaced",)),
     ("/canteen/sales/differences", (".compared",)),
-    ("/canteen/caterer", TIME_OF_COUNT),
     # No timer checks the demo's machine, so its only check grows old after a quarter of an hour.
     ("/identity/versions", (".machine.isStale",)),
 ]
@@ -40,10 +39,18 @@ OF_THE_GATES = [("/devices", (".devices[].seen",))]
 def of_the_town(facts: dict[str, Any]) -> list[str]:
     """«Who address» for the pages whose addresses name the municipality, the caterer or the small school."""
     town = f"municipalities/{facts['municipality']}"
+    officers = [f"/journal/{town}/today", f"/canteen/{town}/today", f"/canteen/{town}/coverage", f"/ledger/{town}/month"]
     return [
-        *(f"educationOfficer {page}" for page in (f"/journal/{town}/today", f"/canteen/{town}/today", f"/ledger/{town}/month")),
+        *(f"educationOfficer {page}" for page in officers),
         f"catererAccountant /ledger/caterers/{facts['caterer']}/acts",
         f"small-director /canteen/schools/{facts['smallSchool']}/opening-balances"]
+
+
+def with_counts(answers: dict[str, Any], municipality: str) -> list[str]:
+    """The pages that show a stored count, under every address that leads one of their readers to them."""
+    shown = {page: (page.split()[0], answer.get("title")) for page, answer in answers.items() if isinstance(answer, dict)}
+    counts = {shown[page] for page in shown if page.endswith((f"/{municipality}/today", "/canteen/caterer"))}
+    return [page for page in shown if shown[page] in counts]
 
 
 def by_table(kept: dict[str, Any]) -> dict[str, Any]:
@@ -77,9 +84,11 @@ class Pages:
 
     def __init__(self, site: Site) -> None:
         self.demo = site.demo
-        self.of_the_restore = [*OF_THE_RESTORE, (f"/{self.demo.facts['municipality']}/today", TIME_OF_COUNT)]
+        town = of_the_town(self.demo.facts)
         # The first reading marks things as read.
-        first = pages.asked(self.demo, [*pages.askable(self.demo, site.openapi()), *of_the_town(self.demo.facts)])
+        first = pages.asked(self.demo, [*pages.askable(self.demo, site.openapi()), *town])
+        assert {page: first[page] for page in town if isinstance(first[page], int)} == {}
+        self.of_the_restore = OF_THE_RESTORE + [(page, TIME_OF_COUNT) for page in with_counts(first, self.demo.facts["municipality"])]
         # The audit log, and the looks in a child's export, grow by this very reading.
         self.addresses = [
             page for page, answer in first.items() if not isinstance(answer, int) and not page.endswith(("/audit", "/export"))]
