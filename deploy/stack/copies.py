@@ -23,11 +23,12 @@ def of_directory(service: str) -> list[Copy]:
 
     copies = [
         same("school", "name, time_zone, modules, is_municipality, is_caterer, municipality_id, ended", "id, {} from identity.school"),
+        same("school", "code, closed_on", "id, {} from identity.school"),
         same("class", "school_id, grade, letter, ended", "id, {} from identity.class"),
         same("pupil", "school_id, class_id, account_number, pupil_code, ended", "person_id, {} from identity.pupil"),
         same("signing_key", "public_key, ended", "id, {} from identity.signing_key"),
         Copy(f"{service}.directory_rights", "id, version", "id, rights_number from identity.person"),
-        same("rights", "roles, children, ended", "id, {} from identity.directory_rights"),
+        same("rights", "roles, children, pickup_restrictions, ended", "id, {} from identity.directory_rights"),
         Copy(f"{service}.directory_school_days", "id, days", "school_id, days from journal.school_days"),
     ]
     if service != "ledger":
@@ -72,6 +73,11 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
     Copy("journal.trip_place", f"id, from_on, {VERSION}", PLACES, "not ended"),
     Copy("journal.gate_card", f"id, {VERSION}", "id, version from access.card where status = 'active'", "is_active"),
     Copy("journal.pupil_birthday", "person_id, born_on", "id, birth_on from identity.person where kind = 'pupil'"),
+    Copy(
+        "journal.listed_phone", "account_id, person_id, phone",
+        "p.id, coalesce(p.merged_into, p.id), nullif(split_part(c.roster_line, '|', 1), '')"
+        " from identity.contact c join identity.person p on p.id = c.person_id where p.kind <> 'pupil' and c.roster_line <> ''",
+        "not ended"),
     Copy("journal.pupil_order", f"id, person_id, {VERSION}", "id, person_id, version from identity.order_line"),
     Copy("journal.meal_cut_off", f"menu_id, day, {VERSION}", "id, day, version from canteen.menu", "order_until is not null and not ended"),
     Copy("notifier.child_account", f"child_id, balance_kopecks, held_kopecks, daily_limit_kopecks, {VERSION}", ACCOUNTS),
