@@ -3,6 +3,7 @@ import re
 import subprocess
 
 from conftest import PHONE, fits, mean_it, press, submit
+from opening import terms
 from playwright.sync_api import expect
 
 
@@ -95,7 +96,9 @@ def test_a_teacher_sets_the_marks_of_a_period_by_keyboard(visitor, demo, family)
     page.reload()
     expect(cells.first).to_have_value("осв")
     expect(cells.nth(1)).to_have_value("5 олимпиада")
-    expect(page.locator("main td.behind", has_text=re.compile("[2-5]")).first).to_be_visible()
+    # On a term's first day the subject may have had no lesson, and so no marks to list.
+    if str(demo.today) not in [first for _, first, _ in terms(demo.today)]:
+        expect(page.locator("main td.behind", has_text=re.compile("[2-5]")).first).to_be_visible()
     fill = page.get_by_role("button", name=re.compile("выставить предложенные"))
     # In the holidays the period is over, and everybody has his mark already; in its first days nobody has enough marks.
     if fill.count():

@@ -68,6 +68,8 @@ def test_a_teacher_types_marks_and_a_topic_and_presses_a_key_of_the_keypad(windo
     window.click("[name=topic]")
     window.type(topic)
     window.click("[data-save]")
+    # The topic saves itself before the form is sent, and the form's answer would break off the next navigation.
+    window.see(".notice[role=status]", "Сохранено")
     wait_for(lambda: demo.ask(f"select 1 from journal.lesson where topic like '%{topic}%'"), "the topic is saved")
 
     window.go(wait_for(lambda: window.run("return document.querySelector('thead .open')?.dataset.lesson"), "the table is shown"))
