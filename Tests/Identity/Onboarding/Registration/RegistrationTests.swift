@@ -97,8 +97,9 @@ import Testing
         guard case .registered = try await school.register(registration) else { Issue.record("refused"); return }
         let rights = try #require(try await school.rights("G1"))
         #expect(rights.children.count == 2)
-        #expect(rights.version == 2)
-        #expect(rights.children.map(\.isPrimary).filter(\.self).count == 1)
+        // Her second record is merged into the account, so she is the first parent of both children.
+        #expect(rights.version == 3)
+        #expect(rights.children.map(\.isPrimary).filter(\.self).count == 2)
     }
 
     @Test("ID-12: a bad code in «Дети» names itself, and nothing is registered")
