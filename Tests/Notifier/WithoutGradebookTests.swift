@@ -138,9 +138,9 @@ import Web
         }
         try await week.play()
         let weekly: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
-        expect(weekly.contains("Егор") && weekly.contains("1 день отсутствия по записке"), "\(weekly)")
+        expect(weekly.contains("Егор") && weekly.contains("1 день отсутствия с ведома школы"), "\(weekly)")
         let daily: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
-        expect(daily.contains("Егор") && daily.contains("отсутствует по записке"), "\(daily)")
+        expect(daily.contains("Егор") && daily.contains("отсутствует, школа знает"), "\(daily)")
     }
 
     /// Lets Masha alone enter on some days of the week, in a class that is expected at 8:30 at working gates.

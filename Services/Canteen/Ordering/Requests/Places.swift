@@ -82,8 +82,8 @@ struct Places: Sendable {
     let orders: MealOrders
     /// Children for whom the menu has nothing.
     let unserved: [ChildRecord]
-    /// Whether the school has published a menu for the day, whoever it is for.
-    let hasMenu: Bool
+    /// The meals that the school has published for the day, whoever they are for.
+    let published: [MenuOfDay.Served]
     /// The classes of which no pupil has a ration in the published menu.
     let classesWithoutRation: Set<UUID>
     /// The school's meal calendar; a child whose class has a day off has only the places that were already charged.
@@ -167,7 +167,7 @@ struct Places: Sendable {
         }
         self.all = all.filter { $0.bill != nil || !classesOff.contains(classID($0.child)) }
         self.unserved = unserved.filter { !classesOff.contains(classID($0)) }
-        hasMenu = !served.isEmpty
+        published = served
         let lacking: [UUID] = served.isEmpty ? [] : unserved.compactMap(classID).filter { !classesOff.contains($0) }
         classesWithoutRation = Set(lacking).subtracting(all.compactMap { classID($0.child) })
     }

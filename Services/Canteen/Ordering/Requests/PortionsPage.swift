@@ -152,7 +152,7 @@ extension Portions {
             ? .empty(visit.tr("Nobody is said to come yet"), visit.tr("The usual orders do not count on this day."))
             : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
         return places.all.isEmpty
-            ? places.isDayOff ? .dayOff(visit) : places.hasMenu ? places.nothingServed(visit) : noMenu
+            ? places.isDayOff ? .dayOff(visit) : places.published.isEmpty ? noMenu : places.nothingServed(visit)
             : places.all.allSatisfy(\.isKeptHome)
                 ? .empty(visit.tr("No meals on this day"), visit.tr("All pupils stay at home."))
                 : noOrders

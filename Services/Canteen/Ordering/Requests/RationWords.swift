@@ -9,7 +9,7 @@ extension Places {
     ///
     /// - Parameter rations: the address at which the reader chooses a ration; nil if she cannot.
     func nothingServed(choosingAt rations: String? = nil, _ visit: Visit) -> StateBlock {
-        guard hasMenu else {
+        guard !published.isEmpty else {
             return .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
         }
         guard !unserved.isEmpty else {

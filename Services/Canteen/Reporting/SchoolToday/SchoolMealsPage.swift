@@ -77,7 +77,7 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             ? visit.trn(silent.count, "No request from %d class.", "No request from %d classes.")
             : visit.tr("No request from %@.", silent.map(\.name.text).joined(separator: ", "))
         let unserved: String =
-            places.hasMenu ? visit.tr("The menu has no ration for today's pupils.") : visit.tr("There is no menu for today.")
+            places.published.isEmpty ? visit.tr("There is no menu for today.") : visit.tr("The menu has no ration for today's pupils.")
         note = all.isEmpty ? unserved : (others + (silent.isEmpty ? [] : [unordered])).joined(separator: " ")
     }
 }
