@@ -49,7 +49,7 @@ struct TownGates: Encodable, Sendable {
         let bySchool: [UUID: (working: Int, silent: Int)] = Dictionary(counts.map { ($0.0, ($0.1, $0.2)) }) { $1 }
         func words(_ silent: Int?, of working: Int, hasDevices: Bool) -> String {
             if let silent { return visit.tr("%@ of %@", silent, working) }
-            return hasDevices ? visit.tr("no data") : visit.tr("no turnstiles")
+            return hasDevices ? visit.tr("no turnstile data") : visit.tr("no turnstiles")
         }
         let all: [Row] = schools.map { school in
             let own: (working: Int, silent: Int) = bySchool[school.id] ?? (0, 0)

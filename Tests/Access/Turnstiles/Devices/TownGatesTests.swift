@@ -46,6 +46,7 @@ import Testing
                 try await site.database.transaction { try GateGaps.store([event], in: $0) }
                 let shown: String = try await officer.get(address + "/line").body.replacing("\u{A0}", with: " ")
                 expectEqual(shown.contains("0 из 2"), !isMissing)
+                expectEqual(shown.contains("нет данных турникетов<"), isMissing)
                 expectEqual(shown.contains("нет данных турникетов этих школ: Набережная."), isMissing)
             }
 
