@@ -50,9 +50,8 @@ def added_up(counts: list[Counter[str] | None]) -> Row:
     """Adds up some schools' attendance. An unknown figure takes no part, and one to four ill pupils are hidden."""
     known = [count for count in counts if count is not None]
     recorded = [count for count in known if has_attendance(count)]
-    illness = [count for count in known if has_attendance(count) or count["ill"]]
-    least = sum(1 if 0 < count["ill"] < 5 else count["ill"] for count in illness)
-    most = sum(4 if 0 < count["ill"] < 5 else count["ill"] for count in illness)
+    least = sum(1 if 0 < count["ill"] < 5 else count["ill"] for count in recorded)
+    most = sum(4 if 0 < count["ill"] < 5 else count["ill"] for count in recorded)
     ill = str(least) if least == most else "меньше 5" if most == 4 else f"{least}–{most}"
 
     def total(key: str, among: list[Counter[str]]) -> int | None:
@@ -63,8 +62,8 @@ def added_up(counts: list[Counter[str] | None]) -> Row:
         "recorded": total("recorded", recorded),
         "present": total("present", recorded),
         "unrecorded": sum(count["expected"] - count["recorded"] for count in recorded),
-        "ill": ill if illness else None,
-        "ill among": total("pupils", illness),
+        "ill": ill if recorded else None,
+        "ill among": total("pupils", recorded),
         "at home": total("at home", known),
     }
 

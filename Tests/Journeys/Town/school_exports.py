@@ -113,8 +113,11 @@ class School:
             # Working gates show who has not come only where it is known when lessons begin.
             known = members if came and self.has_timetable else members & (came | ill)
             count["expected"] += len(members)
-            if 2 * len(known) > len(members):
+            if 2 * len(known) > len(members) and (members & came or known == members):
                 count.update(recorded=len(known), present=len(known & came))
+        # Notes alone do not make a school's day known.
+        if not came and count["recorded"] < count["expected"]:
+            count["recorded"] = 0
         return count
 
     def portions(self, day: str, today: str) -> list[tuple[str, list[Row]]] | None:

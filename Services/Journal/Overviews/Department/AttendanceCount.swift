@@ -20,8 +20,6 @@ struct AttendanceCount: Sendable, Equatable {
     var isAttendanceKnown: Bool { pupils != nil && (recorded > 0 || expected == 0) }
     /// Whether the attendance is known, but of less than 90 % of the expected pupils.
     var isPartial: Bool { isAttendanceKnown && recorded * 10 < expected * 9 }
-    /// Having no ill pupil means something only in a school that has recorded the day.
-    var isIllnessKnown: Bool { isAttendanceKnown || ill > 0 }
 }
 
 extension AttendanceCount {
@@ -42,15 +40,18 @@ extension AttendanceCount {
         let isKnown: Bool = days.contains { !$0.members.isEmpty && $0.timetable.schoolDays.byCalendar(day) != nil }
         self.init(pupils: isKnown ? 0 : nil)
         guard isKnown else { return }
+        var evidence: [AttendanceEvidence] = []
         for today in days where !today.pupils.isEmpty {
             let learning: LearningDay = today.timetable.schoolDays.learningDay(day, of: today.classID)
             let isSentHome: Bool = learning.homePeriod.map { $0.kind != .mayStayHome } ?? (learning.lessons == .cancelled)
-            add(today.pupils.map(\.day), isSentHome: isSentHome, at: time)
+            evidence.append(add(today.pupils.map(\.day), isSentHome: isSentHome, at: time))
         }
+        // A small class in which everybody has a note does not make the school's day known.
+        if !AttendanceEvidence(joining: evidence).isKnown { recorded = 0 }
     }
 
-    /// Adds the pupils of one class.
-    mutating func add(_ days: [PupilDay], isSentHome: Bool, at time: TimeOfDay) {
+    /// Adds the pupils of one class, and returns the evidence about those who are expected.
+    private mutating func add(_ days: [PupilDay], isSentHome: Bool, at time: TimeOfDay) -> AttendanceEvidence {
         let learning: [PupilDay] = days.filter { $0.isTaught || $0.staysHome }
         let due: [PupilDay] = learning.filter { $0.isTaught && $0.isExpected }
         pupils = (pupils ?? 0) + learning.count
@@ -61,22 +62,16 @@ extension AttendanceCount {
         // Notes and early arrivals are known long before the rest of a class, and would distort the share if they counted alone.
         let starts: TimeOfDay? = due.compactMap { $0.lessons.first?.starts ?? $0.usualStart }.min()
         let known: [PupilDay] = due.filter { $0.hasAttended(by: time) || $0.place(at: time) != .unknown }
-        guard starts.map({ $0 <= time }) ?? true, known.count * 2 > due.count else { return }
+        let evidence: AttendanceEvidence = AttendanceEvidence(due, at: time)
+        guard evidence.isKnown, starts.map({ $0 <= time }) ?? true, known.count * 2 > due.count else { return evidence }
         recorded += known.count
         present += known.count { $0.hasAttended(by: time) }
+        return evidence
     }
 }
 
 extension PupilDay {
     fileprivate var isReportedIll: Bool { notes.contains { $0.reason == .illness } || lessons.contains { $0.reason == .illness } }
-
-    /// Whether he has been at school by a time, wherever he is then.
-    fileprivate func hasAttended(by time: TimeOfDay) -> Bool {
-        switch place(at: time) {
-        case .here, .left, .finished: true
-        case .excused, .missing, .atHome, .unknown: hasCome(by: time)
-        }
-    }
 }
 
 /// A row of `school_attendance`.

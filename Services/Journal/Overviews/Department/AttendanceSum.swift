@@ -7,11 +7,10 @@ struct AttendanceSum: Sendable, Equatable {
     /// A school's number of ill pupils is hidden from 1 up to this number (CT-1).
     private static let mostHidden: Int = 4
 
-    /// The number of schools, and of those among them whose calendar, attendance and illness are known.
+    /// The number of schools, and of those among them whose calendar and attendance are known.
     private(set) var schools: Int = 0
     private(set) var withCalendar: Int = 0
     private(set) var withAttendance: Int = 0
-    private(set) var withIllness: Int = 0
     private(set) var free: Int = 0
     private(set) var expected: Int = 0
     private(set) var recorded: Int = 0
@@ -21,7 +20,7 @@ struct AttendanceSum: Sendable, Equatable {
     /// The bounds of the number of ill pupils. The exact sum would give a hidden number away by subtraction, so it is never formed.
     private(set) var leastIll: Int = 0
     private(set) var mostIll: Int = 0
-    /// The pupils of the schools whose illness is known.
+    /// The pupils of the schools whose attendance is known.
     private(set) var illAmong: Int = 0
     private(set) var classesAtHome: Int = 0
 
@@ -34,15 +33,13 @@ struct AttendanceSum: Sendable, Equatable {
             if count.isFree { free += 1 }
             expected += count.expected
             classesAtHome += count.classesAtHome
-            if count.isAttendanceKnown {
-                withAttendance += 1
-                recorded += count.recorded
-                present += count.present
-                unrecorded += count.expected - count.recorded
-            }
-            guard count.isIllnessKnown else { continue }
+            // If a sick note alone brought a school into the sum, the share would be taken only among the schools with ill pupils.
+            guard count.isAttendanceKnown else { continue }
+            withAttendance += 1
+            recorded += count.recorded
+            present += count.present
+            unrecorded += count.expected - count.recorded
             let isHidden: Bool = (1...Self.mostHidden).contains(count.ill)
-            withIllness += 1
             leastIll += isHidden ? 1 : count.ill
             mostIll += isHidden ? Self.mostHidden : count.ill
             illAmong += pupils

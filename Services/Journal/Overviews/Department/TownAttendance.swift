@@ -11,7 +11,7 @@ struct TownAttendance: Sendable {
     struct TownDay: Sendable {
         let day: Day
         let sum: AttendanceSum
-        /// The names of the schools whose attendance or illness is unknown.
+        /// The names of the schools whose attendance and illness are unknown.
         let lacking: [String]
         /// The names of the schools that have recorded only a part of their pupils.
         let partial: [String]
@@ -59,8 +59,7 @@ struct TownAttendance: Sendable {
         }
         return [
             names { $0.pupils == nil }.map { visit.tr("No sum includes these schools, which have no data: %@.", $0) },
-            names { $0.pupils != nil && !$0.isIllnessKnown }.map { visit.tr("No data on attendance or illness: %@.", $0) },
-            names { $0.isIllnessKnown && !$0.isAttendanceKnown }.map { visit.tr("No data on attendance: %@.", $0) },
+            names { $0.pupils != nil && !$0.isAttendanceKnown }.map { visit.tr("No data on attendance or illness: %@.", $0) },
         ].compactMap(\.self)
     }
 

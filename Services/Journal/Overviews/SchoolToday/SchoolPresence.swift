@@ -35,6 +35,8 @@ struct ClassPresence: Sendable {
     var shift: Int = 1
     /// Whether the lessons of the class's shift are over.
     let isDayOver: Bool
+    /// The evidence about the pupils who are among ``all``.
+    private let evidence: AttendanceEvidence
 
     var others: Int { gone.count + unheard.count }
     var all: Int { here + others + excused.count + missing.count }
@@ -51,6 +53,7 @@ struct ClassPresence: Sendable {
         self.isDayOver = isDayOver
         gateDataMissingSince = pupils.compactMap { $0.day.gateDataMissingSince(at: time) }.min()
         isTaught = pupils.contains { $0.day.isTaught }
+        evidence = AttendanceEvidence(isShiftAhead ? [] : pupils.map(\.day).filter { $0.place(at: time) != .atHome }, at: time)
         for (child, day) in pupils {
             let place: PupilDay.Place = day.place(at: time)
             let countsAsCome: Bool = isDayOver && day.hasCome(by: time)
@@ -124,12 +127,12 @@ struct ClassPresence: Sendable {
         }
     }
 
-    /// Whether some classes expect pupils, and nothing is known of any of them.
+    /// Whether the attendance of some classes, taken together, is unknown.
     static func lackData(_ classes: [ClassPresence]) -> Bool {
-        classes.contains { $0.all > 0 } && classes.allSatisfy { $0.unheard.count == $0.all }
+        !AttendanceEvidence(joining: classes.map(\.evidence)).isKnown
     }
 
-    /// Returns «24 из 26» for some classes, «нет данных» if nothing is known, or where their pupils are if none of them is counted.
+    /// Returns «24 из 26» for some classes, «нет данных» if that is unknown, or where their pupils are if none of them is counted.
     static func share(of classes: [ClassPresence], _ visit: Visit) -> String {
         let all: Int = classes.map(\.all).reduce(0, +)
         if all == 0, let ahead = classes.first(where: { $0.ofOtherShift > 0 }) { return visit.tr("Shift %@", ahead.shift) }

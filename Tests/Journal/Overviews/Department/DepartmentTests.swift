@@ -21,6 +21,13 @@ import Testing
         expect(!withFreeSchool.hasAttendance && !withFreeSchool.hasIllness && !withFreeSchool.isFree)
     }
 
+    @Test("CT-2: a sick note does not bring a school without attendance into the share of the ill") func loneNote() {
+        let noted: AttendanceCount = AttendanceCount(pupils: 15, expected: 15, ill: 1)
+        expectEqual(AttendanceSum([noted, AttendanceCount(pupils: 845, expected: 845)]).illShare, nil)
+        let known: AttendanceCount = AttendanceCount(pupils: 400, expected: 400, recorded: 400, present: 372, ill: 20)
+        expectEqual(AttendanceSum([noted, known]).illShare, 50)
+    }
+
     @Test("CT-2: a day is partial if some, but less than 90 %, of the expected pupils are recorded") func partial() {
         expectEqual(
             [0, 200, 719, 720].map { AttendanceCount(pupils: 800, expected: 800, recorded: $0).isPartial }, [false, true, true, false])
@@ -94,6 +101,32 @@ struct DepartmentTests: ClassChangeSuite {
             try await expectEqual(officer.get(address + ".xlsx").status, .ok)
             try await expect(officer.get("/journal/classes/\(school.schoolClass.text)/today").status != .ok)
             try await expect(school.reader(school.director, client).get(address).status != .ok)
+        }
+    }
+
+    @Test("CT-2: a note makes the day known to neither the head nor the officer, unless everybody has one") func notes() async throws {
+        try await openTown()
+        try await school.serve { [self] client in
+            let officer: Browser = try await school.reader(school.stranger, client)
+            let head: Browser = try await school.reader(school.director, client)
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            let root: String = "/journal/schools/\(school.school.text)"
+            let absences: String = "/journal/classes/\(school.schoolClass.text)/day-absences"
+            func tick(_ pupil: UUID) -> [String: String] { ["day": "2026-11-20", "reason": "illness", "pupil": pupil.text] }
+
+            try await expectEqual(teacher.post(absences, tick(school.masha)).status, .seeOther)
+            try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, ill: 1))
+            let page: String = try await School.opened(address, by: officer)
+            expect(page.contains("Нет данных о посещаемости и болеющих: Набережная.") && !page.contains("меньше 5 из 2"))
+            for name in ["/today", "/absent"] {
+                let own: String = try await head.plainPage(root + name)
+                expect(own.contains("В школе сейчас: нет данных") && !own.contains("В школе 0 из 2"), "\(name)")
+            }
+            try await expect(head.plainPage(root + "/absent").contains("Белова Маша"))
+
+            try await expectEqual(teacher.post(absences, tick(school.egor)).status, .seeOther)
+            try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, recorded: 2, ill: 2))
+            try await expect(head.plainPage(root + "/today").contains("В школе 0 из 2"))
         }
     }
 
