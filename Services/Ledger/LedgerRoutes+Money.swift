@@ -41,7 +41,10 @@ extension LedgerRoutes {
         book.page("/ledger/class-balances", .watchBalances, about: .anySchool, inputs: ClassBalancesPage.askedClass) {
             try await ClassBalancesPage(for: $0, database)
         }
-        book.page("/ledger/children/{child}/charges/{charge}/refund", .askRefund, about: .child(parameter: "child")) {
+        book.page(
+            "/ledger/children/{child}/charges/{charge}/refund", .askRefund, about: .child(parameter: "child"),
+            inputs: RefundInputs.amount.optional
+        ) {
             try await RefundFormPage(for: $0, database)
         }
         book.form(

@@ -16,6 +16,15 @@ struct ServicesReading: Sendable {
     let offered: Set<UUID>
     /// What orders and a scheduled change of year will end.
     let comingEnd: ComingEnd
+    /// The last days at former schools where there were subscriptions.
+    let formerStays: [Departure.Stay: Day]
+
+    /// Returns his last day at the school of a catalogue's service, which may have passed; nil while he stays.
+    func lastDay(at service: PaidService) -> Day? {
+        guard service.isInCatalogue else { return nil }
+        if service.schoolID == account.schoolID { return comingEnd.awayFrom.map { $0 - 1 } }
+        return formerStays[Departure.Stay(child: account.personID, school: service.schoolID)]
+    }
 
     /// Whether he is at a service's school on a day that is today or later.
     func attends(_ service: PaidService, on day: Day) -> Bool {
@@ -62,6 +71,11 @@ extension Transaction {
         let dues = try serviceDues(.accounts(accounts.map(\.id)))
         let pupils = try Directory.children(children, in: self)
         let ends: [UUID: ComingEnd] = try ComingEnd.of(accounts, in: self)
+        let former: [Departure.Stay] = accounts.flatMap { account in
+            subscriptions.filter { $0.accountID == account.id && $0.schoolID != account.schoolID }
+                .map { Departure.Stay(child: $0.child, school: $0.schoolID) }
+        }
+        let formerStays: [Departure.Stay: Day] = try Departure.lastDays(of: Set(former), at: now, in: self)
         // Two days only where the children's schools stand on both sides of midnight.
         var services: [Day: [PaidService]] = [:]
         for day in Set(accounts.map(\.today)) {
@@ -79,7 +93,7 @@ extension Transaction {
             return ServicesReading(
                 account: account, services: (ofSchool + elsewhere).map { $0.of(pupil?.classID, awayFrom: end.awayFrom) },
                 subscriptions: own, dues: dues.filter { $0.accountID == account.id },
-                offered: Set(offered.map(\.id)), comingEnd: end)
+                offered: Set(offered.map(\.id)), comingEnd: end, formerStays: formerStays)
         }
     }
 }
@@ -121,7 +135,8 @@ extension ServiceShown {
         self.init(
             id: service.id, title: service.title, about: service.about.isEmpty ? nil : service.about, provider: service.provider,
             rhythm: service.rhythm.rawValue, price: service.price(on: today) ?? .zero,
-            priceText: visit.words(service.price(on: max(today, service.terms.from)) ?? .zero, service.rhythm), term: visit.term(service.terms, today: today),
+            priceText: visit.words(service.price(on: max(today, service.terms.from)) ?? .zero, service.rhythm),
+            term: visit.term(of: service, reading),
             places: service.placesLeft.map { $0 == 0 ? visit.tr("no places left") : visit.trn($0, "one place left", "%d places left") },
             state: alive.map { visit.state(of: $0, service, owed, reading) },
             next: alive.flatMap { visit.next(of: $0, service, owed, reading) }, isWaiting: owed != nil,
@@ -147,6 +162,23 @@ extension Visit {
         return until.map { tr("until %@", $0) } ?? tr("open-ended")
     }
 
+    /// Returns a service's term for one pupil, which his departure may shorten.
+    fileprivate func term(of service: PaidService, _ reading: ServicesReading) -> String {
+        let (terms, today): (ServiceTerms, Day) = (service.terms, reading.account.today)
+        guard let last = reading.lastDay(at: service), terms.from <= last, terms.until.map({ last < $0 }) ?? true else {
+            return term(terms, today: today)
+        }
+        let days: String = terms.from > today ? tr("from %@ to %@", date(terms.from), date(last)) : tr("until %@", date(last))
+        return tr("%@ (the pupil's last day at the school)", days)
+    }
+
+    /// Says that a subscription ends, or has ended, on the pupil's last day at the school.
+    func endByLeaving(on last: Day, today: Day) -> String {
+        last < today
+            ? tr("It ended with the pupil's leaving the school: the last day was %@.", date(last))
+            : tr("It ends with the pupil's leaving the school: the last day is %@. Nothing more is charged.", date(last))
+    }
+
     func state(of subscription: Subscription, _ service: PaidService, _ owed: ServiceDue?, _ reading: ServicesReading) -> String {
         let today = reading.account.today
         if let owed, service.rhythm != .visit {
@@ -162,9 +194,13 @@ extension Visit {
         if subscription.startsOn > today { return tr("begins on %@", date(subscription.startsOn)) }
         let isRefunded: Bool = reading.dues.contains { $0.serviceID == service.id && $0.last >= today && $0.refunded >= $0.amount }
         if let paid = reading.paidUntil(service.id), service.rhythm != .visit, !isRefunded {
-            return service.rhythm == .once ? tr("paid") : tr("paid until %@", date(paid))
+            guard service.rhythm == .month else { return tr("paid") }
+            guard let last = reading.lastDay(at: service), last < paid else { return tr("paid until %@", date(paid)) }
+            return UnusedDays.all(of: service, reading).isEmpty
+                ? tr("paid until %@", date(last)) : tr("paid until %@, but ends on %@", date(paid), date(last))
         }
-        return tr("subscribed")
+        guard let last = reading.lastDay(at: service) else { return tr("subscribed") }
+        return tr("subscribed until %@", date(min(last, service.terms.until ?? last)))
     }
 
     /// What is charged next, and when.
@@ -200,7 +236,8 @@ extension Visit {
         guard reading.attends(service, on: day) else {
             return reading.comingEnd.changeEnds(service, by: day)
                 ? tr("It ends with the change of year; nothing more is charged.")
-                : tr("It ends with the pupil's leaving the school; nothing more is charged.")
+                : reading.lastDay(at: service).map { endByLeaving(on: $0, today: reading.account.today) }
+                    ?? tr("It ends with the pupil's leaving the school; nothing more is charged.")
         }
         guard let last = subscription.giverUntil, last < day else { return nil }
         return tr("It ends with the access of the adult who subscribed; nothing more is charged.")

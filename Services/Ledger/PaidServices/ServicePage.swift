@@ -32,6 +32,8 @@ struct ServicePage: Page {
     let service: ServiceShown
     /// Another price from a day on.
     let coming: String?
+    /// What was paid for days after the pupil's departure.
+    let unused: [UnusedDaysShown]
     let offer: Offer?
     let leave: Leave?
     /// Why nothing can be done here.
@@ -67,6 +69,8 @@ extension ServicePage {
                 visit.tr("This is the parents' part of a contract. To end it, terminate the contract under «Contracts».")
             } else if service.isOfTrip {
                 visit.whenTripIsReturned
+            } else if let last = reading.lastDay(at: service), last < today, known?.endsOn == last {
+                visit.endByLeaving(on: last, today: today)
             } else if !maySubscribe {
                 visit.tr("Only the parent who gave you access to this account can subscribe or unsubscribe.")
             } else if running != nil || reading.isOpen(service) && !isFull {
@@ -84,6 +88,7 @@ extension ServicePage {
             coming: (service.isInCatalogue ? service.coming(after: today) : nil).map {
                 visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm))
             },
+            unused: UnusedDays.all(of: service, reading).map { UnusedDaysShown($0, of: child, mayAskRefund: mayAskRefund, for: visit) },
             offer: closed == nil && running == nil
                 ? Self.offer(service, known, reading, form.reader?[FormKey.token], wrong, visit) : nil,
             leave: leave, closed: closed, wrong: wrong["id"] ?? wrong["agreed"] ?? wrong["service"],
@@ -138,12 +143,17 @@ extension ServicePage {
     private static func leave(
         _ subscription: Subscription, _ service: PaidService, _ reading: ServicesReading, _ visit: Visit
     ) -> Leave? {
+        // A leaver's subscription is over even before the job has ended it.
+        guard !service.isInCatalogue || reading.attends(service, on: reading.account.today) else { return nil }
         let lines: [String]
         switch Leaving(service.rhythm, paidUntil: reading.paidUntil(service.id), today: reading.account.today) {
         case .paidForGood: return nil
-        case .afterPaid(let last):
+        case .afterPaid(let paid):
+            let last: Day = min(paid, reading.lastDay(at: service) ?? paid)
             lines = [
-                visit.tr("The current period is paid and is not refunded: the service continues until %@.", visit.date(last)),
+                last < paid
+                    ? visit.tr("The service continues until %@, the pupil's last day at the school.", visit.date(last))
+                    : visit.tr("The current period is paid and is not refunded: the service continues until %@.", visit.date(last)),
                 visit.tr("After that nothing is charged any more."),
             ]
         case .atOnce: lines = [visit.tr("Nothing is owed: the service ends at once, and nothing is charged any more.")]

@@ -157,6 +157,63 @@ import Web
         }
     }
 
+    @Test("A pupil who changes school reads his last day, the share paid beyond it, and which school refunds it")
+    func moved() async throws {
+        try await story { [deputy, sevenB] cabinet in
+            let school = cabinet.school
+            try await school.topUp(school.masha, 2_000)
+            let (_, id) = try await Self.enter(try await cabinet.reader(deputy), school.school, [:])
+            let mother = try await cabinet.mother()
+            let path: String = "/ledger/children/\(school.masha.text)/services/\(id)"
+            _ = try await mother.post("\(path)/subscription", ["id": UUID.v7().text, "agreed": "1100"])
+            let other: UUID = .v7()
+            func tell(_ pupil: PupilChanged) async throws {
+                try await school.database.transaction { tx in
+                    try Directory.apply([Told(pupil)], in: tx)
+                    try WhenPupilAppears(pupil: pupil, version: pupil.version).react(in: tx, school.outbox, at: school.now)
+                }
+            }
+            func read(_ path: String) async throws -> String { try await mother.get(path).body.replacing("\u{a0}", with: " ") }
+            try await tell(
+                PupilChanged(
+                    personID: school.masha, version: 3, schoolID: school.school, classID: sevenB, accountNumber: "0270000001",
+                    pupilCode: "I44F2EUE1", comingMoves: [ComingMove(day: school.today + 5, schoolID: school.school)], ended: false))
+            let before: String = try await read(path)
+            #expect(before.contains("остаётся по 24 ноября") && !before.contains("остаётся по 30") && !before.contains("бессрочно"))
+            #expect(before.contains("с 25 ноября по 30 ноября, это 600") && before.contains("/refund?amount=600"))
+            try await school.database.transaction { try $0.openBooks(of: other, version: 1, zone: .moscow, at: school.now) }
+            try await tell(
+                PupilChanged(
+                    personID: school.masha, version: 4, schoolID: other, classID: .v7(), accountNumber: "0270000001",
+                    pupilCode: "I44F2EUE1", since: school.today,
+                    pastClasses: [PastClass(schoolID: school.school, classID: sevenB, until: school.today - 1)], ended: false))
+            // The page says the same before and after the job has ended the subscription.
+            for _ in 0..<2 {
+                let page: String = try await read(path)
+                #expect(page.contains("закончилась с выбытием из школы: последний день — 19 ноября"))
+                #expect(page.contains("с 20 ноября по 30 ноября") && !page.contains("Отключить услугу") && !page.contains("остаётся по"))
+                _ = try await ChargeSubscriptions.bringUpToDate(school.database, school.outbox, at: school.now)
+            }
+            let charge: UUID = try #require(try await school.database.rows("select charge_id from service_due", as: UUID.self).first)
+            let form: String = "/ledger/children/\(school.masha.text)/charges/\(charge.text)/refund"
+            let asking: String = try await read("\(form)?amount=600")
+            #expect(asking.contains("списала деньги: Школа № 7") && asking.contains("value=\"600"))
+            let request: UUID = .v7()
+            try await school.database.transaction { tx in
+                try AskRefund(
+                    id: request, chargeID: charge, child: school.masha, amount: .roubles(1_100), reason: "Выбыла", by: school.mother
+                ).run(in: tx, at: school.now)
+            }
+            try await expect(read(form).contains("ждёт решения прежней школы: Школа № 7"))
+            try await expect(cabinet.reader(school.accountant).get("/ledger/refunds").body.contains("Последний день в школе: 19"))
+            try await school.database.transaction { tx in
+                _ = try DecideRefund(id: request, child: school.masha, refusal: nil, by: school.accountant)
+                    .run(in: tx, school.outbox, at: school.now)
+            }
+            try await expect(!read(path).contains("после выбытия"))
+        }
+    }
+
     @Test("A child's file has his paid and refused charges, also one from before he had an account") func keptCharges() async throws {
         let early = school.charge(school.masha, 5)
         try await school.decide([early])

@@ -22,6 +22,28 @@ enum Departure {
             """
     }
 
+    /// A pupil at one school.
+    struct Stay: Hashable, Sendable {
+        let child: UUID
+        let school: UUID
+    }
+
+    /// Returns the last day of each of these stays that has ended or will end, in at most one statement.
+    static func lastDays(of stays: Set<Stay>, at now: Date, in tx: borrowing Transaction) throws -> [Stay: Day] {
+        guard !stays.isEmpty else { return [:] }
+        let asked: [Stay] = Array(stays)
+        let away: SQL = firstDay(of: "a.person_id", from: "a.school_id", today: "(\(now) at time zone m.time_zone)::date")
+        let found: [(UUID, UUID, Day?)] = try tx.rows(
+            """
+            select a.person_id, a.school_id, \(away) - 1
+            from unnest(\(asked.map(\.child))::uuid[], \(asked.map(\.school))::uuid[]) as a (person_id, school_id)
+            join meals_account m on m.person_id = a.person_id and not m.is_staff
+            """, as: UUID.self, UUID.self, Day?.self)
+        var days: [Stay: Day] = [:]
+        for (child, school, last) in found { days[Stay(child: child, school: school)] = last }
+        return days
+    }
+
     /// Whether the holder of an account will have left its school by a day.
     static func isAway(_ account: Account, on day: Day, in tx: borrowing Transaction) throws -> Bool {
         try firstDay(of: account, from: account.schoolID, in: tx).map { $0 <= day } ?? false

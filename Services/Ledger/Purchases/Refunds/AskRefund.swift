@@ -22,6 +22,13 @@ struct AskRefund {
 
     static let longestReason = 300
 
+    /// The SQL value of the school that decides about a charge `k` of an account `m`.
+    static let decidingSchool: SQL = """
+        coalesce((
+            select a.school_id from leg l join account a on a.id = l.account_id
+            where l.movement_id = k.id and a.kind in ('supplier', 'provider') limit 1), m.school_id)
+        """
+
     /// - Throws: `RefundRefused`.
     func run(in transaction: borrowing Transaction, at now: Date) throws {
         guard !reason.isEmpty, reason.count <= Self.longestReason else { throw RefundRefused.noReason }
@@ -42,12 +49,8 @@ struct AskRefund {
         guard
             let (left, school) = try transaction.first(
                 """
-                select k.amount - k.refunded, coalesce(served.school_id, m.school_id)
+                select k.amount - k.refunded, \(Self.decidingSchool)
                 from charge k join meals_account m on m.id = k.account_id
-                left join lateral (
-                    select a.school_id from leg l join account a on a.id = l.account_id
-                    where l.movement_id = k.id and a.kind in ('supplier', 'provider') limit 1
-                ) served on true
                 where k.id = \(chargeID) and k.account_id = \(accountID) and k.state = 'posted'
                 """, as: Money.self, UUID.self)
         else { throw RefundRefused.noCharge }

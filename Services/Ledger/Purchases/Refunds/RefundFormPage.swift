@@ -52,6 +52,8 @@ struct RefundFormPage: Page {
     /// Whom to ask for the parents' part of a contract, and the contract's page for those who may see it.
     let whomToAsk: String?
     let contractPath: String?
+    /// Names the school that decides, where it is not the account's present one.
+    let whoDecides: String?
     /// Whether a request can be made: something is left and none waits.
     let isOpen: Bool
     let requests: [Request]
@@ -110,6 +112,10 @@ struct RefundRequest: Equatable {
     var portions: [SoldPortions] = []
     /// Whether the account is an employee's.
     var isOfStaff = false
+    /// Whether the account has moved on from the school that decides.
+    var isAtFormerSchool: Bool = false
+    /// That school's name, while the request waits.
+    var formerSchool: String?
 }
 
 extension RefundRequest: Record {
@@ -120,7 +126,8 @@ extension RefundRequest: Record {
             decidedBy: row["decided_by"], decidedAt: row["decided_at"], answer: row["answer"], what: row["what"],
             chargedAt: row["charged_at"], chargeAmount: row["charge_amount"], accountNumber: row["number"], pupilCode: row["pupil_code"],
             toBudget: row["to_budget"], lines: row["lines", as: JSON<[RefundedLine]>?.self]?.value ?? [],
-            portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [], isOfStaff: row["is_staff"])
+            portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [], isOfStaff: row["is_staff"],
+            isAtFormerSchool: row["is_at_former_school"])
     }
 }
 
@@ -142,6 +149,18 @@ extension Transaction {
             """, as: ChargeOfAccount.self)
     }
 
+    /// Returns the name of the school that decides on a charge's refund; nil when it is the account's present school.
+    fileprivate func formerSchool(deciding charge: UUID) throws -> String? {
+        let former: UUID? =
+            try first(
+                """
+                select nullif(\(AskRefund.decidingSchool), m.school_id)
+                from charge k join meals_account m on m.id = k.account_id where k.id = \(charge)
+                """, as: UUID?.self) ?? nil
+        guard let former else { return nil }
+        return try Directory.school(former, in: self)?.name
+    }
+
     /// Requests for refunds, newest first.
     func refundRequests(_ key: RefundKey) throws -> [RefundRequest] {
         let condition: SQL =
@@ -155,6 +174,7 @@ extension Transaction {
             select r.id, r.charge_id, m.person_id, r.school_id, r.amount, r.reason, r.asked_by, r.asked_at, r.state,
                 r.decided_by, r.decided_at, r.answer, k.what, coalesce(k.sold_at, k.decided_at) as charged_at, k.amount as charge_amount,
                 m.number, m.pupil_code, m.is_staff, r.lines, case when r.lines is not null then k.portions end as portions,
+                r.school_id <> m.school_id as is_at_former_school,
                 (select coalesce(-sum(p.amount), 0)::bigint from budget_part p where p.movement_id = r.id) as to_budget
             from refund_request r
             join charge k on k.id = r.charge_id
@@ -163,10 +183,13 @@ extension Transaction {
             order by r.asked_at desc, r.id limit 500
             """, as: RefundRequest.self)
         let waiting = try StandingCharge.all(requests.filter { $0.state == .asked }.map(\.chargeID), in: self)
+        let former: [UUID] = requests.filter { $0.state == .asked && $0.isAtFormerSchool }.map(\.schoolID)
+        let schools: [SchoolRecord] = former.isEmpty ? [] : try Directory.schools(former, in: self)
         return requests.map { request in
             guard request.state == .asked, let charge = waiting.first(where: { $0.id == request.chargeID }) else { return request }
             var foreseen = request
             foreseen.toBudget = charge.backToBudget(of: request.amount, lines: request.lines).amount
+            if request.isAtFormerSchool { foreseen.formerSchool = schools.first { $0.id == request.schoolID }?.name }
             return foreseen
         }
     }
@@ -192,6 +215,9 @@ extension RefundFormPage {
             try await charge.purchase == .service ? database.read { try $0.isOfTrip(charge: chargeID) } : false
         let whyNot: String? = isOfTrip ? visit.whenTripIsReturned : contract.map { _ in visit.whoReturnsParentsPart }
         let left = charge.isPosted ? charge.amount - charge.refunded : .zero
+        let former: String? = try await database.read { try $0.formerSchool(deciding: chargeID) }
+        let isOpen: Bool = whyNot == nil && left > .zero && !requests.contains { $0.state == .asked }
+        let proposed: Money = min(visit.query(RefundInputs.amount.optional) ?? left, left)
         let seesMoney = powers.may(.seeMoney, child)
         // Whoever is here without seeing the money is the cashier, who has sold it.
         let what = visit.words(charge.what, of: charge.purchase, seesPurchases: !seesMoney || powers.may(.seePurchases, child))
@@ -218,14 +244,14 @@ extension RefundFormPage {
             id: form.token,
             action: visit.path, lines: lines,
             sum: lines.isEmpty
-                ? form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left)))
+                ? form.field(RefundInputs.amount, proposed, hint: visit.tr("Up to %@.", visit.money(left)))
                 : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave empty to refund everything ticked.")),
             reason: form.field(RefundInputs.reason),
             wrong: whyNot ?? wrong["id"] ?? wrong[RefundInputs.lines],
             whomToAsk: contract.map { visit.tr("Ask the organisation: %@.", $0.organisation) },
             contractPath: powers.may(.seeContracts, child)
                 ? contract.map { Routes.address("/journal/children/{child}/contracts/{contract}", child, $0.id) } : nil,
-            isOpen: whyNot == nil && left > .zero && !requests.contains { $0.state == .asked },
+            whoDecides: isOpen ? former.map { visit.tr("The school that charged it decides: %@.", $0) } : nil, isOpen: isOpen,
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney
                 ? Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(charge.id.text)") : "/ledger/refunds")
@@ -275,9 +301,13 @@ extension Visit {
 
     /// A request and its answer in the reader's words.
     func words(_ request: RefundRequest) -> RefundFormPage.Request {
+        let asked: String = format.moment(request.askedAt, now: now)
         let text =
             switch request.state {
-            case .asked: tr("%@ requested on %@, awaiting a decision", sum(of: request), format.moment(request.askedAt, now: now))
+            case .asked:
+                request.formerSchool.map {
+                    tr("%@ requested on %@, awaiting a decision of the former school: %@", sum(of: request), asked, $0)
+                } ?? tr("%@ requested on %@, awaiting a decision", sum(of: request), asked)
             case .confirmed: tr("%@ refunded, confirmed %@", sum(of: request), format.moment(request.decidedAt ?? now, now: now))
             case .refused: tr("%@ not refunded, decided %@", money(request.amount), format.moment(request.decidedAt ?? now, now: now))
             }

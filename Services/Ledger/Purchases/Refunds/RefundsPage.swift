@@ -26,6 +26,8 @@ struct RefundsPage: Page {
         let refusePath: String
         let answer: Field
         let isOfStaff: Bool
+        /// The pupil's last day at the deciding school, if he has left it or will.
+        let lastDay: String?
     }
 
     struct Decided: Encodable, Sendable, Equatable {
@@ -96,6 +98,7 @@ extension RefundsPage {
             for request in requests {
                 roles[request.askedBy] = held[request.askedBy]?.first { $0.schoolID == request.schoolID }?.role
             }
+            let stays: [Departure.Stay] = requests.filter { $0.state == .asked && covers(seen, $0) }.map(\.stay)
             return Reading(
                 requests: requests.filter { covers(seen, $0) },
                 decidable: Set(requests.filter { covers(decides, $0) && $0.askedBy != visit.viewer.personID }.map(\.id)), roles: roles,
@@ -106,7 +109,8 @@ extension RefundsPage {
                         asked.isOfStaff || children.contains { $0.id == asked.child && ($0.hasLeft || $0.schoolID != asked.schoolID) }
                     }.map(\.id)),
                 groups: try RefundGroup.waiting(at: seen.filter { $0.schoolClass == nil }.map(\.school), in: tx),
-                decidingSchools: Set(decides.filter { $0.schoolClass == nil }.map(\.school)))
+                decidingSchools: Set(decides.filter { $0.schoolClass == nil }.map(\.school)),
+                lastDays: try Departure.lastDays(of: Set(stays), at: visit.now, in: tx))
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
             return Waiting(
@@ -125,7 +129,8 @@ extension RefundsPage {
                     ? Routes.address("/ledger/schools/{school}/refunds/{refund}/refusal", request.schoolID, request.id)
                     : Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
                 answer: (request.id == wrongID ? refusedForm : FormRenderer(for: visit, typed: nil))
-                    .field(RefundInputs.answer.or(""), id: "answer-\(request.id.text)"), isOfStaff: request.isOfStaff)
+                    .field(RefundInputs.answer.or(""), id: "answer-\(request.id.text)"), isOfStaff: request.isOfStaff,
+                lastDay: read.lastDays[request.stay].map { visit.date($0) })
         }
         let decided = read.requests.filter { $0.state != .asked }.map { request in
             let words = visit.words(request)
@@ -175,7 +180,12 @@ extension RefundsPage {
         let leavers: Set<UUID>
         let groups: [RefundGroup]
         let decidingSchools: Set<UUID>
+        let lastDays: [Departure.Stay: Day]
     }
+}
+
+extension RefundRequest {
+    fileprivate var stay: Departure.Stay { Departure.Stay(child: child, school: schoolID) }
 }
 
 /// A sale that a cashier may find again, without a name.
