@@ -100,7 +100,7 @@ import Web
                 tier: 11, lead: "зачисл", topic: .certificate, token: "Керамика",
                 facts: .enrolment(.enrolled, programme: "Керамика", objectionUntil: nil)),
             Happening(
-                tier: 12, lead: "новый класс", topic: .diary, token: "Гимназия",
+                tier: 12, lead: "на новом месте", topic: .diary, token: "Гимназия",
                 facts: .transfer(.confirmed, destination: "7 «А», Гимназия", firstDay: later)),
             Happening(
                 tier: 14, lead: "опоздала", topic: .attendance, token: "на 7 мин",

@@ -174,8 +174,8 @@ extension ChildOpening {
                 weight, he: words.tr("was (he) enrolled in «%@»", programme), she: words.tr("was (she) enrolled in «%@»", programme),
                 noun: words.tr("a place in «%@»", programme))
         case .transfer(.confirmed, let place, let day?):
-            return maker.state(weight, words.tr("moves to a new class on %@: %@", words.format.date(day), place))
-        case .transfer(.done, let place, _): return maker.state(weight, words.tr("now learns in a new class: %@", place))
+            return maker.state(weight, words.tr("will learn in a new place from %@: %@", words.format.date(day), place))
+        case .transfer(.done, let place, _): return maker.state(weight, words.tr("now learns in a new place: %@", place))
         case .returnedWork(let work):
             let place: String = words.inSubjects([work.subject])
             return maker.deed(
