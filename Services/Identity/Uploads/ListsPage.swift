@@ -205,6 +205,7 @@ struct ListPage: Page {
     var missing: MissingCells.Question?
     /// Whether the reader's menu may be from before the school had classes.
     let hasOldMenu: Bool
+    let mayInvite: Bool
 
     init(
         _ visit: Visit, school: (id: UUID, name: String), _ upload: ListUpload, _ roster: Roster, tried: TriedList?, loading: LoadingNow?,
@@ -272,6 +273,7 @@ struct ListPage: Page {
         posts = tried == nil ? nil : Self.posts(in: roster, of: upload, at: school.id, visit)
         names = tried == nil ? nil : UnclearNames(in: roster, of: upload.id).question(at: school.id, visit)
         hasOldMenu = isDone && !roster.pupils.isEmpty && !visit.sections.contains("consents")
+        mayInvite = visit.sections.contains("invitations")
         let hasWork: Bool = sums.contains { $0.added + $0.changed > 0 } || others + doubtful > 0 || leaving != nil
         mayTake = !isDone && hasWork && names?.isOpen != true
     }

@@ -54,7 +54,7 @@ struct EntryRoutes: Sendable {
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let name = form.name(askedAbout: Self.pupil.namesake)
         typealias Added = (id: UUID, name: PersonName, classID: UUID, className: ClassName)
-        let found = try await cabinet.database.read { transaction -> (String, [ListedClass], [Namesake], Added?)? in
+        let found = try await cabinet.database.read { transaction -> PupilEntryPage? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
             let classes = try ListedClass.of(id, in: transaction)
             let namesakes = try name.map { try Namesake.find($0, kind: "pupil", at: id, in: transaction) } ?? []
@@ -71,10 +71,19 @@ struct EntryRoutes: Sendable {
                     }
                 }
             }
-            return (school, classes, namesakes, last)
+            var inviters: String?
+            if let home: UUID = last?.classID,
+                try Directory.decide(visit.viewer, .issueInvitations, about: .schoolClass(home), on: visit.today, in: transaction)
+                    != .allowed
+            {
+                let curators: String = try WhoMay.invite(at: [id], visit, in: transaction)
+                inviters = curators + " " + visit.tr("The class teacher can also invite the family.")
+            }
+            return PupilEntryPage(
+                visit, school: (id, school), classes: classes, form: form, namesakes: namesakes, added: last, inviters: inviters)
         }
-        guard let (school, classes, namesakes, last) = found else { throw Problem.notFound }
-        return PupilEntryPage(visit, school: (id, school), classes: classes, form: form, namesakes: namesakes, added: last)
+        guard let found else { throw Problem.notFound }
+        return found
     }
 
     private func enterPupil(_ visit: Visit) async throws -> Answer {

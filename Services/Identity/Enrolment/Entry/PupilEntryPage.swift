@@ -43,7 +43,10 @@ struct PupilEntryPage: Page {
     struct Done: Encodable, Sendable {
         let sentence: String
         let person: String
-        let invitations: String
+        /// Nil for a reader who may not invite this family.
+        let invitations: String?
+        /// Who invites instead.
+        let inviters: String?
         let parents: String
     }
 
@@ -64,7 +67,7 @@ struct PupilEntryPage: Page {
 
     init(
         _ visit: Visit, school: (id: UUID, name: String), classes: [ListedClass], form: FormRenderer,
-        namesakes: [Namesake], added: (id: UUID, name: PersonName, classID: UUID, className: ClassName)?
+        namesakes: [Namesake], added: (id: UUID, name: PersonName, classID: UUID, className: ClassName)?, inviters: String?
     ) {
         title = visit.tr("New pupil")
         self.school = school.name
@@ -72,10 +75,11 @@ struct PupilEntryPage: Page {
         self.classes = Routes.address("/identity/schools/{school}/classes", school.id)
         hasClasses = !classes.isEmpty
         done = added.map { person in
-            Done(
+            let sheets: String = Routes.address("/identity/classes/{class}/invitations", person.classID, query: ["family": person.id])
+            return Done(
                 sentence: visit.tr("%@ is in %@ now.", person.name.listed, person.className.description),
                 person: Routes.address("/identity/people/{person}", person.id),
-                invitations: Routes.address("/identity/classes/{class}/invitations", person.classID, query: ["family": person.id]),
+                invitations: inviters == nil ? sheets : nil, inviters: inviters,
                 parents: Routes.address("/identity/people/{person}/parents", person.id))
         }
         subgroups = added.map { SubgroupStep(school: school.id, pupil: $0.id) }

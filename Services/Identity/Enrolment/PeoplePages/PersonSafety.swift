@@ -20,7 +20,7 @@ struct PersonSafety: Sendable, Equatable {
         return PersonSafety(
             roles: try HeldRole.of(personID, in: transaction).filter { own.contains($0.schoolID) },
             factor: try SecondFactor.read(of: personID, in: transaction),
-            consents: try ConsentsOf.read(personID, in: transaction),
+            consents: try ConsentsOf.read(personID, among: own, in: transaction),
             deletionDue: try DeletionState.read(personID, in: transaction).open?.dueAt,
             mayAppoint: !administered.isDisjoint(with: try SchoolsOf.person(personID, in: transaction)))
     }
@@ -73,7 +73,7 @@ struct PersonSafetyPart: Encodable, Sendable {
         factor = showsAccess ? state : nil
         endFactor = safety.factor.isOn && mayHelp ? Routes.address("/identity/people/{person}/second-factor/end", id) : nil
         endGuesses = mayHelp ? Routes.address("/identity/people/{person}/guesses/end", id) : nil
-        consents = safety.consents.map { Consent(purpose: visit.tr($0.purpose.text), state: visit.tr($0.state.text)) }
+        consents = safety.consents.map { Consent(purpose: $0.label(among: safety.consents, visit), state: visit.tr($0.state.text)) }
         deletion = (showsAccess ? safety.deletionDue : nil).map {
             visit.tr("Asked to be deleted; due %@.", visit.format.date(visit.zone.day(of: $0), thisYear: visit.today.year))
         }

@@ -27,6 +27,13 @@ struct ConsentLine: Sendable, Equatable {
     var earlierText: String? { state == .outdated ? decidedTextID.map { Routes.address("/identity/consent-texts/{text}", $0) } : nil }
     var isShown: Bool { purpose.isAsked || last != nil }
     var isAwaited: Bool { purpose.isAsked && (state == .open || state == .outdated) }
+
+    /// Returns the line's purpose, with its school if another of `lines` has the same purpose.
+    func label(among lines: [ConsentLine], _ visit: Visit) -> String {
+        let words: String = visit.tr(purpose.text)
+        guard let schoolName, lines.contains(where: { $0.purpose == purpose && $0.textID != textID }) else { return words }
+        return "\(words) · \(schoolName)"
+    }
 }
 
 /// A class with how many of its pupils' families have agreed to what.
@@ -42,16 +49,17 @@ struct ClassConsents: ClassOfSchool, Equatable {
 
 /// What a person is asked, by the schools he has to do with: the school's own words where it has some, else the installation's.
 enum ConsentsOf {
-    static func read(_ personID: UUID, in transaction: borrowing Transaction) throws -> [ConsentLine] {
-        try all(personID, in: transaction).filter(\.isShown)
+    /// - Parameter among: the schools whose questions the reader may know; nil for all.
+    static func read(_ personID: UUID, among: Set<UUID>? = nil, in transaction: borrowing Transaction) throws -> [ConsentLine] {
+        try all(personID, among: among, in: transaction).filter(\.isShown)
     }
 
     /// With what no page asks for: programs still record decisions about it.
-    static func all(_ personID: UUID, in transaction: borrowing Transaction) throws -> [ConsentLine] {
+    static func all(_ personID: UUID, among: Set<UUID>? = nil, in transaction: borrowing Transaction) throws -> [ConsentLine] {
         let kind = try transaction.first("select kind from person where id = \(personID)", as: String.self)
             .flatMap(InvitationKind.init(rawValue:))
         guard let kind else { return [] }
-        let schools = try SchoolsOf.person(personID, in: transaction)
+        let schools = try SchoolsOf.person(personID, in: transaction).filter { among?.contains($0) ?? true }
         return try lines([(personID, schools)], ConsentPurpose.concerning(kind), in: transaction)[personID] ?? []
     }
 

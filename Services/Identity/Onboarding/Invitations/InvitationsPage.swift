@@ -268,6 +268,8 @@ struct InvitationSheetsPage: Page {
         let until: String
         /// For whoever pays; nil where the school has told no bank.
         var payment: Payment?
+        /// Whether the code also adds the child to an account that the parent already has.
+        var addsChild: Bool = false
     }
 
     /// A payment code by ГОСТ Р 56042 with the child's account (AC-04).
@@ -314,7 +316,7 @@ struct InvitationSheetsPage: Page {
                     ? visit.tr("If you have codes for more children, write them into the field «Children».")
                     : visit.tr("Remember them for the next time."),
                 until: visit.tr("The code is valid until %@ and can be used once.", visit.lastDay(invitation.expiresAt)),
-                payment: try invitation.payment.map { try Payment($0) })
+                payment: try invitation.payment.map { try Payment($0) }, addsChild: invitation.kind == .guardian)
         }
     }
 

@@ -46,7 +46,7 @@ struct ProfileSafety: Encodable, Sendable {
             ?? visit.tr("Switched off.")
         isFactorMissing = !factor.isOn
         self.consents = consents.map {
-            Consent(purpose: visit.tr($0.purpose.text), state: visit.tr($0.state.text), isOpen: $0.isAwaited)
+            Consent(purpose: $0.label(among: consents, visit), state: visit.tr($0.state.text), isOpen: $0.isAwaited)
         }
         self.children = children.map { child in
             Child(

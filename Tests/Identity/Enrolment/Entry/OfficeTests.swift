@@ -207,6 +207,7 @@ import Testing
             }
             let page: String = try await secretary.get(list).body
             expect(page.contains("марта 2013") && !page.contains("/papers"))
+            expect(page.contains("могут быть из списков другой школы"))
             try await expectEqual(secretary.get(list + ".xlsx").status, .ok)
             try await expect(!school.signedIn("S1", at: client).get(place + "/classes").body.contains(list))
 
@@ -216,6 +217,12 @@ import Testing
             for path in ["\(try await school.id("G2").text)", "\(try await school.id("P1").text)/parents"] {
                 try await expect(secretary.get("/identity/people/" + path).body.contains("Приглашения выдаёт куратор школы: Савина"))
             }
+            let newcomer: [String: String] = [
+                "class": try await school.classID("7Б").text, "surname": "Лосев Фёдор Ильич", "birth": "03.02.2013",
+            ]
+            let entered = try await secretary.post(place + "/pupils/new", newcomer)
+            let next: String = try await secretary.visit(entered.location ?? "").body
+            expect(next.contains("Приглашения выдаёт куратор школы: Савина") && !next.contains("/invitations?family"))
         }
     }
 

@@ -48,6 +48,8 @@ import Web
             #expect(classes.body.contains("7\u{a0}«А»") && classes.body.contains("8\u{a0}«А»"))
             let anew: String = "льготу оформляют и еду заказывают заново"
             expect(classes.body.contains(anew) && !page.body.contains(anew))
+            let services: String = "Платные услуги прежней школы заканчиваются"
+            expect(classes.body.contains(services) && !page.body.contains(services))
             // Bad input is answered beside the field.
             let empty = try await mother.post(path, ["school": String(other), "class": ""])
             #expect(empty.status == .unprocessableContent && empty.body.contains("Выберите класс.") && empty.body.contains("class-wrong"))

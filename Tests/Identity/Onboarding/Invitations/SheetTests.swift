@@ -25,6 +25,7 @@ import Testing
             let tops = sheets.body.matches(of: /<span(?: class="sheet-school")?>([^<]+)<\/span><span class="sheet-role">([^<]+)<\/span>/)
             #expect(tops.map { String($0.output.2) } == ["ученик", "родитель", "родитель"])
             #expect(tops.allSatisfy { $0.output.1 == "Школа «Набережная»" })
+            expectEqual(sheets.body.ranges(of: "Добавить ребёнка по коду").count, 2)
             #expect(sheets.body.contains("localhost/identity/registration"))
             #expect(sheets.body.matches(of: /class="sheet-qr-ink" d="M4 4h7v1h-7z/).count == 3)
             let codes = sheets.body.matches(of: /class="sheet-number">([^<]+)</).map { String($0.output.1) }

@@ -137,6 +137,25 @@ import Testing
         try await expectEqual(lastConsent(of: son)?.holds, false)
     }
 
+    @Test("ID-38: a parent's card shows the consents of the reader's schools, and tells two of them apart") func card() async throws {
+        try await two.open()
+        let (mother, other): (UUID, UUID) = try await (school.id("G1"), school.place(coded: "other"))
+        _ = try await school.database.transaction { [school] tx in
+            try PublishConsentText(purpose: .personalData, school: other, title: "Согласие", text: "Слова.", by: nil, now: school.now)
+                .run(in: tx)
+        }
+        try await two.moveBrother()
+        let row: String = "<dt>Обработка персональных данных"
+        try await school.withPages { client in
+            let browser: Browser = try await school.signedIn("S1", at: client)
+            let own: String = try await browser.get("/identity/people/\(mother.text)").body
+            expect(own.ranges(of: row).count == 1 && own.contains(row + "</dt>"), "\(own)")
+            try await school.store(.curator, of: "S1", at: "other")
+            let both: String = try await browser.get("/identity/people/\(mother.text)").body
+            expect(both.ranges(of: row).count == 2 && both.contains(row + " · Гимназия"), "\(both)")
+        }
+    }
+
     @Test("ID-38: staff of two schools see the consents of the chosen school's classes") func overview() async throws {
         try await two.open()
         try await school.store(.curator, of: "S1", at: "other")
