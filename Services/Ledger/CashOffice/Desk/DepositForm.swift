@@ -40,6 +40,27 @@ struct DepositForm: Inputs {
         }
     }
 
+    /// Returns the passages that can be true on a day: those of an owner for whom the desk has taken cash by then.
+    static func passages(until day: Day, under terms: SupplyTerms, in tx: borrowing Transaction) throws -> [CashPassage] {
+        let all: [CashPassage] = CashPassage.all(under: terms)
+        guard !all.isEmpty else { return [] }
+        let entries: [DeskOwner] = try DeskOwner.all(of: terms.school, in: tx)
+        let days: [DeskBalance.Change] = try DeskBalance.changes(from: SupplyTerms.beginning, before: day + 1, at: terms.school, in: tx)
+        let owners: [MoneyHolder] = days.filter { $0.came != .zero }.map { DeskOwner.owner(on: $0.day, by: entries, under: terms) }
+        // A holder who is entered as the school's payer stands for the school.
+        let hasSchool: Bool = owners.contains { $0.kind == .school || $0.inn != nil && $0.inn == terms.itself.inn }
+        return all.filter { passage in
+            passage.isToSchool ? owners.contains { $0.organisation == passage.holder.organisation } : hasSchool
+        }
+    }
+
+    /// Returns the sentence for a line that has reached another account than a deposit's record says.
+    static func contradiction(_ line: ListedPayment, _ visit: Visit) -> String {
+        visit.tr(
+            "Payment %@ reached another account than this entry says. If it is this cash, cancel the entry and enter the right account.",
+            line.shownNumber)
+    }
+
     private static func record(_ visit: Visit, _ database: Database) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let reader: FormReader = try await visit.formReader()
@@ -55,9 +76,12 @@ struct DepositForm: Inputs {
                 throw FieldErrors(inputs.amount, visit.tr("This form has recorded another sum, day or account. Look at the list first."))
             }
             let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
-            let passage: CashPassage? = CashPassage.offered(under: terms).first { $0.key == key }
+            let passage: CashPassage? = CashPassage.all(under: terms).first { $0.key == key }
             guard key == nil || passage != nil else {
                 throw FieldErrors(inputs.passage, visit.tr("This organisation is not entered as a receiver of the parents' money."))
+            }
+            if let passage, try !passages(until: day, under: terms, in: tx).contains(passage) {
+                throw FieldErrors(inputs.passage, visit.tr("The desk had taken no cash of this owner by that day."))
             }
             let holder: JSON<MoneyHolder>? = passage.map { JSON($0.holder) }
             // No later day may fall below zero either.
@@ -102,6 +126,9 @@ struct DepositForm: Inputs {
             guard let found = waiting.first, let chosen = lines.first(where: { $0.partnerID == partnerID && $0.number == number }),
                 found.mayBe(chosen)
             else { throw FieldErrors(Self.number, visit.tr("This payment is settled already. Nothing was changed.")) }
+            guard try !found.contradicts(chosen, under: SupplyTerms(of: school, in: tx)) else {
+                throw FieldErrors(Self.number, contradiction(chosen, visit))
+            }
             try found.claim(chosen, by: visit.viewer.personID, in: tx, at: visit.now)
         }
         return .seeOther(Routes.address("/ledger/schools/{school}/cash", school, query: ["saved": 1]))

@@ -112,7 +112,7 @@ struct HolderClaims {
 
     /// Whoever has received another's cash owes it, even if his entry as the holder was cancelled later.
     private func depositedCash(in tx: borrowing Transaction) throws -> [HolderClaim] {
-        let present: [CashPassage] = CashPassage.offered(under: terms)
+        let present: [CashPassage] = CashPassage.all(under: terms)
         return try CashDeposit.passed(at: school, in: tx).compactMap { deposit in
             guard let stored = deposit.passage else { return nil }
             // A payment order for the rest of the debt needs the holder's present details.

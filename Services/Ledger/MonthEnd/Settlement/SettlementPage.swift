@@ -88,8 +88,8 @@ struct SettlementPage: Page {
     /// What was sold for cash, which the supplier has already.
     let cash: Money
     let cashText: String?
-    /// Who has the parents' money at the month's end.
-    let holder: String
+    /// Who has the parents' money at the month's end; nil for a month without money before the first entry of a holder.
+    let holder: String?
     let holdersPath: String
     /// What the month's meals took of the money that was paid in to the supplier himself; the text is nil for nothing.
     let setOff: Money
@@ -153,6 +153,10 @@ extension SettlementPage {
             return Outflow(title: visit.title(of: way), amount: sum, amountText: visit.money(sum), lines: lines { $0.outflow == way })
         }
         let refunded: String? = settlement.refundedToAccounts > .zero ? visit.money(settlement.refundedToAccounts) : nil
+        let terms: SupplyTerms = read.suppliers.terms
+        let lastDay: Day = min(month.next.first - 1, read.today)
+        let isEmpty: Bool = settlement.lines.isEmpty && settlement.opening == .zero && settlement.closing == .zero
+        let isBeforeHolders: Bool = !terms.holders.isEmpty && terms.holders.setting(on: lastDay) == nil
         self.init(
             title: visit.tr("Settlement"), school: read.school, schoolName: read.names[read.school] ?? "",
             schools: read.schools.map { school in
@@ -182,7 +186,7 @@ extension SettlementPage {
             staff: read.others.staff, staffText: read.others.staff == .zero ? nil : visit.money(read.others.staff),
             cashShares: read.cashShares, cashSharesText: read.cashShares == .zero ? nil : visit.money(read.cashShares),
             cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash),
-            holder: visit.sentence(about: read.suppliers.terms.holder(on: min(month.next.first - 1, read.today))),
+            holder: isEmpty && isBeforeHolders ? nil : visit.sentence(about: terms.holder(on: lastDay)),
             holdersPath: Routes.address("/ledger/schools/{school}/holders", read.school),
             setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff), byBankDate: read.byBankDate.lines(visit))
     }

@@ -8,7 +8,7 @@ extension HeldSchools {
     /// The lines stay his, so no school reads their payers. See `CashDeposit.claimLines` for `isNew`.
     func claimDeposits(in tx: borrowing Transaction, at now: Date, isNew: (CashDeposit, StatementNumbers.Key) -> Bool) throws {
         let deposits: [CashDeposit] = try CashDeposit.unmatchedWithHolders(at: terms.map(\.school), in: tx).filter(hasReceived)
-        try CashDeposit.claimLines(for: deposits, keptBy: caterer, in: tx, at: now, isNew: isNew)
+        try CashDeposit.claimLines(for: deposits, under: terms, keptBy: caterer, in: tx, at: now, isNew: isNew)
     }
 
     private func hasReceived(_ deposit: CashDeposit) -> Bool {

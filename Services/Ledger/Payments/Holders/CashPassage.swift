@@ -14,7 +14,7 @@ struct CashPassage: Sendable, Equatable {
     var key: String { "\(isToSchool ? "from" : "to")-\(holder.organisation)" }
 
     /// Returns both directions for each caterer or agent who has an INN and is a holder on some day, the latest first.
-    static func offered(under terms: SupplyTerms) -> [CashPassage] {
+    static func all(under terms: SupplyTerms) -> [CashPassage] {
         var seen: Set<String> = []
         // A holder who is entered as the school's payer would pay himself.
         let holders: [MoneyHolder] = ([SupplyTerms.beginning] + terms.changes).reversed().map { terms.holder(on: $0) }

@@ -10,6 +10,11 @@ struct CashDeposit: Sendable, Equatable, Record {
     private static let usualDays: Int = 3
     private static let cashStems: [String] = ["наличн", "выручк", "инкасс", "самоинкасс", "объявлени"].map(\.folded)
     private static let isUnmatched: SQL = "c.needs_line and not exists (select from register_decision d where d.deposit_id = c.id)"
+    private static let isToHolder: SQL = """
+        case when c.holder is not null then not c.is_to_school else (
+            select o.is_school from desk_owner o where o.school_id = c.school_id and o.starts_on <= c.day
+            order by o.starts_on desc, o.number desc limit 1) is not true end
+        """
 
     let id: UUID
     let school: UUID
@@ -18,6 +23,8 @@ struct CashDeposit: Sendable, Equatable, Record {
     let needsLine: Bool
     /// Nil if the cash went to its owner's account.
     let passage: CashPassage?
+    /// Whether the record says that the cash went to a holder of the parents' money, who may be the school itself.
+    let wentToHolder: Bool
     /// The day of its line in a statement; nil until one is found.
     let bookedOn: Day?
 
@@ -28,6 +35,7 @@ struct CashDeposit: Sendable, Equatable, Record {
         amount = try row["amount"]
         needsLine = try row["needs_line"]
         passage = try CashPassage.read(row)
+        wentToHolder = try row["went_to_holder"]
         bookedOn = try row["booked_on"]
     }
 
@@ -42,12 +50,7 @@ struct CashDeposit: Sendable, Equatable, Record {
 
     /// Returns these schools' deposits that wait for their line and went to the account of a holder of the parents' money.
     static func unmatchedWithHolders(at schools: [UUID], in tx: borrowing Transaction) throws -> [CashDeposit] {
-        let isToHolder: SQL = """
-            case when c.holder is not null then not c.is_to_school else (
-                select o.is_school from desk_owner o where o.school_id = c.school_id and o.starts_on <= c.day
-                order by o.starts_on desc, o.number desc limit 1) is not true end
-            """
-        return try read("c.school_id = any(\(schools)) and \(isUnmatched) and \(isToHolder)", in: tx)
+        try read("c.school_id = any(\(schools)) and \(isUnmatched) and \(isToHolder)", in: tx)
     }
 
     /// Returns a school's deposits that went to another account than that of the cash's owner, the oldest first.
@@ -81,23 +84,29 @@ struct CashDeposit: Sendable, Equatable, Record {
     static func claimLines(
         at school: UUID, in tx: borrowing Transaction, at now: Date, isNew: (CashDeposit, StatementNumbers.Key) -> Bool
     ) throws {
-        try claimLines(for: unmatched(at: school, in: tx), keptBy: school, in: tx, at: now, isNew: isNew)
+        let deposits: [CashDeposit] = try unmatched(at: school, in: tx)
+        guard !deposits.isEmpty else { return }
+        try claimLines(for: deposits, under: [SupplyTerms(of: school, in: tx)], keptBy: school, in: tx, at: now, isNew: isNew)
     }
 
     /// The same for the lines of a caterer. Where fewer of them fit than deposits of several schools wait, their school is unknown.
     static func claimLines(
-        for deposits: [CashDeposit], keptBy keeper: UUID, in tx: borrowing Transaction, at now: Date,
+        for deposits: [CashDeposit], under terms: [SupplyTerms], keptBy keeper: UUID, in tx: borrowing Transaction, at now: Date,
         isNew: (CashDeposit, StatementNumbers.Key) -> Bool
     ) throws {
+        func fits(_ deposit: CashDeposit) -> (ListedPayment) -> Bool {
+            let own: SupplyTerms? = terms.first { $0.school == deposit.school }
+            return { line in deposit.fits(line) && own.map { deposit.contradicts(line, under: $0) } != true }
+        }
         var waiting: [CashDeposit] = deposits
         var unclaimed: [CashDeposit] = deposits
         var free: [ListedPayment] = try lines(for: waiting, keptBy: keeper, in: tx).filter { $0.account.isEmpty && speaksOfCash($0.words) }
         while let deposit = waiting.first {
-            let fitting: [ListedPayment] = free.filter(deposit.fits)
-            let rivals: Int = waiting.count { fitting.contains(where: $0.fits) }
+            let fitting: [ListedPayment] = free.filter(fits(deposit))
+            let rivals: Int = waiting.count { fitting.contains(where: fits($0)) }
             waiting.removeFirst()
             let line: ListedPayment? = fitting.first { isNew(deposit, StatementNumbers.Key(partnerID: $0.partnerID, number: $0.number)) }
-            let claimants: [CashDeposit] = unclaimed.filter { fitting.contains(where: $0.fits) }
+            let claimants: [CashDeposit] = unclaimed.filter { fitting.contains(where: fits($0)) }
             let isOfKnownSchool: Bool = fitting.count >= claimants.count || claimants.allSatisfy { $0.school == deposit.school }
             guard let line, fitting.count <= rivals, isOfKnownSchool else { continue }
             unclaimed.removeAll { $0.id == deposit.id }
@@ -106,8 +115,23 @@ struct CashDeposit: Sendable, Equatable, Record {
         }
     }
 
-    /// Whether the accountant may choose this line. An earlier one is offered too, since she may have recorded a later day.
+    /// Whether a line has this sum and a near day. An earlier line counts too, since the accountant may have recorded a later day.
     func mayBe(_ line: ListedPayment) -> Bool { line.amount == amount && abs(day.days(until: line.day)) <= Self.daysToBook }
+
+    /// Whether a line has reached another organisation than the record says. Matching them would hide a wrong debt.
+    ///
+    /// The INN counts before the account, because organisations share accounts at the Treasury.
+    func contradicts(_ line: ListedPayment, under terms: SupplyTerms) -> Bool {
+        let receiver: MoneyHolder = wentToHolder ? passage?.holder ?? terms.holder(on: day) : terms.itself
+        let contract: MealContract? = line.caterer.flatMap { caterer in terms.contracts.last { $0.caterer == caterer } }
+        let inn: String? = line.payee.inn.isEmpty ? contract?.supplier?.details.inn : line.payee.inn
+        let known: [MoneyHolder] = [receiver, terms.itself] + ([SupplyTerms.beginning] + terms.changes).map { terms.holder(on: $0) }
+        let byINN: MoneyHolder? = known.first { inn != nil && $0.inn == inn }
+        let byAccount: MoneyHolder? = known.first { !line.payee.account.isEmpty && $0.details?.account == line.payee.account }
+        if let payee = byINN ?? byAccount { return payee.organisation != receiver.organisation }
+        // An unknown INN may be that of the office that keeps the school's account, but is not a caterer's or an agent's own.
+        return receiver.kind != .school && receiver.inn != nil && inn != nil
+    }
 
     private func fits(_ line: ListedPayment) -> Bool { mayBe(line) && line.day >= day }
 
@@ -153,7 +177,7 @@ struct CashDeposit: Sendable, Equatable, Record {
     private static func read(_ condition: SQL, in tx: borrowing Transaction) throws -> [CashDeposit] {
         try tx.records(
             """
-            select c.id, c.school_id, c.day, c.amount, c.needs_line, c.holder, c.is_to_school,
+            select c.id, c.school_id, c.day, c.amount, c.needs_line, c.holder, c.is_to_school, \(isToHolder) as went_to_holder,
                 (select d.day from register_decision d where d.deposit_id = c.id) as booked_on
             from cash_deposit c where c.cancelled_at is null and \(condition) order by c.day, c.made_at, c.id
             """, as: CashDeposit.self)

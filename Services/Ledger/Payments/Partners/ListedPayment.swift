@@ -29,6 +29,9 @@ struct ListedPayment: Sendable, Equatable {
     let amount: Money
     let words: PayerWords
     let payerDigest: String
+    let payee: StatementPayee
+    /// The caterer whose statement has brought it.
+    let caterer: UUID?
     /// The account to which it was credited first.
     let paidAccount: String?
     /// The accounts that have its money now.
@@ -214,6 +217,7 @@ struct ListedPayment: Sendable, Equatable {
                     else l.number end as shown_number,
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
                 coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
+                coalesce(s.payee_account, '') as payee_account, coalesce(s.payee_inn, '') as payee_inn, s.caterer_id,
                 coalesce(d.is_of_acquirer, false) as is_of_acquirer, d.deposit_id is not null as is_deposit,
                 exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_holder,
                 exists (select from supplier_payment o where o.id = d.order_id
@@ -244,6 +248,7 @@ extension ListedPayment: Record {
             account: row["account_number"], formerAccounts: row["former_accounts"], isByFormerNumber: row["is_by_former_number"],
             namesSetAsideRow: row["names_set_aside_row"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
+            payee: StatementPayee(account: row["payee_account"], inn: row["payee_inn"]), caterer: row["caterer_id"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
             isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysHolder: row["pays_holder"],
             paysSupplier: row["pays_supplier"], isFromFormerOperator: row["is_from_former_operator"],

@@ -162,7 +162,12 @@ private struct CashDesk: Sendable {
             try await expect(!desk.browser.get("\(desk.root)/cash").body.contains("Куда сданы наличные"))
             try await desk.takeCashForSupplier(owner: "school")
             try await expect(desk.browser.get("\(desk.root)/cash").body.contains("to-7707083893"))
-            try await expectEqual(desk.deposit(passage: "to-500100732259"), 422)
+            try await expect(desk.browser.get("\(desk.root)/cash").body.contains("принадлежат школе"))
+            for passage in ["to-500100732259", "from-7707083893"] { try await expectEqual(desk.deposit(passage: passage), 422) }
+            let claims: [HolderClaim] = try await desk.school.database.read {
+                try DeskOwner.claims(under: SupplyTerms(of: desk.school.school, in: $0), .moscow, in: $0)
+            }
+            expectEqual(claims.map(\.day.dotted), ["11.11.2026"])
             try await expectEqual(desk.debts(), ["Школа 2000.00"])
             for _ in 1...2 { try await expectEqual(desk.deposit(id: id, passage: "to-7707083893"), 303) }
             try await expectEqual(desk.deposit(id: id), 422)
@@ -183,10 +188,29 @@ private struct CashDesk: Sendable {
         try await Cabinet.story(school) { cabinet in
             let desk: CashDesk = try await CashDesk(cabinet)
             try await desk.takeCashForSupplier(owner: "holder")
+            let page: String = try await desk.browser.get("\(desk.root)/cash").body
+            expect(page.contains("принадлежат получателю денег родителей: Щи") && !page.contains("to-7707083893"))
+            try await expectEqual(desk.deposit(passage: "to-7707083893"), 422)
             try await expectEqual(desk.deposit(500), 303)
             try await expectEqual(desk.debts(), [])
             try await expectEqual(desk.deposit(passage: "from-7707083893"), 303)
             try await expectEqual(desk.debts(), ["Школа 700.00"])
+        }
+    }
+
+    @Test("SC-08: an empty month before the first entry of a holder names none") func beforeHolders() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: CashDesk = try await CashDesk(cabinet)
+            try await desk.takeCashForSupplier(owner: "holder")
+            try await desk.school.database.execute(
+                """
+                insert into money_holder (id, school_id, starts_on, kind, made_by, made_at)
+                select \(UUID.v7()), school_id, '2026-11-01', kind, made_by, made_at from money_holder
+                """)
+            try await desk.school.database.execute(
+                "update money_holder set cancelled_by = made_by, cancelled_at = now() where starts_on is null")
+            try await expect(!desk.browser.get("/ledger/settlement?month=2026-10").body.contains("Деньги родителей получает"))
+            try await expect(desk.browser.get("/ledger/settlement?month=2026-11").body.contains("Деньги родителей получает"))
         }
     }
 

@@ -124,6 +124,22 @@ import Testing
             // The school's own cash has gone to the school's own account.
             try await expectEqual(bank.waiting(at: bank.caterer).count, isOfSchool ? 1 : 0)
             try await expectEqual(bank.database.read { try CashDeposit.unmatched(at: school.school, in: $0).count }, isOfSchool ? 1 : 0)
+            guard isOfSchool else { return }
+            // His line contradicts the record also in the school's hands, until the record names his account.
+            let line: ListedPayment = try #require(await bank.waiting(at: bank.caterer).first)
+            try await expectEqual(bank.settle(line, .hand(school.school)), nil)
+            let cash: String = "/ledger/schools/\(school.school.text)/cash"
+            let browser = try await cabinet.accountant()
+            let page: String = try await browser.get(cash).body
+            expect(page.contains("отмените запись и внесите её с верным счётом") && !page.contains("Это та строка"))
+            let record: CashDeposit = try #require(await bank.database.read { try CashDeposit.unmatched(at: school.school, in: $0) }.first)
+            let choice: [String: String] = ["deposit": record.id.text, "partner-id": line.partnerID.text, "line": line.number]
+            try await expectEqual(browser.post("\(cash)/deposits/line", choice).status.code, 422)
+            try await expectEqual(bank.waiting(at: school.school).count, 1)
+            try await expectEqual(browser.post("\(cash)/deposits/cancellation", ["deposit": record.id.text]).status, .seeOther)
+            let right: [String: String] = deposit.merging(["id": UUID.v7().text, "passage": "to-\(Self.catererINN)"]) { $1 }
+            try await expectEqual(browser.post("\(cash)/deposits", right).status, .seeOther)
+            try await expectEqual(bank.waiting(at: school.school).count, 0)
         }
     }
 
