@@ -12,14 +12,14 @@ extension CanteenService {
             "diets.csv": "diet",
         ],
         omitted: [
-            .personal: "child_bans ban child_ration complaint",
+            .personal: "child_bans ban child_ration former_child_ration complaint",
             .papers: """
             budget_part booked_month month_account month_person struck_day compensated_day corrected_day
             overpaid_compensation compensation_due opening_list opening_row
             """,
             .details: """
             sale attempt cash_sale drawer_count unknown_charge sale_difference double_charge repeated_meal
-            uneaten_meal shift_count shift_review relayed_sale
+            uneaten_meal shift_count shift_review relayed_sale former_class_ration
             """,
             .unfinished: "meal_wish replaced_wish menu_draft cycle_day year_change carried_ration outgrown_ration",
             .settings: "till order_rules offline_rules meal_break food_index town_category town_category_link price_decision",

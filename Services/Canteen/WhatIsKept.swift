@@ -14,6 +14,7 @@ enum WhatIsKept {
         KeptTable("food_index", about: [], merely: ["changed_by"], .kept("It says where a school's site speaks of meals; whoever wrote it is a number.")),
         KeptTable("ban", about: ["person_id"], merely: ["set_by"], isForGuardians: true, .deleted),
         KeptTable("child_ration", about: ["person_id"], merely: ["set_by"], isForGuardians: true, .deleted),
+        KeptTable("former_child_ration", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("outgrown_ration", about: ["person_id"], merely: ["set_by"], isForGuardians: true, .deleted),
         KeptTable("carried_ration", about: [], merely: ["set_by"], .kept("It says what a class eats; whoever entered it is a number.")),
         KeptTable("known_subsidy", about: ["person_id"], isForGuardians: true, .deleted),

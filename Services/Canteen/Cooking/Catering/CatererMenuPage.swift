@@ -93,12 +93,12 @@ extension CatererMenuPage {
             classes = try Eater.ofClasses(at: schools.map(\.id), in: tx)
         }
 
-        /// Returns «Школа № 7 (классы: 5, 7)» if the school's menu of a day has no ration for some of its classes.
+        /// Returns «Школа № 7 (5-е, 7-е классы)» if the school's menu of a day has no ration for some of its classes.
         private func gradesWithoutRation(at school: SchoolRecord, on day: Day, _ visit: Visit) -> String? {
             let menu: [MenuOfDay.Served] = served[school.id]?[day] ?? []
             let lacking: [Eater] = (classes[school.id] ?? []).filter { $0.meals(of: menu).isEmpty }
-            let grades: [String] = Set(lacking.compactMap(\.grade)).sorted().map { "\($0)" }
-            return grades.isEmpty ? nil : visit.tr("%@ (grades: %@)", school.name, grades.joined(separator: ", "))
+            let grades: [String] = Set(lacking.compactMap(\.grade)).sorted().map { visit.tr("year %@", "\($0)") }
+            return grades.isEmpty ? nil : visit.tr("%@ (classes of %@)", school.name, grades.joined(separator: ", "))
         }
 
         func address(_ day: Day, week: Int? = nil) -> String {

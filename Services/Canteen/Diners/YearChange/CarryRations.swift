@@ -13,6 +13,8 @@ struct CarryRations {
     let grades: [UUID: Int]
     /// The moment of the change; rations chosen later are meant for the new classes and are left alone.
     let chosenBefore: Date
+    /// The last day on which the rations from before the change hold.
+    let formerUntil: Day
 
     func ofClasses(in tx: borrowing Transaction) throws {
         let id = change.changeID
@@ -29,6 +31,7 @@ struct CarryRations {
         let after = ComingRations.carried(before, along: change.classes, grades: grades)
         let changed = Set(before.keys).union(after.keys).subtracting(settled).filter { before[$0] != after[$0] }.sorted()
         guard !changed.isEmpty else { return }
+        try FormerRation.keep(ofClasses: changed, until: formerUntil, in: tx)
         try tx.pipeline([
             """
             insert into carried_ration (change_id, class_id, ration_before, shift_before, ration_after, shift_after, set_by, set_at)
@@ -55,6 +58,7 @@ struct CarryRations {
             ComingRations.isOutgrown(
                 own[step.personID] ?? "", from: step.fromClassID.flatMap { grades[$0] }, to: step.toClassID.flatMap { grades[$0] })
         }
+        try FormerRation.keep(ofChildren: outgrown.map(\.personID), until: formerUntil, in: tx)
         try tx.execute(
             """
             with ended as (

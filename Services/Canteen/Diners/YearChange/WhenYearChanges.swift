@@ -63,7 +63,7 @@ enum WhenYearChanges {
         let known = Set(classes.map(\.id))
         guard change.pupils.compactMap(\.toClassID).allSatisfy(known.contains) else { throw NotYet("the new classes have not arrived") }
         let grades = Dictionary(classes.map { ($0.id, $0.name.grade) }, uniquingKeysWith: { $1 })
-        let rations = CarryRations(change: change, grades: grades, chosenBefore: appliedAt)
+        let rations = CarryRations(change: change, grades: grades, chosenBefore: appliedAt, formerUntil: min(day, zone.day(of: now)) - 1)
         if withClasses { try rations.ofClasses(in: tx) }
         try rations.ofChildren(in: tx)
         try CarryRequests(change: change, grades: grades, day: day).run(from: max(day, zone.day(of: now)), in: tx, at: now)

@@ -13,6 +13,8 @@ struct Eater: Sendable, Hashable {
     var covered: Set<MealKind> = []
     /// Whether the school's kitchen does not cook for him on the day: he has left by then, or eats at another school.
     var isAway: Bool = false
+    /// The days of the same week on which other choices hold for the child or his class.
+    var otherDays: [Day: Eater] = [:]
 
     /// Returns the meals of the child's ration and shift in the order of the day; empty if the menu has none.
     func meals(of served: [MenuOfDay.Served]) -> [MenuOfDay.Served] {
@@ -53,6 +55,8 @@ extension Eater {
             """
             select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,
                 home.ration as class_ration, home.shift, held.rations as category_rations, held.meals as covered,
+                \(FormerRation.list(ofChild: "child.id", from: day.monday)) as former_own,
+                \(FormerRation.list(ofClass: "here.class_id", from: day.monday)) as former_of_class,
                 here.class_id, child.school_id, year.school_id is not null as is_in_coming_year,
                 case when here.class_id is distinct from child.class_id
                     then (select grade from stay_with_grade where class_id = here.class_id limit 1) end as grade,
@@ -95,10 +99,7 @@ extension Eater {
                 row.shift = rations.ofClasses[schoolClass]?.shift
                 if ComingRations.isOutgrown(row.own ?? "", from: present[row.child] ?? nil, to: grade) { row.own = nil }
             }
-            let others: [String] = [row.ofSubsidy, row.ofClass].compactMap(\.self)
-            eaters[row.child] = Eater(
-                rations: [row.own].compactMap(\.self) + row.ofCategories + others, shift: row.shift, grade: grade,
-                covered: row.covered, isAway: row.isAway)
+            eaters[row.child] = row.eaterWithWeek(on: day, grade: grade)
         }
         return eaters
     }
@@ -127,6 +128,8 @@ extension Eater {
         /// The school, if its scheduled change of year holds on the day.
         let comingSchool: UUID?
         let isAway: Bool
+        let formerOwn: [FormerRation]
+        let formerOfClass: [FormerRation]
 
         init(row: DatabaseRow) throws {
             child = try row["id"]
@@ -140,6 +143,25 @@ extension Eater {
             grade = try row["grade"]
             comingSchool = try row["is_in_coming_year", as: Bool.self] ? row["school_id", as: UUID.self] : nil
             isAway = try row["is_away"]
+            formerOwn = try row["former_own", as: JSON<[FormerRation]>.self].value
+            formerOfClass = try row["former_of_class", as: JSON<[FormerRation]>.self].value
+        }
+
+        func eaterWithWeek(on day: Day, grade: Int?) -> Eater {
+            var found: Eater = eater(on: day, grade: grade)
+            guard !formerOwn.isEmpty || !formerOfClass.isEmpty else { return found }
+            let week: [(Day, Eater)] = (0...6).map { day.monday + $0 }.map { ($0, eater(on: $0, grade: grade)) }
+            found.otherDays = Dictionary(week.filter { $0.1 != found }) { $1 }
+            return found
+        }
+
+        private func eater(on day: Day, grade: Int?) -> Eater {
+            var (own, ofClass, shift): (String?, String?, String?) = (self.own, self.ofClass, self.shift)
+            if let former = FormerRation.holding(on: day, among: formerOwn) { own = former.ration }
+            if let former = FormerRation.holding(on: day, among: formerOfClass) { (ofClass, shift) = (former.ration, former.shift) }
+            let others: [String] = [ofSubsidy, ofClass].compactMap(\.self)
+            return Eater(
+                rations: [own].compactMap(\.self) + ofCategories + others, shift: shift, grade: grade, covered: covered, isAway: isAway)
         }
     }
 

@@ -46,7 +46,8 @@ struct FamilyPlaces: Sendable {
                 let there: ChildRecord = try place?.record(of: child, on: other, in: tx) ?? child
                 known[place] = try Seat(school: there.schoolID, schoolClass: there.classID, eater: Eater.of(there, on: other, in: tx))
             }
-            if let seat = known[place], !seat.eater.isAway { seats[other] = seat }
+            guard let seat = known[place], !seat.eater.isAway else { continue }
+            seats[other] = Seat(school: seat.school, schoolClass: seat.schoolClass, eater: seat.eater.otherDays[other] ?? seat.eater)
         }
         return seats
     }

@@ -80,7 +80,9 @@ extension CatererPortionsPage {
             let isDue: Bool = count == nil && school.has(module: "canteen") && shown >= today && shown <= today + CountPortions.daysAhead
             return SchoolRow(
                 id: school.id.text, name: school.name, portions: count?.portions,
-                summary: isDue ? visit.tr("Portions are being counted. Look again in a few minutes.") : Self.summary(of: count, visit),
+                summary: isDue
+                    ? visit.tr("Portions are being counted. Look again in a few minutes.")
+                    : Self.summary(of: count, isPast: shown < today, visit),
                 diets: diets(of: school).map { $0.words(visit) }, openUntil: count.flatMap { Self.openUntil($0, at: school, visit) })
         }
         missingMenus = own.filter { stored[$0.id]?.state == .noMenu }.listedNames
@@ -90,9 +92,9 @@ extension CatererPortionsPage {
             visit.tr("No school on this day"), visit.tr("A school appears here for the days for which its director admits you."))
     }
 
-    private static func summary(of count: PortionDay?, _ visit: Visit) -> String {
+    private static func summary(of count: PortionDay?, isPast: Bool, _ visit: Visit) -> String {
         guard let count, count.state == .counted else { return count.menuWords(visit) }
-        guard !count.meals.isEmpty else { return visit.tr("Nobody has ordered yet") }
+        guard !count.meals.isEmpty else { return isPast ? visit.tr("Nobody ordered") : visit.tr("Nobody has ordered yet") }
         return count.meals.map { "\(visit.tr($0.kind.title)): \($0.portions)" }.joined(separator: ", ")
     }
 

@@ -135,7 +135,7 @@ import Testing
             expect(!order.contains("ещё не опубликовала"))
             let kitchen: String = try await counter.reader(canteen.cook).get("/canteen/kitchen/portions?day=\(monday.iso)").body
             expect(kitchen.replacing("\u{a0}", with: " ").contains("нет рациона для классов: 3 «Б»."))
-            try await expect(office.get(week).body.replacing("\u{a0}", with: " ").contains("Школа № 7 (классы: 3)"))
+            try await expect(office.get(week).body.replacing("\u{a0}", with: " ").contains("Школа № 7 (3-е классы)"))
 
             try await plan(Self.lunch("Суп"))
             try await publish(office)

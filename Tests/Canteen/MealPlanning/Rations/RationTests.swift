@@ -137,6 +137,39 @@ import Web
         }
     }
 
+    @Test("A choice changes neither past days nor closed orders, but a class without a ration gets one for today")
+    func dates() async throws {
+        let canteen: CanteenOfTests = canteen
+        let days: [Day] = [canteen.today - 1, canteen.today, canteen.today + 3]
+        let lines: [String] = days.flatMap { ["5-11 классы,,\($0),Обед,Борщ,250,95", "ОВЗ,,\($0),Обед,Суп протёртый,250,110"] }
+        let text: String = (["ration,shift,date,meal,dish,yield_g,price_rub"] + lines).joined(separator: "\n")
+        let menu: ImportMenu = ImportMenu(try NamedRows(text: text), school: canteen.school)
+        _ = try await canteen.database.transaction { try menu.run(in: $0, outbox: canteen.outbox) }
+        try await Counter.story(canteen) { counter in
+            let teacher: Browser = try await counter.reader(canteen.classTeacher)
+            func choose(_ ofClass: String, own: String = "") async throws -> [String?] {
+                let form: [String: String] = ["class": ofClass, "child-\(canteen.masha.text)": own]
+                try await expectEqual(teacher.post("/canteen/classes/\(canteen.ownClass.text)/rations", form).status, .seeOther)
+                return try await canteen.database.read { tx -> [String?] in
+                    guard let record = try Directory.schoolClass(canteen.ownClass, in: tx) else { return [] }
+                    var rations: [String?] = []
+                    for day in days { try rations.append(Places(of: record, on: day, in: tx).all.first?.served.meal.ration) }
+                    return rations
+                }
+            }
+            try await canteen.database.transaction { tx in
+                try OrderMeals(
+                    school: canteen.school, day: canteen.today - 1, isStanding: true, side: .schoolClass,
+                    choices: [.init(child: canteen.masha, meal: .lunch, isWanted: true)], by: canteen.classTeacher
+                ).run(in: tx, at: canteen.now - 3 * 86_400)
+            }
+            try await expectEqual(choose("5-11 классы|"), [nil, "5-11 классы", "5-11 классы"])
+            try await expectEqual(choose(""), [nil, "5-11 классы", nil])
+            try await expectEqual(choose("ОВЗ|"), [nil, "5-11 классы", "ОВЗ"])
+            try await expectEqual(choose("", own: "ОВЗ"), [nil, "5-11 классы", "ОВЗ"])
+        }
+    }
+
     @Test("The class teacher says who eats otherwise; family and till follow at once")
     func choosing() async throws {
         try await serve()

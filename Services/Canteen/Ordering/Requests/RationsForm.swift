@@ -44,7 +44,8 @@ struct RationsForm {
             }
             try errors.throwIfAny()
             try ChooseRations(
-                schoolClass: schoolClass, school: record.schoolID, ofClass: ofClass, ofChildren: ofChildren, by: visit.viewer.personID
+                schoolClass: schoolClass, school: record.schoolID, ofClass: ofClass, ofChildren: ofChildren, by: visit.viewer.personID,
+                settled: ChooseRations.Settled.days(of: record, at: visit.now, in: tx)
             ).run(in: tx, at: visit.now)
         }
         return .seeOther(Routes.address("/canteen/classes/{class}/rations", schoolClass, query: ["saved": 1]))
