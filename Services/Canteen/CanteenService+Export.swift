@@ -19,7 +19,7 @@ extension CanteenService {
             """,
             .details: """
             sale attempt cash_sale drawer_count unknown_charge sale_difference double_charge repeated_meal
-            uneaten_meal shift_count shift_review relayed_sale former_class_ration
+            uneaten_meal shift_count shift_review relayed_sale former_class_ration former_subsidy_ration
             """,
             .unfinished: "meal_wish replaced_wish menu_draft cycle_day year_change carried_ration outgrown_ration",
             .settings: "till order_rules offline_rules meal_break food_index town_category town_category_link price_decision",

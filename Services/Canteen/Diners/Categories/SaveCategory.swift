@@ -46,16 +46,35 @@ struct SaveCategory {
             select \(id), * from unnest(\(category.rates.map(\.from)), \(category.rates.map(\.amount)))
             """)
         if let before, before.title != category.title {
-            // The kitchen chose its ration under the old title.
-            try transaction.execute(
-                """
-                insert into subsidy_ration (school_id, title, ration, set_by, set_at)
-                select school_id, \(category.title), ration, set_by, set_at from subsidy_ration
-                where school_id = \(category.schoolID) and title = \(before.title)
-                on conflict do nothing
-                """)
+            try Self.copyRations(from: before.title, to: category.title, at: category.schoolID, in: transaction)
         }
         try outbox.publish(category.changed, in: transaction)
+    }
+
+    /// Gives a new title the rations that the kitchen chose under the old one, unless a subsidy of that title has its own.
+    private static func copyRations(from old: String, to new: String, at school: UUID, in transaction: borrowing Transaction) throws {
+        let named: SQL = "school_id = \(school) and title = \(new)"
+        let hasOwn: Bool? = try transaction.first(
+            """
+            select exists (select from known_subsidy where \(named) and not ended)
+                and (exists (select from subsidy_ration where \(named)) or exists (select from former_subsidy_ration where \(named)))
+            """, as: Bool.self)
+        guard hasOwn != true else { return }
+        try transaction.pipeline([
+            "delete from subsidy_ration where \(named)",
+            "delete from former_subsidy_ration where \(named)",
+            """
+            insert into subsidy_ration (school_id, title, ration, set_by, set_at)
+            select school_id, \(new), ration, set_by, set_at from subsidy_ration where school_id = \(school) and title = \(old)
+            on conflict do nothing
+            """,
+            """
+            insert into former_subsidy_ration (school_id, title, until_on, is_one_day, ration)
+            select school_id, \(new), until_on, is_one_day, ration from former_subsidy_ration
+            where school_id = \(school) and title = \(old)
+            on conflict do nothing
+            """,
+        ])
     }
 
     /// Returns a category with its rates in order, if it may stand among its owner's other categories.

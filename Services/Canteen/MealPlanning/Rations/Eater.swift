@@ -13,7 +13,7 @@ struct Eater: Sendable, Hashable {
     var covered: Set<MealKind> = []
     /// Whether the school's kitchen does not cook for him on the day: he has left by then, or eats at another school.
     var isAway: Bool = false
-    /// The days of the same week on which other choices hold for the child or his class.
+    /// The days of the same week on which other choices hold for the child, his category, his subsidy or his class.
     var otherDays: [Day: Eater] = [:]
 
     /// Returns the meals of the child's ration and shift in the order of the day; empty if the menu has none.
@@ -53,8 +53,8 @@ extension Eater {
         let grades = Dictionary(children.map { ($0.id, grade($0)) }, uniquingKeysWith: { $1 })
         let rows: [Stored] = try transaction.records(
             """
-            select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,
-                home.ration as class_ration, home.shift, held.rations as category_rations, held.meals as covered,
+            select child.id, own.ration as own_ration, (\(KnownSubsidy.rations(on: day))) as subsidy_rations,
+                home.ration as class_ration, home.shift, coalesce(held.rations, '[]') as category_rations, held.meals as covered,
                 \(FormerRation.list(ofChild: "child.id", from: day.monday)) as former_own,
                 \(FormerRation.list(ofClass: "here.class_id", from: day.monday)) as former_of_class,
                 here.class_id, child.school_id, year.school_id is not null as is_in_coming_year,
@@ -76,13 +76,9 @@ extension Eater {
             left join class_ration home on home.class_id = here.class_id
             left join (
                 select e.person_id, e.school_id, array_agg(m.meal) as meals,
-                    array_agg(r.ration order by cardinality(e.category_meals) desc, e.category_id)
-                        filter (where r.ration is not null) as rations
+                    jsonb_agg(\(FormerRation.choices(ofTitle: "e.category_title", at: "e.school_id", from: day.monday))
+                        order by cardinality(e.category_meals) desc, e.category_id) filter (where e.kind = 'document') as rations
                 from \(EntitledAtMeals.rows(of: children.map(\.id), on: day)) e cross join unnest(e.category_meals) as m (meal)
-                left join lateral (
-                    select ration from subsidy_ration
-                    where e.kind = 'document' and school_id = e.school_id and title = e.category_title offset 0
-                ) r on true
                 where e.kind <> 'home' group by e.person_id, e.school_id
             ) held on held.person_id = child.id and held.school_id = child.school_id
             """, as: Stored.self)
@@ -117,8 +113,8 @@ extension Eater {
     private struct Stored: Record {
         let child: UUID
         var own: String?
-        let ofCategories: [String]
-        let ofSubsidy: String?
+        let ofCategories: [DatedRation]
+        let ofSubsidies: [DatedRation]
         var ofClass: String?
         var shift: String?
         let covered: Set<MealKind>
@@ -134,8 +130,8 @@ extension Eater {
         init(row: DatabaseRow) throws {
             child = try row["id"]
             own = try row["own_ration"]
-            ofCategories = try row["category_rations", as: [String]?.self] ?? []
-            ofSubsidy = try row["subsidy_ration"]
+            ofCategories = try row["category_rations", as: JSON<[DatedRation]>.self].value
+            ofSubsidies = try row["subsidy_rations", as: JSON<[DatedRation]>.self].value
             ofClass = try row["class_ration"]
             shift = try row["shift"]
             covered = try Set((row["covered", as: [String]?.self] ?? []).compactMap(MealKind.init))
@@ -149,7 +145,8 @@ extension Eater {
 
         func eaterWithWeek(on day: Day, grade: Int?) -> Eater {
             var found: Eater = eater(on: day, grade: grade)
-            guard !formerOwn.isEmpty || !formerOfClass.isEmpty else { return found }
+            let isReplaced: Bool = (ofCategories + ofSubsidies).contains { !$0.former.isEmpty }
+            guard isReplaced || !formerOwn.isEmpty || !formerOfClass.isEmpty else { return found }
             let week: [(Day, Eater)] = (0...6).map { day.monday + $0 }.map { ($0, eater(on: $0, grade: grade)) }
             found.otherDays = Dictionary(week.filter { $0.1 != found }) { $1 }
             return found
@@ -159,9 +156,9 @@ extension Eater {
             var (own, ofClass, shift): (String?, String?, String?) = (self.own, self.ofClass, self.shift)
             if let former = FormerRation.holding(on: day, among: formerOwn) { own = former.ration }
             if let former = FormerRation.holding(on: day, among: formerOfClass) { (ofClass, shift) = (former.ration, former.shift) }
-            let others: [String] = [ofSubsidy, ofClass].compactMap(\.self)
-            return Eater(
-                rations: [own].compactMap(\.self) + ofCategories + others, shift: shift, grade: grade, covered: covered, isAway: isAway)
+            let ofSubsidy: String? = ofSubsidies.compactMap { $0.ration(on: day) }.first
+            let chosen: [String?] = [own] + ofCategories.map { $0.ration(on: day) } + [ofSubsidy, ofClass]
+            return Eater(rations: chosen.compactMap(\.self), shift: shift, grade: grade, covered: covered, isAway: isAway)
         }
     }
 

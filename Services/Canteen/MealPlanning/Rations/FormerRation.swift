@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A class's or a child's choice of a ration that a later one has replaced, and that still holds on earlier days.
+/// A choice of a ration that a later one has replaced, and that still holds on earlier days.
 struct FormerRation: Codable, Sendable {
     let until: Day
     /// Whether it holds on `until` alone.
@@ -33,6 +33,17 @@ struct FormerRation: Codable, Sendable {
         """
     }
 
+    /// Returns an expression with the JSON of the `DatedRation` of a category or subsidy, for a day and the later ones.
+    static func choices(ofTitle title: SQL, at school: SQL, from day: Day) -> SQL {
+        """
+        jsonb_build_object(
+            'latest', (select r.ration from subsidy_ration r where r.school_id = \(school) and r.title = \(title)),
+            'former', (select coalesce(
+                    jsonb_agg(jsonb_build_object('until', f.until_on, 'isOneDay', f.is_one_day, 'ration', f.ration)), '[]')
+                from former_subsidy_ration f where f.school_id = \(school) and f.title = \(title) and f.until_on >= \(day)))
+        """
+    }
+
     /// Keeps the classes' latest choices for the days up to `day`, or for that day alone. Call it before replacing them.
     static func keep(ofClasses classes: [UUID], until day: Day, isOneDay: Bool = false, in tx: borrowing Transaction) throws {
         guard !classes.isEmpty else { return }
@@ -55,5 +66,17 @@ struct FormerRation: Codable, Sendable {
             from unnest(\(children.sorted())::uuid[]) as t (id) left join child_ration r on r.person_id = t.id
             on conflict do nothing
             """)
+    }
+}
+
+/// The latest choice of a ration with those that it has replaced.
+struct DatedRation: Codable, Sendable {
+    let latest: String?
+    let former: [FormerRation]
+
+    /// Returns the ration of a day; nil if none is chosen for it.
+    func ration(on day: Day) -> String? {
+        guard let holding = FormerRation.holding(on: day, among: former) else { return latest }
+        return holding.ration
     }
 }

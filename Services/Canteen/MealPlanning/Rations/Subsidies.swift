@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -29,12 +30,12 @@ enum KnownSubsidy {
             """, as: Bool.self) ?? false
     }
 
-    /// The query of the ration that a subsidy gives on a day, for a statement with the column `child.id`.
-    static func ration(on day: Day) -> SQL {
+    /// The query of the JSON list with a `DatedRation` for each subsidy of a day, for a statement with the column `child.id`.
+    static func rations(on day: Day) -> SQL {
         """
-        select r.ration from known_subsidy s join subsidy_ration r on r.school_id = s.school_id and r.title = s.title
-        where s.person_id = child.id and not s.ended and \(day) between s.valid_from and s.valid_until
-        order by s.valid_until desc, s.id limit 1
+        select coalesce(jsonb_agg(\(FormerRation.choices(ofTitle: "s.title", at: "s.school_id", from: day.monday))
+            order by s.valid_until desc, s.id), '[]')
+        from known_subsidy s where s.person_id = child.id and not s.ended and \(day) between s.valid_from and s.valid_until
         """
     }
 }
@@ -62,7 +63,28 @@ struct SubsidyRation: Sendable, Equatable {
         }
     }
 
-    func save(for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {
+    /// Stores the choice from today on, except for the `settled` days of the children of this category or subsidy.
+    func save(
+        for school: UUID, by person: UUID, settled: [ChooseRations.Settled] = [], in transaction: borrowing Transaction, at now: Date
+    ) throws {
+        let today: Day = try Directory.zone(of: school, in: transaction).day(of: now)
+        let kept: [Day] = try settled.filter { try isHeld(byAnyOf: $0.children.sorted(), at: school, on: $0.day, in: transaction) }.map(
+            \.day)
+        try transaction.execute(
+            """
+            insert into former_subsidy_ration (school_id, title, until_on, is_one_day, ration)
+            select \(school), \(title), d.day, d.day >= \(today), r.ration
+            from unnest(\([today - 1] + kept)::date[]) as d (day)
+            left join subsidy_ration r on r.school_id = \(school) and r.title = \(title)
+            where r.ration is distinct from \(ration)::text
+            on conflict do nothing
+            """)
+        // The kitchen may since have taken a kept ration off the day's menu.
+        try transaction.execute(
+            """
+            delete from former_subsidy_ration where school_id = \(school) and title = \(title) and is_one_day and until_on >= \(today)
+                and until_on <> all(\(kept)::date[])
+            """)
         guard let ration else {
             try transaction.execute("delete from subsidy_ration where school_id = \(school) and title = \(title)")
             return
@@ -72,5 +94,17 @@ struct SubsidyRation: Sendable, Equatable {
             insert into subsidy_ration (school_id, title, ration, set_by, set_at) values (\(school), \(title), \(ration), \(person), \(now))
             on conflict (school_id, title) do update set ration = excluded.ration, set_by = excluded.set_by, set_at = excluded.set_at
             """)
+    }
+
+    private func isHeld(byAnyOf children: [UUID], at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
+        try transaction.first(
+            """
+            select exists (
+                select from known_subsidy where person_id = any(\(children)) and school_id = \(school) and title = \(title)
+                    and not ended and \(day) between valid_from and valid_until)
+            or exists (
+                select from \(EntitledAtMeals.rows(of: children, on: day)) e
+                where e.school_id = \(school) and e.kind = 'document' and e.category_title = \(title))
+            """, as: Bool.self) ?? false
     }
 }

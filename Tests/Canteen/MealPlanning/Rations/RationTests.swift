@@ -170,6 +170,88 @@ import Web
         }
     }
 
+    /// Publishes three rations for yesterday, today and Monday, orders Masha's lunches, and returns these days.
+    private func orderLunches() async throws -> [Day] {
+        let canteen: CanteenOfTests = canteen
+        let days: [Day] = [canteen.today - 1, canteen.today, canteen.today + 3]
+        let lines: [String] = days.flatMap { day in ["1-4 классы", "5-11 классы", "ОВЗ"].map { "\($0),,\(day),Обед,Борщ,250,95" } }
+        let text: String = (["ration,shift,date,meal,dish,yield_g,price_rub"] + lines).joined(separator: "\n")
+        let menu: ImportMenu = ImportMenu(try NamedRows(text: text), school: canteen.school)
+        try await canteen.database.transaction { tx in
+            _ = try menu.run(in: tx, outbox: canteen.outbox)
+            try OrderMeals(
+                school: canteen.school, day: canteen.today - 1, isStanding: true, side: .schoolClass,
+                choices: [.init(child: canteen.masha, meal: .lunch, isWanted: true)], by: canteen.classTeacher
+            ).run(in: tx, at: canteen.now - 3 * 86_400)
+        }
+        return days
+    }
+
+    @Test("A choice for a category or subsidy changes neither past days nor its children's closed orders, also after a rename")
+    func datesOfCategories() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            let days: [Day] = try await orderLunches()
+            let health: MealCategory = try await canteen.category("Здоровье", .document, 1...11, [.lunch], roubles: 168)
+            try await canteen.give(health, to: canteen.masha, from: canteen.today - 9, until: nil)
+            try await canteen.database.transaction { tx in
+                try tx.pipeline([
+                    """
+                    insert into known_subsidy (id, person_id, school_id, title, valid_from, valid_until, ended, version)
+                    values (\(UUID.v7()), \(canteen.timur), \(canteen.school), 'Дотация', \(days[0]), \(days[2]), false, 1)
+                    """,
+                    // A released version stores a choice without dates.
+                    """
+                    insert into subsidy_ration (school_id, title, ration, set_by, set_at)
+                    values (\(canteen.school), 'Здоровье', 'ОВЗ', \(canteen.cook), \(canteen.now))
+                    """,
+                ])
+            }
+            let cook: Browser = try await counter.reader(canteen.cook, sections: ["menu"])
+            func choose(_ ration: String, for title: String) async throws {
+                try await expectEqual(cook.post("/canteen/rations", ["title": title, "ration": ration]).status, .seeOther)
+            }
+            func rations(of child: UUID) async throws -> [[String]] {
+                try await canteen.database.read { tx -> [[String]] in
+                    guard let record = try Directory.child(child, in: tx) else { return [] }
+                    var rations: [[String]] = []
+                    for day in days { try rations.append(Eater.of(record, on: day, in: tx).rations) }
+                    return rations
+                }
+            }
+            func rename(to title: String) async throws {
+                let renamed: MealCategory = MealCategory(
+                    id: health.id, schoolID: health.schoolID, title: title, kind: health.kind, grades: health.grades, meals: health.meals,
+                    budget: health.budget, rates: health.rates)
+                try await canteen.database.transaction { try SaveCategory(category: renamed).run(in: $0, outbox: canteen.outbox) }
+            }
+            try await choose("5-11 классы", for: "Здоровье")
+            try await rename(to: "Лечение")
+            try await expectEqual(rations(of: canteen.masha), [["ОВЗ"], ["ОВЗ"], ["5-11 классы"]])
+            try await choose("", for: "Лечение")
+            try await rename(to: "Здоровье")
+            try await expectEqual(rations(of: canteen.masha), [["ОВЗ"], ["ОВЗ"], []])
+            // Timur has ordered nothing, so his subsidy's ration holds today.
+            try await choose("ОВЗ", for: "Дотация")
+            try await expectEqual(rations(of: canteen.timur), [[], ["ОВЗ"], ["ОВЗ"]])
+        }
+    }
+
+    @Test("The kitchen's list shows the rations that a closed day keeps")
+    func listOfClosedDay() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            _ = try await orderLunches()
+            let form: [String: String] = ["class": "ОВЗ|", "child-\(canteen.masha.text)": "5-11 классы"]
+            let teacher: Browser = try await counter.reader(canteen.classTeacher)
+            try await expectEqual(teacher.post("/canteen/classes/\(canteen.ownClass.text)/rations", form).status, .seeOther)
+            let page = try await counter.reader(canteen.cook, sections: ["menu"]).get("/canteen/rations")
+            PagesTests.isWhole(page)
+            expect(page.body.contains(">1-4 классы</span>") && !page.body.contains("ОВЗ"))
+            expect(page.body.contains("20 ноября") || page.body.contains("20\u{a0}ноября"))
+        }
+    }
+
     @Test("The class teacher says who eats otherwise; family and till follow at once")
     func choosing() async throws {
         try await serve()

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The kitchen's page that shows which ration each class eats.
+/// The kitchen's page that shows which ration each class eats on the next day with a menu, or else today.
 struct RationsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -18,6 +18,8 @@ struct RationsPage: Page {
     static let template = "rations/index"
     let title: String
     let section = "menu"
+    /// The day that the classes' rations are shown for.
+    let day: String
     let classes: [Row]
     let subsidies: [Field]
     let hasSubsidies: Bool
@@ -26,7 +28,7 @@ struct RationsPage: Page {
 
 extension RationsPage {
     init(for visit: Visit, _ database: Database) async throws {
-        typealias Read = (classes: [(ClassRecord, ServedRation?, Int)], rations: [String], subsidies: [SubsidyRation])
+        typealias Read = (classes: [(ClassRecord, ServedRation?, Int)], rations: [String], subsidies: [SubsidyRation], day: Day)
         let read = try await database.read { tx -> Read in
             let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let today = school.zone.day(of: visit.now)
@@ -36,34 +38,43 @@ extension RationsPage {
                     select coalesce(min(day) filter (where day >= \(today)), max(day)) from menu where school_id = \(school.id)
                     """, as: Day?.self) ?? nil
             let served = try day.map { try MenuOfDay.served(school: school.id, day: $0, in: tx) } ?? []
-            let said = try tx.records(
-                "select class_id, ration, shift from class_ration where school_id = \(school.id)"
-            ) { row in
-                try (classID: row["class_id", as: UUID.self], ration: ServedRation(row: row))
-            }
+            let shown: Day = max(day ?? today, today)
             let records = try Directory.classes(ofSchool: school.id, in: tx)
-            let others = try tx.records(
+            let said: [(UUID, FormerRation)] = try tx.records(
                 """
-                select p.class_id, count(*) as children
-                from child_ration c join \(Directory.pupilsInClasses) p on p.person_id = c.person_id
-                where p.class_id = any(\(records.map(\.id))) group by 1
+                select c.id, r.ration, r.shift, \(FormerRation.list(ofClass: "c.id", from: shown)) as former
+                from unnest(\(records.map(\.id))::uuid[]) as c (id) left join class_ration r on r.class_id = c.id
                 """
             ) { row in
-                try (classID: row["class_id", as: UUID.self], children: row["children", as: Int.self])
+                let latest: FormerRation = try FormerRation(until: shown, isOneDay: true, ration: row["ration"], shift: row["shift"])
+                let former: [FormerRation] = try row["former", as: JSON<[FormerRation]>.self].value
+                return try (row["id", as: UUID.self], FormerRation.holding(on: shown, among: former) ?? latest)
             }
+            let pupils: [(classID: UUID, own: DatedRation)] = try tx.records(
+                """
+                select p.class_id, c.ration, \(FormerRation.list(ofChild: "p.person_id", from: shown)) as former
+                from \(Directory.pupilsInClasses) p left join child_ration c on c.person_id = p.person_id
+                where p.class_id = any(\(records.map(\.id)))
+                """
+            ) { row in
+                let own: DatedRation = try DatedRation(latest: row["ration"], former: row["former", as: JSON<[FormerRation]>.self].value)
+                return try (classID: row["class_id", as: UUID.self], own: own)
+            }
+            let others: [UUID] = pupils.filter { $0.own.ration(on: shown) != nil }.map(\.classID)
             let classes = records.map { record in
-                let own = said.first { $0.classID == record.id }?.ration
+                let own: FormerRation? = said.first { $0.0 == record.id }?.1
                 let eater = Eater(rations: [own?.ration].compactMap(\.self), shift: own?.shift, grade: record.name.grade)
                 let meal = eater.meals(of: served).first?.meal
                 return (
                     record, meal.map { ServedRation(ration: $0.ration, shift: $0.shift) },
-                    others.first { $0.classID == record.id }?.children ?? 0
+                    others.count { $0 == record.id }
                 )
             }
             let rations = Set(try ServedRation.all(of: school.id, around: today, in: tx).map(\.ration)).filter { !$0.isEmpty }.sorted()
-            return (classes, rations, try SubsidyRation.all(of: school.id, on: today, in: tx))
+            return (classes, rations, try SubsidyRation.all(of: school.id, on: today, in: tx), shown)
         }
         title = visit.tr("Who eats what")
+        day = visit.format.longDate(read.day)
         let form = FormRenderer(for: visit, typed: nil)
         subsidies = read.subsidies.enumerated().map { index, subsidy in
             let known = read.rations + [subsidy.ration].compactMap(\.self).filter { !read.rations.contains($0) }

@@ -26,11 +26,15 @@ struct SubsidyRationsForm {
         let pairs = try Self.inputs.pairs(in: await visit.formReader())
         try await database.transaction { tx in
             let school: SchoolRecord = try visit.school(.editMenu, in: tx)
-            let known = try Set(SubsidyRation.all(of: school.id, on: school.zone.day(of: visit.now), in: tx).map(\.title))
-            for (title, ration) in pairs where known.contains(title) {
-                try SubsidyRation(title: title, ration: ration.isEmpty ? nil : ration)
-                    .save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
+            let known: [SubsidyRation] = try SubsidyRation.all(of: school.id, on: school.zone.day(of: visit.now), in: tx)
+            let sent: [String: String] = Dictionary(pairs.map { ($0.title, $0.ration) }) { $1 }
+            let chosen: [SubsidyRation] = known.compactMap { one in
+                sent[one.title].map { SubsidyRation(title: one.title, ration: $0.isEmpty ? nil : $0) }
             }
+            let changed: [SubsidyRation] = chosen.filter { !known.contains($0) }
+            guard !changed.isEmpty else { return }
+            let settled: [ChooseRations.Settled] = try ChooseRations.Settled.days(at: school.id, now: visit.now, in: tx)
+            for one in changed { try one.save(for: school.id, by: visit.viewer.personID, settled: settled, in: tx, at: visit.now) }
         }
         return .seeOther("/canteen/rations?saved=1")
     }
