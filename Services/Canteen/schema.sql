@@ -1249,6 +1249,50 @@ create table price_decision (
     primary key (school_id, caterer_id)
 );
 
+-- ---- Migrations/2205-former-rations.sql -------------------------------------------------------------------------------------------------
+
+-- One row is what a class ate until a day. The earliest row that covers a day holds; without one, class_ration does.
+create table former_class_ration (
+    class_id uuid not null,
+    -- The last day on which the row holds.
+    until_on date not null,
+    -- Whether the row holds on that day alone, whose orders were settled. Such a row goes first.
+    is_one_day boolean not null,
+    -- Null if no ration was chosen.
+    ration text,
+    -- The shift as the menu names it. Null if no ration was chosen.
+    shift text,
+    primary key (class_id, until_on, is_one_day)
+);
+
+-- One row is the own ration of a child until a day. The earliest row that covers a day holds; without one, child_ration does.
+create table former_child_ration (
+    person_id uuid not null,
+    -- The last day on which the row holds.
+    until_on date not null,
+    -- Whether the row holds on that day alone, whose orders were settled. Such a row goes first.
+    is_one_day boolean not null,
+    -- Null if the child ate as the class did.
+    ration text,
+    primary key (person_id, until_on, is_one_day)
+);
+
+-- ---- Migrations/2208-former-subsidy-rations.sql -----------------------------------------------------------------------------------------
+
+-- One row is the ration of a category or subsidy until a day. The earliest row that covers a day holds, or else subsidy_ration.
+create table former_subsidy_ration (
+    school_id uuid not null,
+    -- The title of the category or subsidy, as in subsidy_ration.
+    title text not null,
+    -- The last day on which the row holds.
+    until_on date not null,
+    -- Whether the row holds on that day alone, whose orders were settled. Such a row goes first.
+    is_one_day boolean not null,
+    -- Null if no ration was chosen.
+    ration text,
+    primary key (school_id, title, until_on, is_one_day)
+);
+
 -- ---- Diners/Categories/entitled.sql -----------------------------------------------------------------------------------------------------
 
 -- Who has which category on which days, both ends included (SM-3): by his grade or by a document, while he is in a class of the
