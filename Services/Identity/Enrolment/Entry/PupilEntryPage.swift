@@ -43,9 +43,8 @@ struct PupilEntryPage: Page {
     struct Done: Encodable, Sendable {
         let sentence: String
         let person: String
-        /// Nil for a reader who may not invite this family.
-        let invitations: String?
-        /// Who invites instead.
+        let invitations: String
+        /// Who invites this family; nil if the reader may.
         let inviters: String?
         let parents: String
     }
@@ -79,7 +78,7 @@ struct PupilEntryPage: Page {
             return Done(
                 sentence: visit.tr("%@ is in %@ now.", person.name.listed, person.className.description),
                 person: Routes.address("/identity/people/{person}", person.id),
-                invitations: inviters == nil ? sheets : nil, inviters: inviters,
+                invitations: sheets, inviters: inviters,
                 parents: Routes.address("/identity/people/{person}/parents", person.id))
         }
         subgroups = added.map { SubgroupStep(school: school.id, pupil: $0.id) }

@@ -12,6 +12,8 @@ struct ChildTransferPage: Page {
     /// The wish: the school is chosen first, for its classes are another school's.
     struct Wish: Encodable, Sendable {
         let school: Field?
+        /// Whether there is only one school to choose, so that the page leaves its field out.
+        let isOnlySchool: Bool
         let schoolID: String
         let schoolName: String
         /// Whether the chosen school is not the child's own.
@@ -61,8 +63,8 @@ struct ChildTransferPage: Page {
             let schools = form.field(inputs.school, school.id, among: read.schools.map { (value: $0.id, title: $0.name) })
             let classes = read.classes.map { (value: $0.id, title: $0.name.description) }
             wish = Wish(
-                school: read.schools.count > 1 ? schools : nil, schoolID: school.id.text, schoolName: school.name,
-                changesSchool: school.id != read.place.schoolID,
+                school: read.openOrganisations > 1 ? schools : nil, isOnlySchool: read.schools.count == 1,
+                schoolID: school.id.text, schoolName: school.name, changesSchool: school.id != read.place.schoolID,
                 schoolClass: classes.isEmpty ? nil : form.field(inputs.schoolClass, among: classes, blank: visit.tr("choose")))
         } else {
             wish = nil
@@ -81,6 +83,8 @@ struct ChildTransferPage: Page {
         let transfers: [TransferRecord]
         let seesMoney: Bool
         let schools: [SchoolRecord]
+        /// Providers of clubs count too: released programs expect the field of the school wherever there are several.
+        let openOrganisations: Int
         let chosen: UUID
         let classes: [ClassRecord]
 
@@ -104,7 +108,7 @@ struct ChildTransferPage: Page {
                 hasLeft: record.hasLeft,
                 transfers: try TransferRecord.of(child: child, in: transaction),
                 seesMoney: try Directory.decide(viewer, .seeMoney, about: .child(child), on: day, in: transaction) == .allowed,
-                schools: schools, chosen: chosen,
+                schools: schools, openOrganisations: all.count { $0.closedOn == nil }, chosen: chosen,
                 classes: try Directory.classes(ofSchool: chosen, in: transaction).filter { record.hasLeft || $0.id != record.classID })
         }
     }

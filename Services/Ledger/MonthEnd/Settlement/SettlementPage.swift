@@ -88,8 +88,8 @@ struct SettlementPage: Page {
     /// What was sold for cash, which the supplier has already.
     let cash: Money
     let cashText: String?
-    /// Who has the parents' money at the month's end; nil for a month without money before the first entry of a holder.
-    let holder: String?
+    /// Who has the parents' money at the month's end; empty for a month without money before the first entry of a holder.
+    let holder: String
     let holdersPath: String
     /// What the month's meals took of the money that was paid in to the supplier himself; the text is nil for nothing.
     let setOff: Money
@@ -186,7 +186,7 @@ extension SettlementPage {
             staff: read.others.staff, staffText: read.others.staff == .zero ? nil : visit.money(read.others.staff),
             cashShares: read.cashShares, cashSharesText: read.cashShares == .zero ? nil : visit.money(read.cashShares),
             cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash),
-            holder: isEmpty && isBeforeHolders ? nil : visit.sentence(about: terms.holder(on: lastDay)),
+            holder: isEmpty && isBeforeHolders ? "" : visit.sentence(about: terms.holder(on: lastDay)),
             holdersPath: Routes.address("/ledger/schools/{school}/holders", read.school),
             setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff), byBankDate: read.byBankDate.lines(visit))
     }
