@@ -153,7 +153,9 @@ extension Eater {
         }
 
         private func eater(on day: Day, grade: Int?) -> Eater {
-            var (own, ofClass, shift): (String?, String?, String?) = (self.own, self.ofClass, self.shift)
+            var own: String? = self.own
+            var ofClass: String? = self.ofClass
+            var shift: String? = self.shift
             if let former = FormerRation.holding(on: day, among: formerOwn) { own = former.ration }
             if let former = FormerRation.holding(on: day, among: formerOfClass) { (ofClass, shift) = (former.ration, former.shift) }
             let ofSubsidy: String? = ofSubsidies.compactMap { $0.ration(on: day) }.first
