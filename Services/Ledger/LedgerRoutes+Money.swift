@@ -54,7 +54,9 @@ extension LedgerRoutes {
         ) { try await refunds.ask($0) }
         // No role reaches an employee as it does a pupil, so the accountant asks through the school.
         let ofStaff = "/ledger/schools/{school}/staff-charges/{charge}/refund"
-        book.page(ofStaff, .topUpAtDesk, about: .school(parameter: "school")) { try await RefundFormPage(for: $0, database) }
+        book.page(ofStaff, .topUpAtDesk, about: .school(parameter: "school"), inputs: RefundInputs.amount.optional) {
+            try await RefundFormPage(for: $0, database)
+        }
         book.form(
             ofStaff, .topUpAtDesk, about: .school(parameter: "school"), inputs: RefundInputs.ofRequest,
             again: { try await RefundFormPage(for: $0, database, wrong: $1) }
