@@ -82,10 +82,10 @@ struct UndoMerging: Sendable {
         try transaction.execute(
             "update person set rights_number = rights_number + 1 where id = any(\([keptID, extraID]))")
         // The ended account comes back as it was, and so does the word about how to reach it.
-        try transaction.execute("update contact set version = version + 1 where person_id = \(extraID)")
+        try transaction.execute("update contact set version = version + 1 where person_id = any(\([extraID] + trace.earlier))")
         try transaction.execute("update merging set undone_at = \(now), undone_by = \(by) where id = \(id)")
         try Audit.note(.mergeUndone, by: by, about: keptID, at: now, in: transaction)
-        try TouchedPeople(people: [extraID], rights: [keptID, extraID], contacts: [keptID, extraID])
+        try TouchedPeople(people: [extraID], rights: [keptID, extraID], contacts: Set([keptID, extraID] + trace.earlier))
             .publish(to: outbox, in: transaction)
     }
 

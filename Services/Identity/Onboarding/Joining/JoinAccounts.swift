@@ -87,7 +87,8 @@ struct JoinAccounts: Sendable {
             "update person set ended = true, merged_into = \(keptID), version = version + 1 where id = \(extraID)")
         try transaction.execute(
             "update person set rights_number = rights_number + 1 where id = any(\([keptID, extraID]))")
-        try transaction.execute("update contact set version = version + 1 where person_id = \(extraID)")
+        // The listed telephones of accounts that were merged earlier change their owner too.
+        try transaction.execute("update contact set version = version + 1 where person_id = any(\([extraID] + earlier))")
         // Ways in that are under way belong to nobody any more.
         try transaction.execute("delete from letter_token where person_id = \(extraID)")
         try transaction.execute("delete from password_ticket where person_id = \(extraID)")
@@ -106,7 +107,7 @@ struct JoinAccounts: Sendable {
                     \(now.addingTimeInterval(Double(Self.undoDays) * 86_400)), \(JSON(trace)))
             """)
         try Audit.note(.merged, by: by, about: keptID, at: now, in: transaction)
-        try TouchedPeople(people: [extraID], rights: [keptID, extraID], contacts: [keptID, extraID])
+        try TouchedPeople(people: [extraID], rights: [keptID, extraID], contacts: Set([keptID, extraID] + earlier))
             .publish(to: outbox, in: transaction)
         return id
     }

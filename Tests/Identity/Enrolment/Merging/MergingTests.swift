@@ -148,6 +148,18 @@ import Testing
         guard case .signedIn = try await school.signIn("olga") else { Issue.record("the account that stays does not"); return }
     }
 
+    @Test("ID-29: a listed telephone follows a chain of mergings, and returns when the last one is undone") func chain() async throws {
+        let (kept, extra, curator) = try await openTwice()
+        try await school.give("G2", login: "middle")
+        let middle = try await school.id("G2")
+        _ = try await merge(middle, extra, by: curator)
+        let second = try await merge(kept, middle, by: curator, at: school.now + 10)
+        try await undo(second, by: curator)
+        let told = try await school.take(ListedPhoneChanged.self).filter { $0.accountID == extra }
+        expectEqual(told.sorted { $0.version < $1.version }.suffix(3).map(\.personID), [middle, kept, middle])
+        expectEqual(Set(told.suffix(3).map(\.version)).count, 3)
+    }
+
     @Test("ID-29: taken back within its time everything is as it was")
     func takenBack() async throws {
         let (kept, extra, curator) = try await openTwice()
