@@ -68,7 +68,7 @@ extension CatererMenuPage {
         let resting: [Day: [UUID]]
         let products: [Product]
         /// By school: what decides the ration of each class.
-        let classes: [UUID: Set<Eater>]
+        let classes: [UUID: [ClassRation]]
 
         init(around day: Day?, changed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
             if let named: UUID = MenuOwner(of: visit).caterer {
@@ -90,13 +90,13 @@ extension CatererMenuPage {
                 """, as: Day.self, UUID.self)
             resting = Dictionary(grouping: daysOff) { $0.0 }.mapValues { $0.map { $0.1 } }
             products = try Product.all(of: caterer, and: changed, in: tx)
-            classes = try Eater.ofClasses(at: schools.map(\.id), in: tx)
+            classes = try ClassRation.all(at: schools.map(\.id), from: monday, in: tx)
         }
 
         /// Returns «Школа № 7 (5-е, 7-е классы)» if the school's menu of a day has no ration for some of its classes.
         private func gradesWithoutRation(at school: SchoolRecord, on day: Day, _ visit: Visit) -> String? {
             let menu: [MenuOfDay.Served] = served[school.id]?[day] ?? []
-            let lacking: [Eater] = (classes[school.id] ?? []).filter { $0.meals(of: menu).isEmpty }
+            let lacking: Set<Eater> = Set((classes[school.id] ?? []).map { $0.eater(on: day) }).filter { $0.meals(of: menu).isEmpty }
             let grades: [String] = Set(lacking.compactMap(\.grade)).sorted().map { visit.tr("year %@", "\($0)") }
             return grades.isEmpty ? nil : visit.tr("%@ (classes of %@)", school.name, grades.joined(separator: ", "))
         }

@@ -100,16 +100,6 @@ extension Eater {
         return eaters
     }
 
-    /// Returns by school the eaters of the current classes, without their pupils' own rations, in two statements.
-    static func ofClasses(at schools: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Set<Eater>] {
-        let classes: [UUID: [ClassRecord]] = try Directory.classes(ofSchools: schools, in: transaction)
-        let ids: [UUID] = classes.values.flatMap { $0.map(\.id) }
-        let rows: [(UUID, String)] = try transaction.rows(
-            "select class_id, ration from class_ration where class_id = any(\(ids))", as: UUID.self, String.self)
-        let chosen: [UUID: String] = Dictionary(rows) { $1 }
-        return classes.mapValues { own in Set(own.map { Eater(rations: [chosen[$0.id]].compactMap(\.self), grade: $0.name.grade) }) }
-    }
-
     private struct Stored: Record {
         let child: UUID
         var own: String?

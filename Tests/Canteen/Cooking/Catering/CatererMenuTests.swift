@@ -137,6 +137,13 @@ import Testing
             expect(kitchen.replacing("\u{a0}", with: " ").contains("нет рациона для классов: 3 «Б»."))
             try await expect(office.get(week).body.replacing("\u{a0}", with: " ").contains("Школа № 7 (3-е классы)"))
 
+            // The class chooses the senior ration, but not yet for Monday.
+            let choice: ChooseRations = ChooseRations(
+                schoolClass: canteen.ownClass, school: canteen.school, ofClass: ServedRation(ration: "5-11 классы", shift: ""),
+                ofChildren: [:], by: canteen.cook, settled: [ChooseRations.Settled(day: monday, isForClass: true, children: [])])
+            try await canteen.database.transaction { try choice.run(in: $0, at: canteen.now) }
+            try await expect(office.get(week).body.replacing("\u{a0}", with: " ").contains("Школа № 7 (3-е классы)"))
+
             try await plan(Self.lunch("Суп"))
             try await publish(office)
             try await expect(!office.get(week).body.contains("нет рациона"))
