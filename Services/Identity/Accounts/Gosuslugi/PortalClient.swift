@@ -1,6 +1,7 @@
 import Curl
 import Foundation
 import HTTPTypes
+import Kernel
 
 /// What went wrong between us and the portal; a person gets a calm page, the log the reason.
 enum PortalFailure: Error, Sendable, Equatable, CustomStringConvertible {
@@ -39,8 +40,12 @@ struct PortalClient: Sendable {
     init(_ settings: PortalSettings) throws {
         let authority = settings.authority
         // Read with the first question only: an operator hears of a wrong file at once.
-        if !authority.isEmpty, !String(decoding: try Data(contentsOf: URL(filePath: authority)), as: UTF8.self).contains("CERTIFICATE-----") {
-            throw SignatureFailure(description: "\(authority) holds no certificate in PEM")
+        if !authority.isEmpty {
+            let file: Data
+            do { file = try Data(contentsOf: URL(filePath: authority)) } catch { throw FileUnreadable(authority, after: error) }
+            guard String(decoding: file, as: UTF8.self).contains("CERTIFICATE-----") else {
+                throw SignatureFailure(description: "\(authority) holds no certificate in PEM")
+            }
         }
         client = HTTPClient(
             within: .seconds(settings.timeout), connectingWithin: .seconds(5), upTo: 1 << 20, authority: authority)

@@ -1,5 +1,6 @@
 import Configuration
 import Foundation
+import Kernel
 import Mail
 import Service
 
@@ -82,7 +83,7 @@ struct MailSettings: Sendable {
             key = try DomainKey(pem: String(contentsOfFile: file, encoding: .utf8), selector: text("mail.dkimSelector") ?? "zvonok")
             fault = nil
         } catch {
-            (key, fault) = (nil, "letters go out unsigned, for mail.dkimKey cannot be used: \(file): \(error)")
+            (key, fault) = (nil, "letters go out unsigned, for mail.dkimKey cannot be used: \(FileUnreadable(file, after: error))")
         }
     }
 

@@ -145,6 +145,12 @@ import Testing
         try await expectEqual(server.taken(28).count, 28)
     }
 
+    @Test("a signing key that is no file is named with the cause") func missingKey() async throws {
+        let settings = ["mail.url": "smtp://127.0.0.1:1", "mail.from": "zvonok@school.test", "mail.dkimKey": "/no/such.pem"]
+        let parts = try await NotifierService.parts(database: school.database, settings: settings)
+        expectEqual(MailSettings(parts.configuration)?.fault?.hasSuffix("/no/such.pem: there is no such file"), true)
+    }
+
     @Test("send-test shows the envelope and the relay's answer; Cyrillic domains are punycode in envelope, headers and signature")
     func trial() async throws {
         let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).pem").path
