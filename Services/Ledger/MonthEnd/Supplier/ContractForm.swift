@@ -19,9 +19,12 @@ struct ContractForm {
         let (named, startsOn, endsOn) = try reader.read(inputs.contractID, inputs.startsOn, inputs.endsOn)
         var contract: MealContract = try terms.contract(named) ?? terms.contract(on: visit.today)
         let isAnother: Bool = contract.supplier.map { $0.details.inn != party.details.inn } ?? false
+        // A school's first contract stores no first day, so the entered one is kept for the check of the last day.
+        var entered: Day?
         if isNew || (isAnother && named == nil) {
             guard startsOn != nil || !isNew else { throw FieldErrors(inputs.startsOn, visit.tr("Write the first day.")) }
             let first: Day = startsOn ?? visit.today
+            entered = first
             // The same contract entered again may bring a corrected last day.
             let same: MealContract? = terms.contracts.first { $0.startsOn == first && $0.supplier == party }
             contract = same ?? MealContract(id: .v7(at: visit.now), startsOn: first)
@@ -45,7 +48,7 @@ struct ContractForm {
             }
         }
         if reader.has(inputs.endsOn) { contract.endsOn = endsOn }
-        if let first = contract.startsOn, let last = contract.endsOn, last < first {
+        if let first = contract.startsOn ?? entered, let last = contract.endsOn, last < first {
             throw FieldErrors(inputs.endsOn, visit.tr("The contract cannot end before it begins."))
         }
         try tx.execute(

@@ -85,6 +85,9 @@ import Testing
             let accountant: Browser = try await cabinet.bookkeeper()
             let path: String = "/ledger/schools/\(school.school.text)"
             try await school.lunch(school.masha, on: school.today - (hasEarlierMeal ? 11 : 10), "все", 10_000, rate: 10_000)
+            let backwards: [String: String] = Self.successor.merging(["ends": "09.11.2026"]) { $1 }
+            let refused: Browser.Seen = try await accountant.post("\(path)/supplier/contracts", backwards)
+            expect(refused.status.code == 422 && refused.body.contains("Договор не может закончиться раньше, чем начнётся"))
             for _ in 1...2 { try await expectEqual(accountant.post("\(path)/supplier/contracts", Self.successor).status, .seeOther) }
             let terms: SupplyTerms = try await school.database.read { try SupplyTerms(of: school.school, in: $0) }
             let names: [String] = terms.contracts.map { $0.supplier?.details.name ?? "" }
