@@ -121,7 +121,12 @@ extension ServicePage {
         if service.rhythm == .month, startsOn <= today, period != nil || isPaid,
             let next = service.next(after: today, startsOn: startsOn), reading.attends(service, on: next.first)
         {
-            lines.append(visit.tr("Then %@ on %@, and so on every month until you unsubscribe.", visit.money(next.amount), visit.date(next.first)))
+            let goesOn: Bool = service.next(after: next.last, startsOn: startsOn).map { reading.attends(service, on: $0.first) } ?? false
+            let (sum, day): (String, String) = (visit.money(next.amount), visit.date(next.first))
+            lines.append(
+                goesOn
+                    ? visit.tr("Then %@ on %@, and so on every month until you unsubscribe.", sum, day)
+                    : visit.tr("Then %@ on %@, for the days until %@. That is the last charge.", sum, day, visit.date(next.last)))
         }
         if service.rhythm == .month {
             lines.append(

@@ -227,6 +227,24 @@ import Web
         #expect(file.parts.first { $0.table == "charge" }?.rows.compactMap { $0["id"] }.sorted() == own.map(\.chargeID.text).sorted())
     }
 
+    @Test("ID-35: an offer promises no further months after the pupil's last month or the service's", arguments: [false, true])
+    func lastCharge(isOfService: Bool) async throws {
+        try await story { [deputy, sevenB] cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let (_, id) = try await Self.enter(cabinet.reader(deputy), school.school, ["audience": "7"])
+            if isOfService {
+                try await school.database.execute("update paid_service set offered_until = '2026-12-10'")
+            } else {
+                let pupil: PupilChanged = PupilChanged(
+                    personID: school.masha, version: 3, schoolID: school.school, classID: sevenB, accountNumber: "0270000001",
+                    pupilCode: "I44F2EUE1", comingMoves: [ComingMove(day: school.today + 21, schoolID: school.school)])
+                try await school.database.transaction { try Directory.apply([Told(pupil)], in: $0) }
+            }
+            let page: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/services/\(id)").body
+            expect(page.contains("Затем 967,74") && page.contains("Это последнее списание") && !page.contains("и так каждый месяц"))
+        }
+    }
+
     @Test("ID-35: a guardian reads what is charged before subscribing, subscribes, sees it in the statement, and reads what is owed before leaving")
     func family() async throws {
         try await story { [deputy] cabinet in
