@@ -113,20 +113,16 @@ extension Transaction {
             key += "+\(period.first.day)"
         }
         var name = "due.\(key)"
-        // If a month up to a departure lapses unpaid and the pupil stays, the whole month is owed under another id.
-        if service.rhythm == .month, service.awayFrom == period.last + 1, period.last + 1 < month.next.first {
-            name += ".until.\(period.last.iso)"
-        }
         // An unpaid period lapses when its subscription ends, and is owed anew if that goes on.
         if service.rhythm != .visit, subscription.version > 1 { name += ".\(subscription.version)" }
-        if service.rhythm == .visit {
-            // A lesson whose note was taken back can be noted again.
-            let withdrawn: [UUID] = try rows(
+        if service.rhythm != .once {
+            // A lesson whose note was taken back can be noted again, and a month is owed anew whenever its last day moves.
+            let lapsed: [UUID] = try rows(
                 """
                 select id from service_due
-                where account_id = \(subscription.accountID) and service_id = \(service.id) and period = \(period.key) and state = 'lapsed'
+                where account_id = \(subscription.accountID) and service_id = \(service.id) and period = \(key) and state = 'lapsed'
                 """, as: UUID.self)
-            if !withdrawn.isEmpty { name += ".\(withdrawn.count)" }
+            if !lapsed.isEmpty { name += service.rhythm == .visit ? ".\(lapsed.count)" : ".anew.\(lapsed.count)" }
         }
         try execute(
             """

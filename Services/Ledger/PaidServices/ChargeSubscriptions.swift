@@ -49,6 +49,8 @@ struct ChargeSubscriptions: ScheduledJob {
         case resume
         /// The pupil has left, the subscriber has lost his rights, the service is over.
         case end
+        /// An unpaid month reaches beyond the pupil's last day or the service's.
+        case shorten
         /// A period has begun.
         case begin
         /// A place on a trip waited for its account, or what was unpaid of it has been written off.
@@ -112,6 +114,11 @@ extension Transaction {
                 "select u.id, u.id from \(ResumeSubscription.due(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
             case .end:
                 "select u.id, u.id from \(subscriptionsOver(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
+            case .shorten:
+                """
+                select d.id, d.subscription_id from \(ShortenDue.overlong(at: now))
+                    and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
+                """
             // Orders take effect at midnight: the first half hour lets a leaver's account close before his month begins.
             case .begin:
                 """
@@ -160,6 +167,8 @@ extension Transaction {
             let over: SQL = "select \(hasLapsed(at: now)) from \(subscriptionsOver(at: now)) and u.id = \(id)"
             guard let mayResume = try first(over, as: Bool.self) else { return false }
             return try EndSubscription(id: id, child: subscription.child, by: nil, mayResume: mayResume).run(in: self, outbox, at: now)
+        case .shorten:
+            return try ShortenDue(due: id).run(in: self, outbox, at: now)
         case .begin:
             guard let child = try subscriptions(.one(id)).first?.child else { return false }
             _ = try lock(accounts: [Account.id(of: child)])

@@ -196,6 +196,46 @@ import Testing
         try await expect(school.firstDifference() == nil)
     }
 
+    /// Leaves December's 300 ₽ unpaid, with 50 ₽ on the account.
+    private func oweDecember() async throws {
+        try await open()
+        try await subscribe()
+        try await school.decide([school.charge(school.masha, 840, .personal)])
+        try await chargeServices(day: 11)
+    }
+
+    @Test("an unpaid month shrinks to a last day that is entered meanwhile", arguments: [false, true], [50, 1_000] as [Int64])
+    func shortened(isOfService: Bool, topUp: Int64) async throws {
+        try await oweDecember()
+        if isOfService {
+            try await school.database.execute("update paid_service set offered_until = '2026-12-10'")
+        } else {
+            try await place(version: 3, coming: school.today + 21)
+        }
+        try await school.topUp(school.masha, topUp)
+        for _ in 1...2 { try await chargeServices(day: 15) }
+        try await expectEqual(
+            dues(), ["2026-11-20 2026-11-30 11000 paid", "2026-12-01 2026-12-10 9677 paid", "2026-12-01 2026-12-31 30000 lapsed"])
+        try await expect(school.firstDifference() == nil)
+    }
+
+    @Test("an unpaid month follows a departure that is moved, cancelled and entered again") func shortenedAgain() async throws {
+        try await oweDecember()
+        func owed(day: Int) async throws -> [String] {
+            for _ in 1...2 { try await chargeServices(day: day) }
+            return try await dues().filter { $0.hasSuffix("due") }
+        }
+        try await place(version: 3, coming: school.today + 31)
+        try await expectEqual(owed(day: 12), ["2026-12-01 2026-12-20 19354 due"])
+        try await place(version: 4, coming: school.today + 21)
+        try await expectEqual(owed(day: 13), ["2026-12-01 2026-12-10 9677 due"])
+        try await place(version: 5)
+        try await expectEqual(owed(day: 21), ["2026-12-01 2026-12-31 30000 due"])
+        try await place(version: 6, coming: school.today + 31)
+        try await expectEqual(owed(day: 22), ["2026-12-01 2026-12-20 19354 due"])
+        try await expect(school.firstDifference() == nil)
+    }
+
     @Test("who subscribes before a known departure pays up to his last day") func subscribesBeforeLeaving() async throws {
         try await open()
         try await place(version: 3, coming: school.today + 5)
