@@ -126,7 +126,8 @@ struct DepositForm: Inputs {
             guard let found = waiting.first, let chosen = lines.first(where: { $0.partnerID == partnerID && $0.number == number }),
                 found.mayBe(chosen)
             else { throw FieldErrors(Self.number, visit.tr("This payment is settled already. Nothing was changed.")) }
-            guard try !found.contradicts(chosen, under: SupplyTerms(of: school, in: tx)) else {
+            let owners: CashOwners = try CashOwners(of: waiting, under: SupplyTerms(of: school, in: tx), in: tx)
+            guard !found.contradicts(chosen, among: owners) else {
                 throw FieldErrors(Self.number, contradiction(chosen, visit))
             }
             try found.claim(chosen, by: visit.viewer.personID, in: tx, at: visit.now)

@@ -42,6 +42,7 @@ struct DeskCashPage: Page {
         let changes: [DeskBalance.Change]
         let deposits: [CashDeposit]
         let lines: [ListedPayment]
+        let cashOwners: CashOwners
     }
 
     private static let month: Input<Month> = .month("month")
@@ -75,13 +76,14 @@ struct DeskCashPage: Page {
         let read: Reading = try await database.read { tx in
             let deposits: [CashDeposit] = try CashDeposit.all(at: school, from: month.first, before: month.next.first, in: tx)
             let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+            let waiting: [CashDeposit] = deposits.filter { $0.needsLine && $0.bookedOn == nil }
             return try Reading(
                 terms: terms, owners: DeskOwner.all(of: school, in: tx),
                 passages: DepositForm.passages(until: visit.today, under: terms, in: tx),
                 balance: DeskBalance.after(visit.today, at: school, in: tx),
                 opening: DeskBalance.after(month.first - 1, at: school, in: tx),
                 changes: DeskBalance.changes(from: month.first, before: month.next.first, at: school, in: tx), deposits: deposits,
-                lines: CashDeposit.lines(for: deposits.filter { $0.needsLine && $0.bookedOn == nil }, in: tx))
+                lines: CashDeposit.lines(for: waiting, in: tx), cashOwners: CashOwners(of: waiting, under: terms, in: tx))
         }
         let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         refusal = sent.errors[DepositForm.number]
@@ -107,7 +109,7 @@ struct DeskCashPage: Page {
                 banked: visit.plain(change.banked), balance: running, balanceText: visit.plain(running))
         }
         days = rows.reversed()
-        deposits = read.deposits.reversed().map { Self.shown($0, among: read.lines, under: read.terms, visit) }
+        deposits = read.deposits.reversed().map { Self.shown($0, among: read.lines, of: read.cashOwners, visit) }
         token = .v7(at: visit.now)
         let answers: [(value: DepositForm.Line, title: String)] = [
             (.expected, visit.tr("Yes, find its line")), (.absent, visit.tr("No, no statement with it will be loaded")),
@@ -139,7 +141,7 @@ struct DeskCashPage: Page {
         Routes.address("/ledger/schools/{school}/cash", school, query: ["month": month.iso])
     }
 
-    private static func shown(_ deposit: CashDeposit, among lines: [ListedPayment], under terms: SupplyTerms, _ visit: Visit) -> Deposit {
+    private static func shown(_ deposit: CashDeposit, among lines: [ListedPayment], of owners: CashOwners, _ visit: Visit) -> Deposit {
         let parts: [String?] = [visit.date(deposit.day), visit.money(deposit.amount), deposit.passage?.title(visit)]
         let title: String = parts.compactMap(\.self).joined(separator: " · ")
         if let day = deposit.bookedOn {
@@ -147,8 +149,8 @@ struct DeskCashPage: Page {
         }
         guard deposit.needsLine else { return Deposit(id: deposit.id, title: title, state: visit.tr("needs no statement"), lines: []) }
         let near: [ListedPayment] = lines.filter(deposit.mayBe)
-        let warnings: [String] = near.filter { deposit.contradicts($0, under: terms) }.map { DepositForm.contradiction($0, visit) }
-        let fitting: [Line] = near.filter { !deposit.contradicts($0, under: terms) }.map {
+        let warnings: [String] = near.filter { deposit.contradicts($0, among: owners) }.map { DepositForm.contradiction($0, visit) }
+        let fitting: [Line] = near.filter { !deposit.contradicts($0, among: owners) }.map {
             Line(partner: $0.partnerID, number: $0.number, document: PaymentRow($0, visit).document, purpose: $0.words.purpose)
         }
         return Deposit(id: deposit.id, title: title, state: visit.tr("not found in a statement yet"), lines: fitting, warnings: warnings)

@@ -3,8 +3,8 @@ import Kernel
 import Postgres
 
 /// An accountant's entry of whose the cash at the desk is from a day on. Before the first entry it is the holder's.
-struct DeskOwner: Sendable, Equatable {
-    enum Kind: String, CaseIterable, Sendable {
+struct DeskOwner: Codable, Sendable, Equatable {
+    enum Kind: String, Codable, CaseIterable, Sendable {
         case holder, school
     }
 

@@ -10,11 +10,6 @@ struct CashDeposit: Sendable, Equatable, Record {
     private static let usualDays: Int = 3
     private static let cashStems: [String] = ["наличн", "выручк", "инкасс", "самоинкасс", "объявлени"].map(\.folded)
     private static let isUnmatched: SQL = "c.needs_line and not exists (select from register_decision d where d.deposit_id = c.id)"
-    private static let isToHolder: SQL = """
-        case when c.holder is not null then not c.is_to_school else (
-            select o.is_school from desk_owner o where o.school_id = c.school_id and o.starts_on <= c.day
-            order by o.starts_on desc, o.number desc limit 1) is not true end
-        """
 
     let id: UUID
     let school: UUID
@@ -23,8 +18,8 @@ struct CashDeposit: Sendable, Equatable, Record {
     let needsLine: Bool
     /// Nil if the cash went to its owner's account.
     let passage: CashPassage?
-    /// Whether the record says that the cash went to a holder of the parents' money, who may be the school itself.
-    let wentToHolder: Bool
+    /// The school's entries of whose the cash is, up to the deposit's day.
+    let deskOwners: [DeskOwner]
     /// The day of its line in a statement; nil until one is found.
     let bookedOn: Day?
 
@@ -35,7 +30,7 @@ struct CashDeposit: Sendable, Equatable, Record {
         amount = try row["amount"]
         needsLine = try row["needs_line"]
         passage = try CashPassage.read(row)
-        wentToHolder = try row["went_to_holder"]
+        deskOwners = try row["desk_owners", as: JSON<[DeskOwner]>.self].value
         bookedOn = try row["booked_on"]
     }
 
@@ -48,9 +43,9 @@ struct CashDeposit: Sendable, Equatable, Record {
         try read("c.school_id = \(school) and \(isUnmatched)", in: tx)
     }
 
-    /// Returns these schools' deposits that wait for their line and went to the account of a holder of the parents' money.
+    /// Returns these schools' deposits that wait for their line and may have gone to the account of a holder of the parents' money.
     static func unmatchedWithHolders(at schools: [UUID], in tx: borrowing Transaction) throws -> [CashDeposit] {
-        try read("c.school_id = any(\(schools)) and \(isUnmatched) and \(isToHolder)", in: tx)
+        try read("c.school_id = any(\(schools)) and \(isUnmatched) and not c.is_to_school", in: tx)
     }
 
     /// Returns a school's deposits that went to another account than that of the cash's owner, the oldest first.
@@ -86,17 +81,18 @@ struct CashDeposit: Sendable, Equatable, Record {
     ) throws {
         let deposits: [CashDeposit] = try unmatched(at: school, in: tx)
         guard !deposits.isEmpty else { return }
-        try claimLines(for: deposits, under: [SupplyTerms(of: school, in: tx)], keptBy: school, in: tx, at: now, isNew: isNew)
+        let owners: CashOwners = try CashOwners(of: deposits, under: SupplyTerms(of: school, in: tx), in: tx)
+        try claimLines(for: deposits, of: [owners], keptBy: school, in: tx, at: now, isNew: isNew)
     }
 
     /// The same for the lines of a caterer. Where fewer of them fit than deposits of several schools wait, their school is unknown.
     static func claimLines(
-        for deposits: [CashDeposit], under terms: [SupplyTerms], keptBy keeper: UUID, in tx: borrowing Transaction, at now: Date,
+        for deposits: [CashDeposit], of owners: [CashOwners], keptBy keeper: UUID, in tx: borrowing Transaction, at now: Date,
         isNew: (CashDeposit, StatementNumbers.Key) -> Bool
     ) throws {
         func fits(_ deposit: CashDeposit) -> (ListedPayment) -> Bool {
-            let own: SupplyTerms? = terms.first { $0.school == deposit.school }
-            return { line in deposit.fits(line) && own.map { deposit.contradicts(line, under: $0) } != true }
+            let own: CashOwners? = owners.first { $0.terms.school == deposit.school }
+            return { line in deposit.fits(line) && own.map { deposit.contradicts(line, among: $0) } != true }
         }
         var waiting: [CashDeposit] = deposits
         var unclaimed: [CashDeposit] = deposits
@@ -119,10 +115,12 @@ struct CashDeposit: Sendable, Equatable, Record {
     func mayBe(_ line: ListedPayment) -> Bool { line.amount == amount && abs(day.days(until: line.day)) <= Self.daysToBook }
 
     /// Whether a line has reached another organisation than the record says. Matching them would hide a wrong debt.
-    ///
+    func contradicts(_ line: ListedPayment, among owners: CashOwners) -> Bool {
+        owners.receivers(of: self).allSatisfy { Self.hasMissed(line, $0, under: owners.terms) }
+    }
+
     /// The INN counts before the account, because organisations share accounts at the Treasury.
-    func contradicts(_ line: ListedPayment, under terms: SupplyTerms) -> Bool {
-        let receiver: MoneyHolder = wentToHolder ? passage?.holder ?? terms.holder(on: day) : terms.itself
+    private static func hasMissed(_ line: ListedPayment, _ receiver: MoneyHolder, under terms: SupplyTerms) -> Bool {
         let contract: MealContract? = line.caterer.flatMap { caterer in terms.contracts.last { $0.caterer == caterer } }
         let inn: String? = line.payee.inn.isEmpty ? contract?.supplier?.details.inn : line.payee.inn
         let known: [MoneyHolder] = [receiver, terms.itself] + ([SupplyTerms.beginning] + terms.changes).map { terms.holder(on: $0) }
@@ -177,7 +175,11 @@ struct CashDeposit: Sendable, Equatable, Record {
     private static func read(_ condition: SQL, in tx: borrowing Transaction) throws -> [CashDeposit] {
         try tx.records(
             """
-            select c.id, c.school_id, c.day, c.amount, c.needs_line, c.holder, c.is_to_school, \(isToHolder) as went_to_holder,
+            select c.id, c.school_id, c.day, c.amount, c.needs_line, c.holder, c.is_to_school,
+                (select coalesce(jsonb_agg(jsonb_build_object(
+                    'startsOn', o.starts_on, 'kind', case when o.is_school then 'school' else 'holder' end)
+                    order by o.starts_on, o.number), '[]')
+                from desk_owner o where o.school_id = c.school_id and o.starts_on <= c.day) as desk_owners,
                 (select d.day from register_decision d where d.deposit_id = c.id) as booked_on
             from cash_deposit c where c.cancelled_at is null and \(condition) order by c.day, c.made_at, c.id
             """, as: CashDeposit.self)

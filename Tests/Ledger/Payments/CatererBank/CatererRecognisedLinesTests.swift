@@ -16,6 +16,11 @@ import Testing
         case nothing, loaded, disowned, handed
     }
 
+    /// How the owner of the desk's cash changes on 19 November.
+    enum Change: CaseIterable, Sendable {
+        case holder, deskToHolder, deskToSchool, caterer
+    }
+
     private typealias Paid = CatererBankOfTests.Paid
     private static let catererINN: String = "7707083893"
     private static let payerINN: String = "7736050003"
@@ -140,6 +145,69 @@ import Testing
             let right: [String: String] = deposit.merging(["id": UUID.v7().text, "passage": "to-\(Self.catererINN)"]) { $1 }
             try await expectEqual(browser.post("\(cash)/deposits", right).status, .seeOther)
             try await expectEqual(bank.waiting(at: school.school).count, 0)
+        }
+    }
+
+    @Test(
+        "AC-04: a deposit may reach a former owner's account only while his cash can be in the desk, and changes no debt",
+        arguments: Change.allCases, [false, true])
+    func formerOwner(change: Change, isGone: Bool) async throws {
+        let bank: CatererBankOfTests = bank
+        try await Cabinet.story(bank.home) { cabinet in
+            let school: SchoolOfTests = bank.home
+            let cash: String = "/ledger/schools/\(school.school.text)/cash"
+            let browser: Browser = try await cabinet.accountant()
+            func debts() async throws -> [Money] {
+                try await bank.database.read { try HolderDebt.all(under: SupplyTerms(of: school.school, in: $0), on: school.today, in: $0) }
+                    .map(\.unpaid)
+            }
+            try await bank.open()
+            try await bank.database.transaction { try Self.enter(change, at: school, in: $0) }
+            try await school.topUp(school.masha, 500, at: school.now - 10 * 86_400)
+            try await school.topUp(school.masha, 500)
+            let before: [Money] = try await debts()
+            for (day, line) in (isGone ? [("12.11.2026", "absent")] : []) + [("20.11.2026", "expected")] {
+                let deposit: [String: String] = ["id": UUID.v7().text, "amount": "500", "day": day, "statement": line]
+                try await expectEqual(browser.post("\(cash)/deposits", deposit).status, .seeOther)
+            }
+            let wasOfSchool: Bool = change == .holder || change == .deskToHolder
+            let keeper: UUID = wasOfSchool ? school.school : bank.caterer
+            let paid: Paid = Paid(roubles: 500, purpose: "Взнос наличных", payeeINN: wasOfSchool ? Self.payerINN : Self.catererINN)
+            try await bank.load([paid], at: keeper)
+            try await expectEqual(bank.waiting(at: keeper).count, isGone ? 1 : 0)
+            let page: String = try await browser.get(cash).body
+            expectEqual([page.contains("банк зачислил"), page.contains("с верным счётом")], [!isGone, isGone && wasOfSchool])
+            try await expectEqual(debts(), before)
+        }
+    }
+
+    private static func enter(_ change: Change, at school: SchoolOfTests, in tx: borrowing Transaction) throws {
+        let (id, by): (UUID, UUID) = (school.school, school.accountant)
+        switch change {
+        case .holder:
+            try tx.execute(
+                """
+                insert into money_holder (id, school_id, starts_on, kind, made_by, made_at)
+                values (gen_random_uuid(), \(id), '2026-11-01', 'school', \(by), \(school.now)),
+                    (gen_random_uuid(), \(id), '2026-11-19', 'supplier', \(by), \(school.now))
+                """)
+        case .deskToHolder, .deskToSchool:
+            try tx.execute(
+                """
+                insert into desk_owner (school_id, starts_on, is_school, made_by, made_at)
+                values (\(id), '2026-11-01', \(change == .deskToHolder), \(by), \(school.now)),
+                    (\(id), '2026-11-19', \(change == .deskToSchool), \(by), \(school.now))
+                """)
+        case .caterer:
+            let contract: UUID = .v7()
+            try tx.execute("insert into supply_contract (id, school_id, starts_on) values (\(contract), \(id), '2026-11-19')")
+            try tx.execute(
+                """
+                insert into supply_party (school_id, side, name, inn, kpp, account, bank, city, bic, correspondent, signer, contract,
+                    changed_by, changed_at, contract_id)
+                values (\(id), 'supplier', 'Каша', '0001000010', '', '40702810400000000002', 'Банк', '', '044525225', '', '', '2',
+                    \(by), \(school.now), \(contract))
+                """)
         }
     }
 
