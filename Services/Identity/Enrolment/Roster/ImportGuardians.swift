@@ -70,11 +70,8 @@ struct ImportGuardians: Sendable {
         appointed.subtract(try SchoolsOf.shared(Array(appointed), beyond: [school], in: transaction))
         let onStaff = Set(staff.keys).union(people.ids.filter { appointed.contains($0.value) }.keys)
         step.guesses += firsts.filter { onStaff.contains($0.person.number) }.map { ParentsOnStaff.note($0.person.name) }
-        let contacts = try UpsertContacts(
-            entries: firsts.filter { !people.merged.contains($0.person.number) && !onStaff.contains($0.person.number) }
-                .compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
-        ).run(in: transaction)
-        touched.contacts = contacts.changed
+        let contacts = try writeContacts(firsts.filter { !onStaff.contains($0.person.number) }, of: people, in: transaction)
+        touched.contacts = contacts.rows
         step.report.noteSkippedContacts(
             of: firsts.filter { people.ids[$0.person.number].map(contacts.skipped.contains) ?? false }.map(\.person.name.full))
 
@@ -92,12 +89,38 @@ struct ImportGuardians: Sendable {
         touched.people.formUnion(repainted)
 
         step.report.guardians.added = people.added.count
-        let changed = people.changed.union(grown).union(touched.contacts).subtracting(people.added)
+        let changed = people.changed.union(grown).union(contacts.changed).subtracting(people.added)
         step.report.guardians.changed = changed.count
         step.report.guardians.unchanged = firsts.count - people.added.count - changed.count
         step.trace = ImportTrace(added: Array(people.added), changed: Array(changed))
         try touched.publish(to: outbox, in: transaction)
         return step
+    }
+
+    /// Writes the lines' contacts. Those of a merged number go to the merged record, never to the account that stays.
+    ///
+    /// - Returns: the accounts whose rows were written, the people whom those belong to, and the people who were skipped.
+    private func writeContacts(
+        _ lines: [GuardianLine], of people: UpsertPeople.Result, in transaction: borrowing Transaction
+    ) throws -> (rows: Set<UUID>, changed: Set<UUID>, skipped: Set<UUID>) {
+        // What a page's list may change depends on the account that stays, which has the children and the roles.
+        let heirs: [UUID] = people.merged.keys.compactMap { people.ids[$0] }
+        let spared: Set<UUID> = try heirs.isEmpty ? [] : scope?.keepingOwnContacts(among: heirs, in: transaction) ?? []
+        var owners: [UUID: UUID] = [:]
+        var skipped: Set<UUID> = []
+        var entries: [(person: UUID, contact: RosterContact)] = []
+        for line in lines where line.contact.phone != nil || line.contact.email != nil {
+            guard let owner = people.ids[line.person.number] else { continue }
+            if spared.contains(owner) {
+                skipped.insert(owner)
+                continue
+            }
+            let account: UUID = people.merged[line.person.number] ?? owner
+            owners[account] = owner
+            entries.append((account, line.contact))
+        }
+        let written = try UpsertContacts(entries: entries, scope: scope).run(in: transaction)
+        return (written.changed, Set(written.changed.compactMap { owners[$0] }), skipped.union(written.skipped))
     }
 
     /// - Returns: the guardians who got or got back a child.

@@ -388,8 +388,8 @@ enum RosterKnown {
     struct Person {
         let id: UUID
         let kind: String
-        /// Whether the number was another account's before two became one (ID-29).
-        var isMerged = false
+        /// The account that has the number, if it was merged into `id` (ID-29).
+        var mergedID: UUID?
     }
 
     struct ClassKey: Hashable {
@@ -417,14 +417,14 @@ enum RosterKnown {
 
     static func people(_ numbers: [String], at school: UUID, in transaction: borrowing Transaction) throws -> [String: Person] {
         var known: [String: Person] = [:]
-        for (number, id, kind, isMerged) in try transaction.rows(
+        for (number, id, kind, mergedID) in try transaction.rows(
             """
-            select n.number, coalesce(p.merged_into, p.id), p.kind, p.merged_into is not null
+            select n.number, coalesce(p.merged_into, p.id), p.kind, case when p.merged_into is not null then p.id end
             from list_number n join person p on p.id = n.person_id where n.school_id = \(school) and n.number = any(\(numbers))
             """,
-            as: String.self, UUID.self, String.self, Bool.self)
+            as: String.self, UUID.self, String.self, UUID?.self)
         {
-            known[number] = Person(id: id, kind: kind, isMerged: isMerged)
+            known[number] = Person(id: id, kind: kind, mergedID: mergedID)
         }
         return known
     }

@@ -22,8 +22,8 @@ struct UpsertPeople {
         var ids: [String: UUID] = [:]
         var added: Set<UUID> = []
         var changed: Set<UUID> = []
-        /// Numbers of accounts that became part of another (ID-29); what their lines say of name and contact is not the other's.
-        var merged: Set<String> = []
+        /// By number, the accounts that became part of another (ID-29); what their lines say of name and contact is not the other's.
+        var merged: [String: UUID] = [:]
         /// What the report says of names that were left as they are.
         var notes: [Sentence] = []
         var touched: Set<UUID> { added.union(changed) }
@@ -80,7 +80,7 @@ struct UpsertPeople {
         }
         let known = try RosterKnown.people(entries.map(\.number), at: school, in: transaction)
         result.ids = known.mapValues(\.id)
-        result.merged = Set(known.filter(\.value.isMerged).keys)
+        result.merged = known.compactMapValues(\.mergedID)
         let renamed = spared.filter { owner in entries.contains { $0.number == owner.number && $0.name.withoutDash != owner.name } }
         result.notes = renamed.map { Sentence("%@ has to do with another school too: a list does not change this person's name.", $0.name.full) }
         return result

@@ -87,8 +87,12 @@ struct JoinAccounts: Sendable {
             "update person set ended = true, merged_into = \(keptID), version = version + 1 where id = \(extraID)")
         try transaction.execute(
             "update person set rights_number = rights_number + 1 where id = any(\([keptID, extraID]))")
-        // The listed telephones of accounts that were merged earlier change their owner too.
-        try transaction.execute("update contact set version = version + 1 where person_id = any(\([extraID] + earlier))")
+        // `ListedPhoneChanged` names the new owner, also of accounts that were merged earlier. It needs a row, even an empty one.
+        try transaction.execute(
+            """
+            insert into contact as c (person_id) select unnest(\([extraID] + earlier)::uuid[])
+            on conflict (person_id) do update set version = c.version + 1
+            """)
         // Ways in that are under way belong to nobody any more.
         try transaction.execute("delete from letter_token where person_id = \(extraID)")
         try transaction.execute("delete from password_ticket where person_id = \(extraID)")

@@ -11,19 +11,20 @@ import Testing
     private let school: School = School(database: TestDatabase.current.database)
     private var two: TwoSchools { TwoSchools(school: school) }
 
+    private static let pupils: String = """
+        school,class,pupil_number,surname,given_name,patronymic,gender,birth_date
+        other,7А,Y1,Ветрова,Мария,,f,2013-04-08
+        other,7А,Y2,Ветров,Лев,,m,2013-04-08
+
+        """
+
     /// Lets the other school list Мария, and perhaps her brother, with a parent of the number Y9.
     private func open(parent: String = "Ветрова,Ольга,Игоревна,f,+79160000001,", withBrother: Bool = false) async throws {
         try await two.open()
-        let pupils: String = """
-            school,class,pupil_number,surname,given_name,patronymic,gender,birth_date
-            other,7А,Y1,Ветрова,Мария,,f,2013-04-08
-            other,7А,Y2,Ветров,Лев,,m,2013-04-08
-
-            """
         let parents: String =
             "pupil_number,guardian_number,relation,surname,given_name,patronymic,gender,phone,email\n"
             + (withBrother ? ["Y1", "Y2"] : ["Y1"]).map { "\($0),Y9,мать,\(parent)\n" }.joined()
-        try await school.open(TwoSchools.other + [("pupils.csv", pupils), ("guardians.csv", parents)])
+        try await school.open(TwoSchools.other + [("pupils.csv", Self.pupils), ("guardians.csv", parents)])
     }
 
     private func add(_ child: String) async throws {
@@ -68,6 +69,35 @@ import Testing
         try await school.database.transaction { [school] in try undo.run(in: $0, school.outbox) }
         try await add("Y1")
         try await expectEqual(parents(of: "Y1"), ["G1", "Y9"])
+    }
+
+    @Test("ID-11: the operator's list corrects a merged record's telephone, and leaves the account's contacts") func listed() async throws {
+        try await open()
+        let (mother, record): (UUID, UUID) = try await (school.id("G1"), school.id("Y9"))
+        try await add("Y1")
+        try await school.database.execute("update contact set roster_line = '' where person_id = \(mother)")
+        let list: String = """
+            pupil_number,guardian_number,relation,surname,given_name,patronymic,gender,phone,email
+            Y1,Y9,мать,Ветрова,Ольга,Игоревна,f,+79160000055,new@example.org
+
+            """
+        try await school.open(TwoSchools.other + [("pupils.csv", Self.pupils), ("guardians.csv", list)])
+        let stored: [String] = try await school.database.rows(
+            """
+            select concat_ws(' ', \(RosterContact.listed), c.phone, c.email)
+            from person p join contact c on c.person_id = p.id where p.id = \(mother)
+            """, as: String.self)
+        expectEqual(stored, ["+79160000055|new@example.org +79160000001 olga@example.org"])
+        let told: [ListedPhoneChanged] = try await school.take(ListedPhoneChanged.self).filter { $0.accountID == record }
+        expectEqual(told.map(\.version), [1, 2, 3])
+        expect(told.last?.personID == mother && told.last?.phone == "+79160000055")
+    }
+
+    @Test("AX-07: the merging of a record without contacts is published too") func published() async throws {
+        try await open(parent: "Ветрова,Ольга,Игоревна,f,,")
+        let (mother, record): (UUID, UUID) = try await (school.id("G1"), school.id("Y9"))
+        try await add("Y1")
+        try await expectEqual(school.take(ListedPhoneChanged.self).filter { $0.accountID == record }.map(\.personID), [mother])
     }
 
     @Test("the erasure of a mother also erases the record that was merged into her account") func erased() async throws {
