@@ -101,7 +101,7 @@ import Web
         .of(PupilChanged.self, revision: 3) { try PeopleFacts.pupils(.page($0), in: $1) },
         .of(RightsChanged.self, revision: 5) { try PeopleFacts.rights(.page($0), in: $1) },
         .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page($0), in: $1) },
-        .of(ListedPhoneChanged.self) { try PeopleFacts.listedPhones(.page($0), in: $1) },
+        .of(ListedPhoneChanged.self, revision: 2) { try PeopleFacts.listedPhones(.page($0), in: $1) },
         .of(TransferChanged.self, TransferFacts.page),
         .of(PupilOrderChanged.self, Orders.page),
         .of(PersonalFileChanged.self, PublishPersonalFiles.page),

@@ -39,7 +39,7 @@ enum WhatIsKept {
         KeptTable("message_copy", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("message_hours", about: ["person_id"], owner: "person_id", .deleted),
         AttachedFile.kept(on: KeptRows.thingsWithFiles),
-        KeptTable("alert_choice", about: ["person_id", "child_id"], owner: "person_id", .deleted),
+        KeptTable("alert_choice", about: ["person_id", "child_id"], merely: ["made_for"], owner: "person_id", .deleted),
         KeptTable("alert_reader", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("alert", about: ["person_id", "child_id"], isForGuardians: true, shown: KeptRows.alerts, .deleted),
         // Whoever has the address of a browser can speak to it.
@@ -71,8 +71,8 @@ enum WhatIsKept {
         KeptTable("child_average", about: ["child_id"], owner: "child_id", .deleted),
         // A copy: parents find the cards in Access's part of the file.
         KeptTable("known_card", about: ["person_id"], owner: "person_id", .deleted),
-        KeptTable("contact", about: ["person_id"], merely: ["applied_by"], owner: "person_id", .deleted),
-        KeptTable("information_application", about: ["person_id"], merely: ["recorded_by"], owner: "person_id", .deleted),
+        KeptTable("contact", about: ["person_id"], merely: ["applied_by", "merged_into"], owner: "person_id", .deleted),
+        KeptTable("information_application", about: ["person_id"], merely: ["recorded_by", "made_for"], owner: "person_id", .deleted),
         KeptTable("letter_choice", about: ["person_id"], hides: ["unsubscribe_token"], owner: "person_id", .deleted),
         KeptTable("digest", about: ["person_id"], shown: KeptRows.digests, .deleted),
         // What waits to be sent may hold a way in.

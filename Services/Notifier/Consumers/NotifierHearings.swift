@@ -131,6 +131,7 @@ enum NotifierHearings {
             .batch(AveragesChanged.self) { received, tx, _ in try remember(averages: received, in: tx) },
             .batch(HomeworkChanged.self) { received, tx, _ in try remember(tasks: received, in: tx) },
             .batch(ContactChanged.self) { received, tx, _ in try remember(contacts: received, in: tx) }.needing(revision: 2),
+            .batch(ListedPhoneChanged.self) { received, tx, _ in try WhenAccountsMerge.follow(received, in: tx) }.needing(revision: 2),
             .batch(MenuPublished.self) { received, tx, _ in try WhatSchoolsTell.remember(menus: received, at: Date(), in: tx) },
             .batch(SchoolHoursChanged.self) { received, tx, _ in try WhatSchoolsTell.remember(hours: received, in: tx) }
                 .needing(revision: 2),

@@ -44,7 +44,10 @@ struct ApplicationRoutes: Sendable {
             try AlertChoices.choose(
                 offer.ticks.map { (child: $0.about, kind: $0.option.kind, channel: $0.option.channel, isOn: on.contains($0.option.value)) },
                 for: person, in: tx)
-            return try offered.isLimited && offer.texts.chosen(in: AlertChoices(of: [person], in: tx)).isEmpty
+            let isSilent: Bool = try offered.isLimited && offer.texts.chosen(in: AlertChoices(of: [person], in: tx)).isEmpty
+            // A merging can be heard before the rights that it has ended.
+            try WhenAccountsMerge.passOn(from: person, in: tx)
+            return isSilent
         }
         return .seeOther(isSilent ? "/notifier/applications?done=no-sms" : "/notifier/applications?done=1")
     }

@@ -34,6 +34,8 @@ struct InformationApplication: Sendable, Equatable {
     }
 
     /// Stores the application, replacing the person's earlier one at the same school.
+    ///
+    /// One that came from a merged account still returns there with an undo, unless its telephone is replaced.
     func record(by employee: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
@@ -42,18 +44,25 @@ struct InformationApplication: Sendable, Equatable {
             """)
         try tx.execute(
             """
-            insert into information_application (person_id, school_id, email, phone, applied_on, recorded_by)
+            insert into information_application as known (person_id, school_id, email, phone, applied_on, recorded_by)
             values (\(personID), \(schoolID), \(email), \(phone), \(day), \(employee))
             on conflict (person_id, school_id) do update set email = excluded.email, phone = excluded.phone,
-                applied_on = excluded.applied_on, recorded_by = excluded.recorded_by
+                applied_on = excluded.applied_on, recorded_by = excluded.recorded_by,
+                made_for = case when known.phone = excluded.phone then known.made_for end
             """)
         try Self.forgetOfBefore(personID, in: tx)
         // Whoever comes with an address wants letters there.
         if email != nil { try ReturnedAddresses.forget(personID, at: [schoolID], in: tx) }
     }
 
+    /// Ends the person's applications, and those of merged accounts that they outrank.
     static func end(of person: UUID, at schools: Set<UUID>, in tx: borrowing Transaction) throws {
-        try tx.execute("delete from information_application where person_id = \(person) and school_id = any(\(Array(schools)))")
+        try tx.execute(
+            """
+            delete from information_application a
+            where a.school_id = any(\(Array(schools)))
+                and \(person) in (a.person_id, (select c.merged_into from contact c where c.person_id = a.person_id))
+            """)
         try forgetOfBefore(person, in: tx)
     }
 
