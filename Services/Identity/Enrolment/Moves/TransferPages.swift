@@ -57,7 +57,7 @@ struct ChildTransferPage: Page {
                 sentence: visit.tr("Your child stays in the same class. You can ask again later."),
                 action: Routes.address("/identity/children/{child}/transfer/withdrawal", read.child), decision: visit.tr("Withdraw the request"))
             : nil
-        let school = read.schools.first { $0.id == read.chosen } ?? read.schools.first
+        let school = read.schools.first { $0.id == read.chosen }
         // An error beside the field is shown even where the form is closed: a second wish was sent from an old page.
         if let school, !waits || form.errors[inputs.schoolClass] != nil {
             let schools = form.field(inputs.school, school.id, among: read.schools.map { (value: $0.id, title: $0.name) })
@@ -88,7 +88,7 @@ struct ChildTransferPage: Page {
         let chosen: UUID
         let classes: [ClassRecord]
 
-        /// - Parameter school: whose classes are offered; the child's own when nil or unknown.
+        /// - Parameter school: whose classes are offered; when nil or unknown, the child's own, or the first if that one closes.
         static func read(
             _ child: UUID, school: UUID?, for viewer: Viewer, on day: Day, in transaction: borrowing Transaction
         ) throws -> Reading? {
@@ -99,7 +99,8 @@ struct ChildTransferPage: Page {
             // A school that is about to close takes nobody, and neither does a provider of clubs, which has no classes.
             let offered: Set<UUID> = Set(withClasses + [record.schoolID])
             let schools: [SchoolRecord] = all.filter { $0.closedOn == nil && offered.contains($0.id) }
-            let chosen = schools.contains { $0.id == school } ? school ?? record.schoolID : record.schoolID
+            let shown: SchoolRecord? = schools.first { $0.id == school } ?? schools.first { $0.id == record.schoolID } ?? schools.first
+            let chosen: UUID = shown?.id ?? record.schoolID
             return Reading(
                 child: child, name: name.full, accent: record.accent.rawValue,
                 place: .init(

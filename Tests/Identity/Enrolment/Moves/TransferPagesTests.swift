@@ -123,6 +123,21 @@ import Web
         }
     }
 
+    @Test("SC-01: a family whose school closes is offered the classes of the school that the form names") func closing() async throws {
+        try await story { client, two in
+            let path: String = "/identity/children/\(try await two.school.id("P1").text)/transfer"
+            let (own, target): (UUID, UUID) = try await (two.school.place(coded: "demo"), two.classOfOther(7))
+            let close = ChangeSchool(school: own, change: .close(from: SchoolZone.moscow.day(of: Date()) + 30), now: two.school.now)
+            _ = try await two.school.database.transaction { try close.run(in: $0, two.school.outbox) }
+            let mother: Browser = try await browser(client, "olga")
+            for address in [path, "\(path)?school=\(own.text)"] {
+                let page: String = try await mother.get(address).body
+                expect(page.contains("<p>Гимназия на горе</p>") && page.contains("<option value=\"\(target.text)\""), "\(page)")
+            }
+            try await expectEqual(mother.post(path, ["class": target.text]).location, path + "?done=asked")
+        }
+    }
+
     @Test("SC-01: another family, the pupil and staff without the right find nothing; the other parent finds what the first one does")
     func strangers() async throws {
         try await story { client, two in
