@@ -113,6 +113,25 @@ import Testing
         expectEqual(left, [ErasedName.surname, ErasedName.surname])
     }
 
+    @Test("the deletion job erases a merged record that an earlier erasure has left") func leftBehind() async throws {
+        try await open()
+        let (mother, record): (UUID, UUID) = try await (school.id("G1"), school.id("Y9"))
+        try await add("Y1")
+        let job: CarryOutDeletions = CarryOutDeletions(now: school.now + DeletionRule.term)
+        try await expectEqual(job.run(school.database, school.outbox), 0)
+        // Version 1.1.0 did not follow `merged_into`.
+        try await school.database.execute("update person set merged_into = null where id = \(record)")
+        try await school.database.transaction { [school] in try RequestDeletion(personID: mother, by: mother, now: school.now).run(in: $0) }
+        try await expectEqual(job.run(school.database, school.outbox), 1)
+        try await school.database.execute("update person set merged_into = \(mother) where id = \(record)")
+        for erased in [1, 0] { try await expectEqual(job.run(school.database, school.outbox), erased) }
+        let left: [String] = try await school.database.rows(
+            "select concat(p.surname, c.phone, c.email) from person p join contact c on c.person_id = p.id where p.id = \(record)",
+            as: String.self)
+        expectEqual(left, [ErasedName.surname])
+        try await expectEqual(school.said(PersonErased.name), 2)
+    }
+
     @Test("ID-12: a mother who registers with both schools' codes is one parent") func registered() async throws {
         try await open(parent: "Ветрова,Ольга,,f,+79160000009,")
         var registration: RegisterByCode = try await school.registration(code: school.code(for: "G1", child: "P1", in: "7Б"))
@@ -138,7 +157,9 @@ import Testing
         for child in ["Y1", "Y2"] { try await expectEqual(parents(of: child), ["G1"]) }
     }
 
-    @Test("ID-38: after a transfer the pages say that e-mails come, and the parent can stop them") func consents() async throws {
+    @Test("ID-38: after a transfer the pages say that the earlier consent holds, and the parent can withdraw it") func consents()
+        async throws
+    {
         try await two.open()
         let (mother, son, other): (UUID, UUID, UUID) = try await (school.id("G1"), school.id("P2"), school.place(coded: "other"))
         let words: UUID = try #require(School.words)
@@ -154,17 +175,46 @@ import Testing
         let facts: [ConsentChanged] = try await school.database.read { try ConsentFacts.page(KeysetPage(limit: 100), in: $0) }
         expectEqual(facts.map(\.holds), [true, true])
         let text: UUID = try #require(try await school.database.read { try ConsentsOf.read(son, in: $0) }.first?.textID)
+        let earlier: String = "Действует согласие, данное раньше"
         try await school.withPages { client in
             let browser: Browser = try await school.signedIn("G1", at: client)
             let path: String = "/identity/children/\(son.text)/consents"
             for address in [path, "/identity/profile/consents"] {
                 let page: String = try await browser.get(address).body
-                expect(page.contains("Письма приходят") && !page.contains("Пока его нет") && page.contains("value=\"no\""), "\(page)")
+                expect(page.contains(earlier) && !page.contains("Пока его нет") && page.contains("value=\"no\""), "\(page)")
             }
+            // Without her own consent she gets no e-mails, so the child's page must not promise any.
+            _ = try await browser.post("/identity/profile/consents/\(words.text)", ["given": "no"])
+            try await expectEqual(lastConsent(of: mother)?.holds, false)
+            let page: String = try await browser.get(path).body
+            expect(page.contains(earlier) && !page.contains("Письма приходят"), "\(page)")
             _ = try await browser.post("\(path)/\(text.text)", ["given": "no"])
-            try await expect(!browser.get(path).body.contains("Письма приходят"))
+            try await expect(!browser.get(path).body.contains(earlier))
         }
         try await expectEqual(lastConsent(of: son)?.holds, false)
+    }
+
+    @Test("ID-38: a transfer publishes the consent that counts at the family's new schools") func republished() async throws {
+        try await two.open()
+        let (mother, other): (UUID, UUID) = try await (school.id("G1"), school.place(coded: "other"))
+        let words: UUID = try #require(School.words)
+        try await two.moveBrother()
+        try await school.database.transaction { [school] tx in
+            try PublishConsentText(purpose: .personalData, school: other, title: "Согласие", text: "Слова.", by: nil, now: school.now)
+                .run(in: tx)
+            for line in try ConsentsOf.read(mother, in: tx) where line.purpose == .personalData {
+                _ = try DecideConsent(personID: mother, textID: line.textID, isGiven: line.textID == words, by: mother, now: school.now)
+                    .run(in: tx, school.outbox)
+            }
+        }
+        var facts: [ConsentChanged?] = [try await lastConsent(of: mother)]
+        try await two.confirm(two.ask("P1", to: two.classOfOther(7), by: "G1"), by: "X1")
+        facts.append(try await lastConsent(of: mother))
+        try await two.confirm(two.ask("P1", to: school.classID("7Б"), by: "G1"), by: "S1")
+        facts.append(try await lastConsent(of: mother))
+        expectEqual(facts.map { $0?.holds }, [true, false, true])
+        expectEqual(facts.map { $0?.version }, [2, 3, 4])
+        try await expectEqual(school.database.read { try LapsedConsents.untold(in: $0) }, [])
     }
 
     @Test("ID-38: a parent's card shows the consents of the reader's schools, and tells two of them apart") func card() async throws {
