@@ -1,6 +1,8 @@
 public import Foundation
 
-/// The telephone that a school holds for an adult; never one that the adult entered (ID-11). Only Journal consumes it.
+/// The telephone that a school holds for an adult; never one that the adult entered (ID-11).
+///
+/// Only Journal stores it. Notifier reads from this event whose account a merged one has become.
 public struct ListedPhoneChanged: VersionedEvent {
     public static let name: String = "identity.listed-phone.changed.v1"
 
