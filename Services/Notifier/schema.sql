@@ -150,7 +150,11 @@ create table contact (
     applied_phone text,
     applied_on date,
     -- The responsible employee who recorded it.
-    applied_by uuid
+    applied_by uuid,
+    -- The account into which Identity has merged this one; null if it is not merged.
+    merged_into uuid,
+    -- The version of the event that `merged_into` comes from.
+    merging_version bigint not null default 0
 );
 create index contact_applied on contact (applied_on) where applied_on is not null;
 create trigger contact_changed after insert or update on contact for each row execute function look_at_reader_again();
@@ -450,9 +454,12 @@ create table alert_choice (
     kind text not null,
     channel text not null,
     is_on boolean not null,
+    -- The merged account for which it was chosen; null if it is the person's own.
+    made_for uuid,
     primary key (person_id, child_id, kind, channel)
 );
 create index alert_choice_of_child on alert_choice (child_id);
+create index alert_choice_of_merged on alert_choice (made_for) where made_for is not null;
 
 -- When somebody is not disturbed, by the clock of his school, and until when he has looked at what is told in the cabinet.
 create table alert_reader (
@@ -838,8 +845,11 @@ create table information_application (
     applied_on date not null,
     -- The responsible employee who recorded it.
     recorded_by uuid,
+    -- The merged account for which it was recorded; null if it is the person's own.
+    made_for uuid,
     primary key (person_id, school_id)
 );
+create index information_application_of_merged on information_application (made_for) where made_for is not null;
 create index information_application_of_school on information_application (school_id);
 create trigger application_changed after insert or update on information_application for each row execute function look_at_reader_again();
 
