@@ -19,6 +19,7 @@ import Testing
     /// Columns that hold a person's id in tables of a service's own.
     private static let ofPeople =
         "(^|_)(person_id|child_id|guardian_id|payer_id|parent_id|pupil_id|teacher_id|viewer_id|giver_id|account_id)$|_by$"
+        + "|^(merged_into|made_for)$"
 
     private func columns(_ database: Database) async throws -> [(table: String, column: String)] {
         try await database.rows(
