@@ -105,3 +105,7 @@ def test_a_class_teacher_sees_the_whole_day_of_the_class(visitor, size):
     # After the lessons everybody has left.
     expect(page.locator("main")).to_contain_text(re.compile("В школе|Ушли|Ещё не отмечены|причина неизвестна"))
     expect_to_fit(page, size)
+    if size == PHONE and (gone := page.locator("#left th[scope=row]")).count() > 10:
+        expect(gone.last).to_be_hidden()
+        page.locator("#left").get_by_role("link", name="Показать все").click()
+        expect(gone.last).to_be_visible()
