@@ -36,7 +36,8 @@ def test_a_pupil_ticks_off_his_homework(visitor, family, demo, size):
     assert given.ok, given.text()[:300]
 
     page = visitor("pupil", size).go(diary)
-    own = page.locator("section.day .check, section.day .remark", has_text=task)
+    # A phone folds tomorrow's lessons, because the list at the top has their homework.
+    own = page.locator(".next-day .check, section.day .check, section.day .remark", has_text=task).locator("visible=true").last
     box = own.get_by_role("checkbox")
     expect(box).to_have_attribute("aria-checked", "false")
     expect_to_fit(page, size)

@@ -52,7 +52,7 @@ def test_a_large_photo_is_handed_in_with_three_presses(
     original.write_bytes(photo(page, 4000, 3000))
     assert original.stat().st_size >= 12_000_000
 
-    page.locator("section.day span", has_text=text).get_by_role("link", name="Сдать работу").click()
+    page.locator(".next-day li, section.day span", has_text=text).get_by_role("link", name="Сдать работу").first.click()
     with page.expect_file_chooser() as chooser:
         page.get_by_text("Добавить фото или файлы").click()
     chooser.value.set_files(original)

@@ -56,6 +56,19 @@ import Web
         }
     }
 
+    @Test("after lessons a phone shows the next day's task once: the list leads, and the day is folded") func shownOnce() async throws {
+        try await school.story { [self] client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13"]).status, .seeOther)
+        }
+        try await school.serve(at: School.noon + 7200) { [self] client in
+            let masha: Browser = try await school.reader(school.masha, client, isPupil: true)
+            let parts: [String] = try await masha.get(school.diary).body.components(separatedBy: "<tr role=\"row\" id=")
+            expect(parts[0].contains("spread--ahead") && parts[0].contains("§ 13"))
+            expectEqual(parts.dropFirst().filter { $0.contains("§ 13") }.map { $0.contains("class=\"quiet\"") }, [true])
+        }
+    }
+
     @Test("no homework is expected after a major work") func majorWork() async throws {
         try await school.story { [self] client in
             let teacher: Browser = try await school.reader(school.biologist, client)

@@ -52,7 +52,8 @@ package struct DiaryPage: Page {
         var hours: String?
         /// The lesson's bells and class, on a day with lessons in two classes: `8:30–9:15 · 7 «Б»`.
         var bellsAndClass: String?
-        /// Whether a telephone folds it away: it has no mark, absence, change or homework to do, and is not of a school day under way.
+        /// Whether a telephone folds it away: it has no mark, absence or change, and is not of a school day under way.
+        /// Homework to do keeps it in sight, unless the list at the top of the page shows that homework.
         var isQuiet = false
     }
 
@@ -199,7 +200,9 @@ extension DiaryPage {
         let child: UUID = read.child.id
         let today: Day = visit.today
         let monday: Day = read.monday
-        let nextDay: Day? = read.schoolDay(after: today)
+        // After lessons the page leads with the list of the next day's homework. Without such a list, that day is unfolded instead.
+        let nextDay: Day? = read.opening.isAfterLessons ? read.schoolDay(after: today) : nil
+        let listedDay: Day? = read.next?.everySubject.isEmpty == false ? nextDay : nil
         let time = visit.zone.timeOfDay(of: visit.now)
         let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, read.childDays, visit) }
         let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
@@ -220,8 +223,9 @@ extension DiaryPage {
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
                 if !attends { row.change = nil }
                 let isOver: Bool = day < today || day == today && read.opening.isAfterLessons
-                row.isQuiet = row.mark == nil && row.absence == nil && row.change == nil && (isOver || day > today && row.due.isEmpty)
-                if row.link != nil && day >= today || read.opening.isAfterLessons && day == nextDay { row.isQuiet = false }
+                let hasNothingToDo: Bool = isOver || day == listedDay || day > today && row.due.isEmpty
+                row.isQuiet = row.mark == nil && row.absence == nil && row.change == nil && hasNothingToDo
+                if row.link != nil && day >= today || day == nextDay && listedDay == nil { row.isQuiet = false }
                 return row
             }
             rows = read.shown(read.addingOwnLessons(to: rows, on: day, homework, visit), on: day)
