@@ -24,6 +24,10 @@ import Testing
             try await story.sell(to: .paying, on: MonthSchool.october(1))
             try await story.sell(to: .primary, on: MonthSchool.october(2))
             try await story.count()
+            // Refunds may have left less of his earlier lunches than either rate, so the new rate needs a lunch of a new day.
+            school.setClock(MonthSchool.october(5))
+            try await story.sell(to: .primary, on: MonthSchool.october(5))
+            try await story.count()
             try await school.save(.primary, rates: [(1, 10_500)])
             try await story.recount(readers.accountant)
             try await story.count()
