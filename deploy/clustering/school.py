@@ -94,13 +94,15 @@ def load_journal(installation: Installation, demo: Demo, teacher: str) -> None:
 
 
 def change(installation: Installation, demo: Demo, phase: Phase, step: int) -> None:
-    """What the school enters before an upgrade and after each of its steps: a newcomer, a holiday, a mark and an absence."""
+    """What the school enters before an upgrade and after each of its steps: a newcomer, a holiday, a topic, a mark and an absence."""
     pupils = rows(LISTS / "pupils.csv")
     newcomer = [line for line in pupils if line["class"] == "5Б"][step] | {"class": CLASS}
     numbers = [line["pupil_number"] for line in pupils if line["class"] == CLASS]
     lesson = {"date": day(demo, 0), "number": "1"}
     bring(installation, demo, "identity", "import-roster", [newcomer])
     bring_calendar(installation, demo, [{"date": day(demo, step + 2), "works_as": "holiday", "name": "Карантин"}])
+    # An imported lesson is published only once it has a topic or homework.
+    bring(installation, demo, "journal", "import-lessons", [lesson | {"class": CLASS, "subject": "Математика", "topic": f"Тема {step}"}])
     bring(installation, demo, "journal", "import-marks", [lesson | {"pupil_number": numbers[step], "subject": "Математика", "value": "5"}])
     bring(installation, demo, "journal", "import-absences", [lesson | {"pupil_number": numbers[-1 - step], "state": "absent"}])
     phase.marked.append(numbers[step])
