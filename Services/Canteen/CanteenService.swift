@@ -86,7 +86,7 @@ import Web
         .of(MenuPublished.self, revision: 2, MenuOfDay.published),
         .of(MenuDue.self, RemindOfMenu.told),
         .of(TillChanged.self, Till.told),
-        .of(CashSaleChanged.self, CashSale.told),
+        .of(CashSaleChanged.self, revision: 2, CashSale.told),
         .of(CashShareChanged.self, CashShare.told),
         .of(MealCategoryChanged.self, revision: 2, MealCategory.told),
         .of(MealEntitlementChanged.self, revision: 2, MealEntitlement.told),

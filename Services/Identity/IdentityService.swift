@@ -31,7 +31,7 @@ import Web
 
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
-            DirectoryParts.hearing(queue: "identity.directory", groups: true), WhenPartIsTransferred.hearing,
+            DirectoryParts.hearing(queue: "identity.directory", groups: true, groupsRevision: 2), WhenPartIsTransferred.hearing,
             WhenChildrenAreLookedAt.hearing,
             WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
             WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing, WhenOpeningListIsReviewed.hearing,

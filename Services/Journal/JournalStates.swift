@@ -11,7 +11,7 @@ import Postgres
 /// What Journal can say again, state by state.
 enum JournalStates {
     static let all: [Republication] = [
-        .of(GroupChanged.self, GroupStates.page),
+        .of(GroupChanged.self, revision: 2, GroupStates.page),
         .of(EnrolmentChanged.self, EnrolmentStates.page),
         .of(FundingRequested.self, FundingRequests.page),
         .of(CourseSignUpChanged.self, SignUpStates.page),

@@ -16,7 +16,7 @@ package enum WhenSomebodyBuys {
                 let sold = sales.map { Purchase(id: $0.saleID, school: $0.schoolID, buyer: $0.personID, day: $0.day, at: $0.soldAt) }
                 try store(sold, in: tx)
             }.gathered(for: .seconds(1)),
-            .batch(CashSaleChanged.self) { received, tx, _ in try store(cash: received.map(\.event), in: tx) },
+            .batch(CashSaleChanged.self) { received, tx, _ in try store(cash: received.map(\.event), in: tx) }.needing(revision: 2),
             .batch(SaleUndone.self) { received, tx, _ in
                 let sales: [SaleUndone] = received.map(\.event)
                 let undone = sales.map { Purchase(id: $0.saleID, school: $0.schoolID, buyer: $0.personID, day: $0.day, at: $0.at) }
