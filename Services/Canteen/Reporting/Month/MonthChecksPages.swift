@@ -14,6 +14,8 @@ struct MonthChecksPage: Page {
         let address: String?
         /// The address of the account's statement, where the accountant can request a refund.
         var statement: String?
+        /// Whether that statement is now another school's, so that the family or that school must request the refund.
+        var hasMoved: Bool = false
     }
 
     struct Check: Encodable, Sendable, Equatable {
@@ -61,7 +63,7 @@ struct MonthChecksPage: Page {
         let first = MonthChecks.Kind.allCases.first { found[$0] != nil }
         checks = MonthChecks.Kind.allCases.compactMap { kind in
             guard let findings = found[kind] else { return nil }
-            let items = Dictionary(grouping: findings, by: \.subject).map { Self.item($0.key, $0.value, naming) }
+            let items = Dictionary(grouping: findings, by: \.subject).map { Self.item($0.key, $0.value, naming, moved: read.moved) }
             return Check(
                 kind: kind.rawValue, title: kind.title(visit), advice: kind.advice(visit), count: items.count,
                 items: items.sorted { $0.who.folded.compare($1.who.folded, options: .numeric) == .orderedAscending }, isOpen: kind == first,
@@ -81,7 +83,9 @@ struct MonthChecksPage: Page {
             }
     }
 
-    private static func item(_ subject: MonthChecks.Finding.Subject, _ findings: [MonthChecks.Finding], _ naming: MonthNaming) -> Item {
+    private static func item(
+        _ subject: MonthChecks.Finding.Subject, _ findings: [MonthChecks.Finding], _ naming: MonthNaming, moved: Set<UUID>
+    ) -> Item {
         let format = naming.visit.format
         let booked = naming.booked
         let days = Set(findings.map(\.day)).sorted()
@@ -105,7 +109,7 @@ struct MonthChecksPage: Page {
             return Item(
                 who: naming.pupil(pupil), schoolClass: naming.schoolClass(of: pupil, on: first), days: list,
                 amount: format.money(findings.map(\.amount).total), address: findings.first?.kind == .unsettled ? dayReport : lines,
-                statement: isRefundable ? statement : nil)
+                statement: isRefundable && !moved.contains(pupil) ? statement : nil, hasMoved: isRefundable && moved.contains(pupil))
         case .schoolClass(let id):
             let sheet = Routes.address(
                 "/canteen/schools/{school}/meal-sheet", booked.school, query: ["month": booked.month.iso, "class": id])
@@ -202,6 +206,8 @@ private struct CheckedMonth: Sendable {
     let findings: [MonthChecks.Finding]
     /// By class, the days with meals for which no lessons are known.
     let unchecked: [UUID?: Set<Day>]
+    /// The pupils who were fed while absent, and have changed school since.
+    let moved: Set<UUID>
 
     /// Those days of all classes, as a list; nil if there are none.
     var uncheckedDays: String? {
@@ -216,6 +222,11 @@ private struct CheckedMonth: Sendable {
         mayRecount = try Directory.decide(visit.viewer, .closeMealMonth, about: visit.subject, on: visit.today, in: transaction) == .allowed
         findings =
             booked.isClosed ? [] : try MonthChecks(of: booked, days: days, naming.roster, today: visit.today, in: transaction).findings
+        let absent: [UUID] = findings.compactMap { finding in
+            guard finding.kind == .absent, case .pupil(let pupil) = finding.subject else { return nil }
+            return pupil
+        }
+        moved = Set(try Directory.children(Array(Set(absent)), in: transaction).filter { $0.schoolID != booked.school }.map(\.id))
         let fed: [FedDay.Key] = days.map(\.key).filter { booked.month.contains($0.day) }
         // Where marks are kept elsewhere, notes and class teachers' records of whole days are the attendance (BS-4).
         let hasRegister: Bool = try fed.isEmpty || Directory.school(booked.school, in: transaction)?.keepsMarks != false

@@ -131,6 +131,30 @@ import Testing
         }
     }
 
+    @Test("The month's check links no statement of a pupil who has changed school, and says who requests the refund")
+    func moved() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            try await canteen.serve()
+            try await canteen.sell([.lunch])
+            try await LedgerOfTests(canteen, [canteen.masha: Money(roubles: 500)]).answerAll()
+            try await canteen.hear(
+                AbsenceNoteChanged(
+                    noteID: .v7(), version: 1, personID: canteen.masha, schoolID: canteen.school, classID: canteen.ownClass,
+                    from: canteen.today, until: canteen.today, firstLesson: nil, reason: .illness, state: .confirmed, at: canteen.now,
+                    ended: false))
+            let accountant: Browser = try await Self.accountant(at: counter)
+            let path: String = "/canteen/schools/\(canteen.school.text)/month/checks?month=2026-11"
+            let before: String = try await accountant.get(path).body
+            expect(before.contains("В выписку") && !before.contains("перешёл в другую школу"), "\(before)")
+            let moved: PupilChanged = PupilChanged(
+                personID: canteen.masha, version: 9, schoolID: .v7(), accountNumber: "0270000001", pupilCode: "I44F2EUE1")
+            _ = try await canteen.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+            let after: String = try await accountant.get(path).body
+            expect(!after.contains("В выписку") && after.contains("перешёл в другую школу"), "\(after)")
+        }
+    }
+
     @Test("SM-10, D-05: a closing tells Ledger each family's sum once, and a reopening takes it back") func due()
         async throws
     {
