@@ -93,12 +93,30 @@ extension LetterPage {
             let material = try LetterMaterial(of: [guardian], on: guardian.day, week: guardian.week, until: now, now: now, in: tx)
             return LetterContent(for: guardian, from: material, now: visit.now, visit.words(catalogue, zone: zone))
         }
+        let empty: StateBlock? = content == nil ? try await database.read { try Self.whyEmpty(visit, in: $0) } : nil
         self.init(
             title: content?.mailSubject ?? visit.tr("The next e-mail"),
             occasion: visit.tr("This is how it would look if it were sent now"),
             content,
             visit.language, isFolded: true,
-            empty: content == nil ? .empty(visit.tr("Nothing to report yet"), visit.tr("No e-mail is sent when there is no news.")) : nil)
+            empty: empty)
+    }
+
+    /// Returns why there is no next digest: a consent is missing, or there is no news.
+    private static func whyEmpty(_ visit: Visit, in tx: borrowing Transaction) throws -> StateBlock {
+        let reader: UUID = visit.viewer.personID
+        let consents: LetterConsents = try LetterConsents(of: visit.viewer, in: tx)
+        if consents.stop(lettersTo: reader) {
+            return .empty(
+                visit.tr("A consent is missing"), visit.tr("E-mails need your consent to the processing of personal data."),
+                link: "/identity/profile/consents", linkTitle: visit.tr("Consents"))
+        }
+        guard let child = visit.viewer.children.first(where: { consents.stop(lettersAbout: $0.id, to: reader) }) else {
+            return .empty(visit.tr("Nothing to report yet"), visit.tr("No e-mail is sent when there is no news."))
+        }
+        return .empty(
+            visit.tr("A consent is missing"),
+            visit.tr("%@: e-mails about a child need a parent's consent to the processing of the child's personal data.", child.name))
     }
 
     /// Creates the page of a sent digest, without the parts that the user may no longer see.

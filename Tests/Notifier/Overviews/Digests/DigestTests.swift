@@ -292,6 +292,20 @@ import Web
         }
     }
 
+    @Test("ID-38: the preview names the withdrawn consent that stops the next letter") func previewWithoutConsent() async throws {
+        try await school.open()
+        try await school.tell(school.mark("5"))
+        let school = school
+        try await school.withClient { client in
+            for (person, words) in [(school.masha, "нужно согласие родителя"), (school.mother, "нужно ваше согласие")] {
+                let decided = ConsentChanged(consentID: .v7(), version: 1, personID: person, kind: .personalData, holds: false, at: Date())
+                try await school.database.transaction { try WhenConsentIsDecided.remember([Received(decided)], in: $0) }
+                let page = try await school.get(client, "/notifier/letters/next", school.mother).1
+                expect(page.contains(words) && !page.contains("Пока нечего рассказать"), "\(page)")
+            }
+        }
+    }
+
     @Test("RFC 8058: a look ends nothing, a press ends the letters at once and again changes nothing") func unsubscribe() async throws {
         try await school.open()
         let token = UUID()
