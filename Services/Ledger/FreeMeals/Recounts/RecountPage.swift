@@ -172,7 +172,8 @@ extension RecountPage {
         let why: String =
             shown < oldest
             ? visit.tr("Meals are recounted for this month and the twelve before it.")
-            : visit.tr("The budget and the families have paid what today's documents and rates say.")
+            : visit.tr("The budget and the families have paid what today's documents and rates say.") + " "
+                + visit.tr("Meals on the days of absence notes are listed apart, under «Look before closing».")
         nothing = read.recount.contradictions.isEmpty ? .empty(visit.tr("Nothing to recount"), why) : nil
         preview =
             differences.isEmpty
