@@ -131,7 +131,8 @@ struct DeletionPage: Page {
 extension Visit {
     private static let factNames: Set<String> = [
         "role", "class", "subject", "count", "purpose", "version", "left", "second step", "signs in passwords", "added", "changed", "ended",
-        "lines refused", "order",
+        "lines refused", "order", "first day", "first day of the year", "first day without rights", "valid until", "name", "gender",
+        "birth date", "number",
     ]
 
     /// A kept value as a person reads it: moments and days in his words, the rest as it is.

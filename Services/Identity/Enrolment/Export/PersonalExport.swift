@@ -38,7 +38,7 @@ struct PersonalExport: Sendable, Equatable, Encodable {
         return """
             to_jsonb(array(
                 select jsonb_build_array(\(unescaped: values)) from \(unescaped: record.table) t \(unescaped: record.joined)
-                where \(personID) \(unescaped: condition) order by \(record.order)))
+                where \(personID) \(unescaped: condition) and \(record.shownIf) order by \(record.order)))
             """
     }
 

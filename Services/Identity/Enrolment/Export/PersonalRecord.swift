@@ -36,6 +36,8 @@ struct PersonalRecord: Sendable {
     let columns: [Column]
     /// Tables that the expressions need beside `t`.
     var joined = ""
+    /// The condition on `t` under which a row is shown.
+    var shownIf: SQL = "true"
     var order: SQL = "1"
     let end: End
 
@@ -162,11 +164,12 @@ struct PersonalRecord: Sendable {
             columns: [
                 .init("x.title", "Text"), .init("x.version", "Version"), .init("t.given", "Given"), .init("t.at", "When"),
                 .init("t.signed_on", "Date of the signature"), .init("t.cancelled_at", "Cancelled"),
+                .init("(select s.name from school s where s.id = x.school_id)", "School"),
             ], joined: "join consent_text x on x.id = t.text_id", order: "t.at",
             end: .kept("Consents stay without a name: the school has to be able to show that it had them.")),
         PersonalRecord(
             table: "consent_lapse", about: ["person_id"], title: "Consents",
-            columns: [.init("cardinality(t.consent_ids)", "Lapsed with the rights of a parent")],
+            columns: [.init("cardinality(t.consent_ids)", "Lapsed with the rights of a parent")], shownIf: "cardinality(t.consent_ids) > 0",
             end: .kept("Consents stay without a name: the school has to be able to show that it had them.")),
         PersonalRecord(
             table: "consent_text", about: [], merely: ["published_by"], title: "Texts of consents", columns: [],

@@ -82,7 +82,6 @@ struct MoveByTransfer {
         try Audit.note(.transferConfirmed, by: by, about: child, school: transfer.from.schoolID, at: now, in: tx)
         try TouchedPeople(people: [child], pupils: [child], rights: place.hasLeft ? [child] : [])
             .publish(to: outbox, in: tx)
-        if place.schoolID != transfer.toSchool { try ConsentFacts.republish(familyOf: child, to: outbox, in: tx) }
         try movements.note(outbox, in: tx)
         try TransferFacts.publish([transfer.id], to: outbox, in: tx)
     }

@@ -207,7 +207,12 @@ struct ConsentRoutes: Sendable {
         guard wrong.isEmpty else {
             return .page(try await texts(visit, typed: form, wrong: wrong), .unprocessableContent)
         }
-        _ = try await cabinet.database.transaction { try command.run(in: $0) }
+        try await cabinet.database.transaction { tx in
+            let version: Int = try command.run(in: tx)
+            if version == 1, let school = command.school {
+                try ConsentsAtSchools.republish(command.purpose, at: school, to: cabinet.outbox, in: tx)
+            }
+        }
         return .seeOther("/identity/consent-texts?done=yes")
     }
 }

@@ -206,3 +206,5 @@ extension Visit {
         }
     }
 }
+
+extension ClassConsents: ClassOfSchool {}

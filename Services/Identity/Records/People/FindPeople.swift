@@ -224,14 +224,17 @@ enum SchoolsOf {
 
     /// The schools a person has to do with: by learning, working, or a child.
     static func person(_ id: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
-        try transaction.rows(
-            """
-            select school_id from pupil where person_id = \(id) and not ended
-            union select school_id from role_held where person_id = \(id) and not ended
-            union select u.school_id from guardianship g join pupil u on u.person_id = g.child_id
-                where g.guardian_id = \(id) and not g.ended
-            order by 1
-            """,
-            as: UUID.self)
+        try transaction.rows(query(person: "\(id)"), as: UUID.self)
+    }
+
+    /// Selects the same schools for the person whom an SQL expression names.
+    static func query(person id: SQL) -> SQL {
+        """
+        select school_id from pupil where person_id = \(id) and not ended
+        union select school_id from role_held where person_id = \(id) and not ended
+        union select u.school_id from guardianship g join pupil u on u.person_id = g.child_id
+            where g.guardian_id = \(id) and not g.ended
+        order by 1
+        """
     }
 }

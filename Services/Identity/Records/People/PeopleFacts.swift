@@ -202,6 +202,7 @@ struct TouchedPeople {
     /// that nobody waits here for what Identity itself has just decided.
     func publish(to outbox: Outbox, in transaction: borrowing Transaction) throws {
         func told<E: VersionedEvent>(_ facts: [E]) -> [Told<E>] { facts.map { Told($0, epoch: outbox.epoch) } }
+        let moved: [UUID] = try ConsentsAtSchools.moved(among: pupils.union(rights), in: transaction)
         let schools: Set<UUID> = try schools.union(SchoolBuildings.touch(by: classes, in: transaction))
         if !schools.isEmpty {
             let facts = try PeopleFacts.schools(.ids(Array(schools)), in: transaction)
@@ -230,6 +231,7 @@ struct TouchedPeople {
             try Directory.apply(told(facts), in: transaction)
             try ParticularsFacts.reconcile(guardians: Array(rights), in: transaction, outbox)
         }
+        try ConsentsAtSchools.republish(ConsentPurpose.allCases, of: moved, to: outbox, in: transaction)
         try LastDays.correct(of: Array(people), in: transaction, outbox)
         if !contacts.isEmpty {
             try outbox.publish(PeopleFacts.contacts(.ids(Array(contacts)), in: transaction), in: transaction)

@@ -188,6 +188,13 @@ import Testing
         }
     }
 
+    @Test("A withdrawn consent to personal data says what holds now") func withdrawnWords() {
+        let purpose: ConsentPurpose = .personalData
+        #expect(purpose.effect(in: .withdrawn, isOfChild: true, isAwaited: false).hasPrefix("Nobody gets"))
+        #expect(purpose.effect(in: .withdrawn, isOfChild: false, isAwaited: false).hasPrefix("You get no"))
+        #expect(purpose.effect(in: .withdrawn, isOfChild: false, isAwaited: false, hasOther: true).hasPrefix("You have withdrawn"))
+    }
+
     @Test("A text without a title or words is not published")
     func refused() {
         let empty = PublishConsentText(purpose: .photos, school: nil, title: " ", text: "", by: nil, now: school.now)

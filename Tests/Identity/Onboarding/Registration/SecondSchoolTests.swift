@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Postgres
 import Support
@@ -215,6 +216,44 @@ import Testing
         expectEqual(facts.map { $0?.holds }, [true, false, true])
         expectEqual(facts.map { $0?.version }, [2, 3, 4])
         try await expectEqual(school.database.read { try LapsedConsents.untold(in: $0) }, [])
+    }
+
+    @Test("ID-38: a role at a second school, its end and a school's own text publish the consent that counts") func changed() async throws {
+        try await two.open()
+        let (mother, other): (UUID, UUID) = try await (school.id("G1"), school.place(coded: "other"))
+        let own: UUID = try #require(try await school.database.read { try SchoolsOf.person(mother, in: $0) }.first)
+        let words: UUID = try #require(School.words)
+        try await school.database.transaction { [school] tx in
+            try PublishConsentText(purpose: .personalData, school: other, title: "Согласие", text: "Слова.", by: nil, now: school.now)
+                .run(in: tx)
+            _ = try DecideConsent(personID: mother, textID: words, isGiven: true, by: mother, now: school.now).run(in: tx, school.outbox)
+            try RightsOf.changed([mother], in: tx, school.outbox)
+        }
+        try await expectEqual(lastConsent(of: mother)?.version, 1)
+        try await school.store(.curator, of: "G1", at: "other")
+        try await expectEqual(lastConsent(of: mother)?.version, 2)
+        try await school.database.transaction { [school] tx in
+            for line in try ConsentsOf.read(mother, in: tx) where line.purpose == .personalData && line.schoolID == other {
+                _ = try DecideConsent(personID: mother, textID: line.textID, isGiven: false, by: mother, now: school.now + 1)
+                    .run(in: tx, school.outbox)
+            }
+        }
+        try await expectEqual(lastConsent(of: mother)?.holds, true)
+
+        try await school.withPages { client in
+            let form: [String: String] = ["school": own.text, "purpose": "personal-data", "title": "Согласие", "text": "Наши слова."]
+            try await expectEqual(school.signedIn("S1", at: client).post("/identity/consent-texts", form).status, .seeOther)
+        }
+        try await expectEqual(lastConsent(of: mother)?.holds, false)
+        try await school.database.transaction { [school] tx in
+            try tx.execute("update role_held set ended = true where person_id = \(mother)")
+            try RightsOf.changed([mother], in: tx, school.outbox)
+        }
+        try await expectEqual(lastConsent(of: mother)?.version, 5)
+        let parts: [PersonalExport.Part] = try await school.database.read { try PersonalExport.read(mother, in: $0) }.parts
+        let consents: [PersonalExport.Part] = parts.filter { $0.table.hasPrefix("consent") }
+        expectEqual(consents.map(\.table), ["consent"])
+        expectEqual(consents.flatMap(\.rows).map { $0[$0.count - 1] }, [nil, "Гимназия на горе"])
     }
 
     @Test("ID-38: a parent's card shows the consents of the reader's schools, and tells two of them apart") func card() async throws {

@@ -37,35 +37,6 @@ enum ConsentFacts {
         if let fact = try fact(person, purpose, in: transaction) { try outbox.publish(fact, in: transaction) }
     }
 
-    /// Publishes the consents of a child and of the child's adults with higher versions, after the child has changed school.
-    ///
-    /// A person's schools decide which texts count, so a consent can begin or cease to hold without a decision.
-    static func republish(familyOf child: UUID, to outbox: Outbox, in transaction: borrowing Transaction) throws {
-        // A decision locks these rows too, so that no two states get the same version.
-        let family: [UUID] = try transaction.rows(
-            """
-            select id from person
-            where id = any(array(select guardian_id from guardianship where child_id = \(child) and not ended) || \(child)::uuid)
-            order by id for no key update
-            """, as: UUID.self)
-        let decided: [(UUID, String)] = try transaction.rows(
-            """
-            select distinct c.person_id, t.purpose from consent c join consent_text t on t.id = c.text_id
-            where c.person_id = any(\(family)) order by 1, 2
-            """, as: UUID.self, String.self)
-        guard !decided.isEmpty else { return }
-        // `turns` is the part of the version that counts changes without a decision.
-        try transaction.execute(
-            """
-            insert into consent_lapse as known (person_id, consent_ids, turns)
-            select distinct person_id, '{}'::uuid[], 1 from consent where person_id = any(\(family))
-            on conflict (person_id) do update set turns = known.turns + 1
-            """)
-        for (person, word) in decided {
-            if let purpose = ConsentPurpose(rawValue: word) { try publish(person, purpose, to: outbox, in: transaction) }
-        }
-    }
-
     /// Several of one person and kind may stand beside each other, his school's and the installation's: it holds while one does.
     private static func fact(_ person: UUID, _ purpose: ConsentPurpose, in transaction: borrowing Transaction) throws -> ConsentChanged? {
         let decided = try transaction.first(
@@ -126,6 +97,12 @@ extension ConsentPurpose {
     ///   - hasOther: whether another consent to personal data is in force.
     func effect(in state: ConsentState, isOfChild: Bool, isAwaited: Bool, hasOther: Bool = false) -> String {
         switch self {
+        case .personalData where hasOther && state == .withdrawn:
+            "You have withdrawn this consent. E-mails stop only if you withdraw it for every school."
+        case .personalData where state == .withdrawn:
+            isOfChild
+                ? "Nobody gets e-mails about the child now. You keep your account."
+                : "You get no evening e-mail now, only e-mails about signing in."
         case .personalData where hasOther:
             state.holds
                 ? "E-mails stop only if you withdraw this consent for every school."

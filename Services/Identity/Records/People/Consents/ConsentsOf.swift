@@ -37,7 +37,7 @@ struct ConsentLine: Sendable, Equatable {
 }
 
 /// A class with how many of its pupils' families have agreed to what.
-struct ClassConsents: ClassOfSchool, Equatable {
+struct ClassConsents: Sendable, Equatable {
     let id: UUID
     let name: ClassName
     let schoolID: UUID
