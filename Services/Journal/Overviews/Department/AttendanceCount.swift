@@ -44,17 +44,34 @@ extension AttendanceCount {
         for today in days where !today.pupils.isEmpty {
             let learning: LearningDay = today.timetable.schoolDays.learningDay(day, of: today.classID)
             let isSentHome: Bool = learning.homePeriod.map { $0.kind != .mayStayHome } ?? (learning.lessons == .cancelled)
-            evidence.append(add(today.pupils.map(\.day), isSentHome: isSentHome, at: time))
+            let departed: Set<UUID> = learning.isExpectedAtSchool ? try Self.departed(from: today, on: day, school.zone, in: tx) : []
+            let finishing: [PupilDay] = today.pupils.filter { departed.contains($0.child.id) && $0.day.hasCome(by: time) }.map(\.day)
+            evidence.append(add(today.pupils.map(\.day), finishing: finishing, isSentHome: isSentHome, at: time))
         }
         // A small class in which everybody has a note does not make the school's day known.
         if !AttendanceEvidence(joining: evidence).isKnown { recorded = 0 }
     }
 
+    /// Returns the pupils whom an order has taken from the class's school during the day, unless their new school counts them.
+    private static func departed(from today: ClassToday, on day: Day, _ zone: SchoolZone, in tx: borrowing Transaction) throws -> Set<UUID>
+    {
+        let gone: Set<UUID> = Set(today.pupils.map(\.child.id)).subtracting(today.members.map(\.id))
+        let members: [UUID: [ChildRecord]] = try Directory.children(gone.sorted(), on: day, in: tx).reduce(into: [:]) {
+            if let home = $1.classID, !$1.hasLeft { $0[home, default: []].append($1) }
+        }
+        guard !members.isEmpty else { return gone }
+        let classes: [ClassRecord] = try Directory.classes(members.keys.sorted(), in: tx)
+        let next: [ClassToday] = try ClassToday.of(classes, on: day, zone, members: members, in: tx)
+        return gone.subtracting(next.flatMap(\.pupils).filter(\.day.hasSchoolDay).map(\.child.id))
+    }
+
     /// Adds the pupils of one class, and returns the evidence about those who are expected.
-    private mutating func add(_ days: [PupilDay], isSentHome: Bool, at time: TimeOfDay) -> AttendanceEvidence {
-        let learning: [PupilDay] = days.filter { $0.isTaught || $0.staysHome }
-        let due: [PupilDay] = learning.filter { $0.isTaught && $0.isExpected }
-        pupils = (pupils ?? 0) + learning.count
+    ///
+    /// - Parameter finishing: those of `days` who have come and have departed since. No lesson waits for them, but they count.
+    private mutating func add(_ days: [PupilDay], finishing: [PupilDay], isSentHome: Bool, at time: TimeOfDay) -> AttendanceEvidence {
+        let learning: [PupilDay] = days.filter(\.hasSchoolDay)
+        let due: [PupilDay] = learning.filter { $0.isTaught && $0.isExpected } + finishing
+        pupils = (pupils ?? 0) + learning.count + finishing.count
         expected += due.count
         // As on the head's page, a pupil who has come and is excused as ill since counts as ill.
         ill += learning.count { $0.isReportedIll && ($0.place(at: time) == .excused || !$0.hasAttended(by: time)) }
@@ -71,6 +88,7 @@ extension AttendanceCount {
 }
 
 extension PupilDay {
+    fileprivate var hasSchoolDay: Bool { isTaught || staysHome }
     fileprivate var isReportedIll: Bool { notes.contains { $0.reason == .illness } || lessons.contains { $0.reason == .illness } }
 }
 

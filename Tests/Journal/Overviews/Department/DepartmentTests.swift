@@ -77,6 +77,12 @@ struct DepartmentTests: ClassChangeSuite {
         return rows.first { $0.day == wanted }?.count
     }
 
+    /// Lets a school's till see a pupil in the morning.
+    private func buy(_ pupil: UUID, at place: UUID) async throws {
+        let purchase = WhenSomebodyBuys.Purchase(id: .v7(), school: place, buyer: pupil, day: School.today, at: School.noon - 3600)
+        try await school.database.transaction { try WhenSomebodyBuys.store([purchase], areUndone: false, now: School.noon, in: $0) }
+    }
+
     @Test("CT-1, CT-2: a row has no zero for what is unknown, hides a few ill pupils and names nobody") func morning() async throws {
         try await openTown()
         try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2))
@@ -147,6 +153,36 @@ struct DepartmentTests: ClassChangeSuite {
         try await expectEqual(count()?.pupils, 2)
         try await tell(school.masha, version: 3, coming: [ComingMove(day: day(20), schoolID: lyceum, classID: theirClass)])
         try await expectEqual(count(), AttendanceCount(pupils: 1, expected: 1))
+    }
+
+    @Test("CT-2: a pupil who changes school after he has come counts at exactly one school") func movedDuringDay() async throws {
+        try await openTown()
+        for pupil in [school.masha, school.egor] { try await buy(pupil, at: school.school) }
+        let today: Day = try day(20)
+        let moved: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: lyceum, classID: theirClass, accountNumber: school.masha.text,
+            pupilCode: school.masha.text, since: today,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: today - 1)],
+            begunDays: [BegunDay(day: today, schoolID: school.school, classID: school.schoolClass)])
+        try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+        func presentAtLyceum() async throws -> [Int] {
+            try await school.database.read { [lyceum] in try StoredAttendance.all(of: [lyceum], from: today, in: $0) }.map(\.count.present)
+        }
+        try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, recorded: 2, present: 2))
+        try await expectEqual(presentAtLyceum(), [0])
+
+        try await buy(school.masha, at: lyceum)
+        try await write([school.masha: "оп"], on: 20, in: theirClass, subject: "Химия")
+        let later: Date = School.noon + CountAttendance.idlePause
+        try await expectEqual(count(at: later), AttendanceCount(pupils: 1, expected: 1, recorded: 1, present: 1))
+        try await expectEqual(presentAtLyceum(), [1])
+    }
+
+    @Test("CT-2: a pupil who is withdrawn after he has come still counts on that day") func withdrawnDuringDay() async throws {
+        try await openTown()
+        for pupil in [school.masha, school.egor] { try await buy(pupil, at: school.school) }
+        try await tell(school.masha, since: 20, begun: [BegunDay(day: try day(20), schoolID: school.school, classID: school.schoolClass)])
+        try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, recorded: 2, present: 2))
     }
 
     @Test("CT-8: a school outside a municipality is not counted") func outside() async throws {
