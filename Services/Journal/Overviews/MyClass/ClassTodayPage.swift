@@ -308,7 +308,8 @@ extension ClassTodayPage {
         case .here(let since):
             return since.map { visit.tr("since %@", $0.text) } ?? evidence(day.sighting(at: time), visit)
         case .left(let at): return visit.tr("at %@", at.text)
-        case .unknown, .finished: return ""
+        case .finished: return day.lastExit(by: time).map { visit.tr("went out at %@, but is recorded as present later", $0.text) } ?? ""
+        case .unknown: return ""
         case .atHome:
             if let own = day.learning?.homePeriod, own.pupilID != nil { return AtHomeWords.sentence(own, visit) }
             if let note = day.notes.first { return AbsenceWords.reason(note.reason, visit) }

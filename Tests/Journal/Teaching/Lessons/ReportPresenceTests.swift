@@ -83,6 +83,17 @@ import Testing
         }
     }
 
+    @Test("the class's page names the exit of a pupil who was seen after it") func seenAfterExit() async throws {
+        try await school.open()
+        try await group.pass(school.masha, .entered, at: "08:10")
+        try await group.pass(school.masha, .left, at: "10:00")
+        try await buy(.v7(), school.masha, at: "10:20")
+        try await school.serve(at: CareGroup.moment("14:00")) { client in
+            let body: String = try await school.reader(school.classTeacher, client).get(page).body
+            expect(body.contains("выход в 10:00, но позже отмечено присутствие"), "\(body)")
+        }
+    }
+
     @Test("a pupil who is withdrawn from today stays on today's door list, and his school is reported again") func withdrawn() async throws
     {
         try await group.open()

@@ -87,6 +87,9 @@ package struct PupilDay: Sendable {
         return learning.isSchoolDay || learning.homePeriod?.kind == .holidays && day.weekday <= 5
     }
 
+    /// Returns when he went out, if his last passage by a time is an exit. A teacher may have recorded him as present after it.
+    package func lastExit(by time: TimeOfDay) -> TimeOfDay? { passages.last { $0.time <= time }.flatMap { $0.isEntering ? nil : $0.time } }
+
     /// Returns the title of the trip that is on at a time.
     package func trip(at time: TimeOfDay) -> String? { trips.first { $0.takeIn(time) }?.title }
 
