@@ -206,7 +206,7 @@ private struct CheckedMonth: Sendable {
     let findings: [MonthChecks.Finding]
     /// By class, the days with meals for which no lessons are known.
     let unchecked: [UUID?: Set<Day>]
-    /// The pupils who were fed while absent, and have changed school since.
+    /// The pupils who were fed while absent, and have since moved to a school at which the reader may not request a refund.
     let moved: Set<UUID>
 
     /// Those days of all classes, as a list; nil if there are none.
@@ -226,7 +226,11 @@ private struct CheckedMonth: Sendable {
             guard finding.kind == .absent, case .pupil(let pupil) = finding.subject else { return nil }
             return pupil
         }
-        moved = Set(try Directory.children(Array(Set(absent)), in: transaction).filter { $0.schoolID != booked.school }.map(\.id))
+        let elsewhere: Set<UUID> = Set(try Directory.children(absent, in: transaction).filter { $0.schoolID != booked.school }.map(\.id))
+        let powers: Powers? =
+            elsewhere.isEmpty
+            ? nil : try Directory.powers(of: visit.viewer, about: elsewhere, at: visit.now, on: visit.today, in: transaction)
+        moved = elsewhere.filter { powers?.may(.askRefund, $0) != true }
         let fed: [FedDay.Key] = days.map(\.key).filter { booked.month.contains($0.day) }
         // Where marks are kept elsewhere, notes and class teachers' records of whole days are the attendance (BS-4).
         let hasRegister: Bool = try fed.isEmpty || Directory.school(booked.school, in: transaction)?.keepsMarks != false

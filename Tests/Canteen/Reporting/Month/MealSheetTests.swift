@@ -26,9 +26,9 @@ import Testing
         var marks: [String] { groups.flatMap(\.pupils).flatMap(\.marks) }
     }
 
-    private static func accountant(at counter: Counter) async throws -> Browser {
+    private static func accountant(at counter: Counter, alsoOf others: [UUID] = []) async throws -> Browser {
         let person: UUID = .v7()
-        let roles: [RoleHeld] = [RoleHeld(schoolID: counter.canteen.school, role: .accountant, classID: nil)]
+        let roles: [RoleHeld] = ([counter.canteen.school] + others).map { RoleHeld(schoolID: $0, role: .accountant, classID: nil) }
         let rights = RightsChanged(
             personID: person, version: 1, roles: roles, children: [], ended: false)
         _ = try await counter.canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
@@ -152,6 +152,8 @@ import Testing
             _ = try await canteen.database.transaction { try Directory.apply([Told(moved)], in: $0) }
             let after: String = try await accountant.get(path).body
             expect(!after.contains("В выписку") && after.contains("перешёл в другую школу"), "\(after)")
+            let ofBoth: String = try await Self.accountant(at: counter, alsoOf: [moved.schoolID]).get(path).body
+            expect(ofBoth.contains("В выписку") && !ofBoth.contains("перешёл в другую школу"), "\(ofBoth)")
         }
     }
 
