@@ -104,19 +104,12 @@ extension LetterPage {
 
     /// Returns why there is no next digest: a consent is missing, or there is no news.
     private static func whyEmpty(_ visit: Visit, in tx: borrowing Transaction) throws -> StateBlock {
-        let reader: UUID = visit.viewer.personID
-        let consents: LetterConsents = try LetterConsents(of: visit.viewer, in: tx)
-        if consents.stop(lettersTo: reader) {
-            return .empty(
-                visit.tr("A consent is missing"), visit.tr("E-mails need your consent to the processing of personal data."),
-                link: "/identity/profile/consents", linkTitle: visit.tr("Consents"))
-        }
-        guard let child = visit.viewer.children.first(where: { consents.stop(lettersAbout: $0.id, to: reader) }) else {
+        guard let missing = try MissingConsent.all(for: visit, in: tx).first else {
             return .empty(visit.tr("Nothing to report yet"), visit.tr("No e-mail is sent when there is no news."))
         }
         return .empty(
-            visit.tr("A consent is missing"),
-            visit.tr("%@: e-mails about a child need a parent's consent to the processing of the child's personal data.", child.name))
+            visit.tr("A consent is missing"), missing.text, link: missing.mayDecide ? missing.href : nil,
+            linkTitle: visit.tr("Open the consents"))
     }
 
     /// Creates the page of a sent digest, without the parts that the user may no longer see.

@@ -297,7 +297,7 @@ import Web
         try await school.tell(school.mark("5"))
         let school = school
         try await school.withClient { client in
-            for (person, words) in [(school.masha, "нужно согласие родителя"), (school.mother, "нужно ваше согласие")] {
+            for (person, words) in [(school.masha, "в письмах о ребёнке ничего нет"), (school.mother, "Вы отозвали согласие")] {
                 let decided = ConsentChanged(consentID: .v7(), version: 1, personID: person, kind: .personalData, holds: false, at: Date())
                 try await school.database.transaction { try WhenConsentIsDecided.remember([Received(decided)], in: $0) }
                 let page = try await school.get(client, "/notifier/letters/next", school.mother).1
