@@ -90,7 +90,7 @@ struct PersonalRecord: Sendable {
             order: "t.until_on", end: .kept("The days in classes stay without a name: the school's reports count who came and who left.")),
         PersonalRecord(
             table: "begun_day", about: ["person_id"], title: "Days begun in a former class",
-            columns: [.init(schoolName, "School"), .init(className, "Class"), .init("t.day", "Last day")],
+            columns: [.init(schoolName, "School"), .init(className, "Class"), .init("t.day", "Day of the move")],
             order: "t.day", end: .kept("The days in classes stay without a name: the school's reports count who came and who left.")),
         PersonalRecord(
             table: "role_held", about: ["person_id"], title: "Roles",

@@ -184,7 +184,8 @@ struct ConsentRoutes: Sendable {
                 most: PublishConsentText.longestTitle, isRequired: true),
             body: .area(
                 "text", visit.tr("Text"), value: typed?[Self.text] ?? "",
-                hint: visit.tr("Whoever agreed to the earlier wording is asked again."), wrong: field("text"),
+                hint: visit.tr("People can agree to the new wording under «Consents» in their profile. Nobody is notified of it."),
+                wrong: field("text"),
                 most: PublishConsentText.longestText, isRequired: true))
     }
 
