@@ -227,7 +227,11 @@ import Web
             #expect(empty.status == .unprocessableContent && empty.body.contains("title-wrong") && empty.body.contains("text-wrong"))
             // The whole installation is the operator's.
             try await expectEqual(curator.post("/identity/consent-texts", ["school": "all", "purpose": "photos", "title": "А", "text": "Б"]).status, .unprocessableContent)
-            try await expectEqual(curator.post("/identity/consent-texts", ["school": id.text, "purpose": "health", "title": "Здоровье", "text": "Наши слова"]).status, .seeOther)
+            try await expectEqual(curator.post("/identity/consent-texts", ["school": id.text, "purpose": "health", "title": "Здоровье", "text": "Наши слова\r\nи ещё"]).status, .seeOther)
+            // A browser ends each line of a text with CR LF.
+            let worded = try await school.database.rows("select id from consent_text where title = 'Здоровье'", as: UUID.self)
+            let typedText = try #require(worded.first)
+            try await expect(browser.get("/identity/consent-texts/\(typedText.text)").body.contains(">и ещё</p>"))
             try await expect(browser.get("/identity/children/\(anna.text)/consents").body.contains("не дано"))
             let card = try await curator.get("/identity/people/\(anna.text)")
             #expect(card.body.contains("Сведения о здоровье") && card.body.contains("получено"))

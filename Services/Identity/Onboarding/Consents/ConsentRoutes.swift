@@ -73,7 +73,7 @@ struct ConsentRoutes: Sendable {
             ) { row in
                 try ConsentTextPage(
                     title: row["title"], purpose: Self.purpose(row, visit), published: Self.version(row, visit),
-                    paragraphs: row["body", as: String.self].split(separator: "\n").map(String.init))
+                    paragraphs: row["body", as: String.self].split(whereSeparator: \.isNewline).map(String.init))
             }.first
             guard let page else { throw Problem.notFound }
             return page

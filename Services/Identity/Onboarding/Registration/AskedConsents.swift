@@ -34,7 +34,7 @@ struct AskedConsents: Sendable, Equatable {
             order by school_id is null, version desc limit 1
             """, as: UUID.self, String.self, Int.self, String.self
         ).map { id, title, version, body in
-            AskedConsent(textID: id, title: title, version: version, paragraphs: body.split(separator: "\n").map(String.init))
+            AskedConsent(textID: id, title: title, version: version, paragraphs: body.split(whereSeparator: \.isNewline).map(String.init))
         }
     }
 
