@@ -124,7 +124,9 @@ def test_consents_are_given_at_registration_counted_at_school_and_taken_back(vis
 
 def test_a_consent_that_was_taken_back_ends_the_letters(visitor, demo, guardian):
     """ID-38, NT-01: without her own consent no evening letter goes to the mother, without the child's none tells of the child."""
-    mother = guardian()
+    # A few of the demo's pupils stay away each day, and then nothing may have happened that a letter would tell.
+    came = f"select child_id from notifier.notice where kind = 'entered' and day = '{demo.today}'"
+    mother = guardian(where=f"(not exists ({came}) or p.id in (select guardian_id from identity.guardianship where child_id in ({came})))")
     address = demo.ask(f"select email from notifier.contact where person_id = '{mother.id}'")[0][0]
     page = signs_in(visitor, mother.login, size=PHONE).page
 
