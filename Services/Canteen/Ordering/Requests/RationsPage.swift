@@ -50,11 +50,12 @@ extension RationsPage {
                 let former: [FormerRation] = try row["former", as: JSON<[FormerRation]>.self].value
                 return try (row["id", as: UUID.self], FormerRation.holding(on: shown, among: former) ?? latest)
             }
+            // A join with `child_ration` lets the planner walk through all schools' pupils in the order of their IDs.
             let pupils: [(classID: UUID, own: DatedRation)] = try tx.records(
                 """
-                select p.class_id, c.ration, \(FormerRation.list(ofChild: "p.person_id", from: shown)) as former
-                from \(Directory.pupilsInClasses) p left join child_ration c on c.person_id = p.person_id
-                where p.class_id = any(\(records.map(\.id)))
+                select p.class_id, (select ration from child_ration where person_id = p.person_id) as ration,
+                    \(FormerRation.list(ofChild: "p.person_id", from: shown)) as former
+                from \(Directory.pupilsInClasses) p where p.class_id = any(\(records.map(\.id)))
                 """
             ) { row in
                 let own: DatedRation = try DatedRation(latest: row["ration"], former: row["former", as: JSON<[FormerRation]>.self].value)
