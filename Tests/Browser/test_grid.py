@@ -298,9 +298,12 @@ def test_two_editors_of_one_cell_choose_while_the_other_cells_are_saved(visitor:
         editor.keyboard.type("".join(f"{key}\n" for key in keys))
         if editor is other:
             settle(other)
-    questions = page.get_by_role("alert").filter(has_text="Кто изменил")
-    expect(questions).to_have_count(2)
-    expect(second_tab.get_by_role("alert").filter(has_text="Кто изменил")).to_have_count(2)
+    questions = page.get_by_role("alert").filter(has_text="уже изменили")
+    # The question names no writer of a cell with an absence, and a few of the demo's pupils are absent each day.
+    named = sum(text == value for text, value in zip(texts(other)[20:22], values(other)[20:22], strict=True))
+    for tab in (page, second_tab):
+        expect(tab.get_by_role("alert").filter(has_text="уже изменили")).to_have_count(2)
+        expect(tab.get_by_role("alert").filter(has_text="Кто изменил")).to_have_count(named)
     expect(second_tab.locator(".grid-state")).not_to_contain_text("Записываем")
     questions.first.get_by_role("button", name=re.compile(f"Оставить «.*{free[0][0]}»")).click()
     questions.get_by_role("button", name=re.compile(f"Записать «.*{free[1][1]}»")).click()
