@@ -152,6 +152,9 @@ def test_a_passage_and_a_sale(story: PodmanStory, page: Page) -> None:
 
 
 def test_a_signed_digest(story: PodmanStory) -> None:
+    """After a new reader's hour the running Notifier writes her digest at once, and leaves the last 35 seconds to the next day's."""
+    settled = "select 1 from notifier.notice where kind = 'entered' and changed_at < now() - interval '35 seconds'"
+    wait_for(lambda: story.sql(settled), "the passage is old enough for a digest")
     with story.relay() as next_letter:
         story.first.run("""
             install -m 640 -g 10001 /etc/zvonok/dkim.pem /etc/zvonok/keys/notifier/

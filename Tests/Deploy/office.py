@@ -115,7 +115,8 @@ def expect_the_export(story: Story, director: Page) -> None:
 
 def expect_a_digest(story: Story, next_letter: Callable[[], dict]) -> None:
     """The mother reads of her child's day. After her hour the running service may be the quicker to write it."""
-    wait_for(lambda: story.sql(f"select 1 from notifier.contact where email = '{MOTHER}'"), "Notifier knows the address")
+    known = f"select 1 from notifier.contact join notifier.directory_guardianship on guardian_id = person_id where email = '{MOTHER}'"
+    wait_for(lambda: story.sql(known), "Notifier knows her address and her child")
     zone = ZoneInfo("Europe/Moscow")
     passed = datetime.datetime.fromtimestamp(float(first_to_pass(story, "extract(epoch from a.occurred_at)")), zone)
     night = datetime.datetime.combine(passed.date(), datetime.time(23, 59), zone).astimezone(datetime.UTC)
