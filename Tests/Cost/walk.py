@@ -12,6 +12,7 @@ import urllib.request
 from collections import Counter, deque
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from pathlib import Path
 
 from meter import Bill, Meter, common
 from school import Demo
@@ -47,8 +48,14 @@ def opened(demo: Demo, browser: urllib.request.OpenerDirector, address: str) -> 
             return answer.url.removeprefix(demo.facts["address"]), answer.read().decode(errors="replace")
     except urllib.error.HTTPError as refusal:
         if refusal.code >= 500:
-            raise RuntimeError(f"{address} answered {refusal.code}") from None
+            raise RuntimeError(f"{address} answered {refusal.code}\n{last_errors(demo, address.split('/')[1])}") from None
         return None
+
+
+def last_errors(demo: Demo, service: str) -> str:
+    """The installation's logs are deleted with it, so a failure has to quote them."""
+    lines = (Path(demo.facts["folders"]["logs"]) / f"{service}.log").read_text(errors="replace").splitlines()
+    return "\n".join([line for line in lines if '"level":"error"' in line][-3:])
 
 
 class Walk:
