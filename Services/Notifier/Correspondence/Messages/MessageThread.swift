@@ -52,22 +52,21 @@ struct MessageThread: Sendable {
         let size: Int = Self.pageSize
         let isWanted: SQL =
             switch stretch {
-            case .page: "t.place between a.place / \(size) * \(size) - 1 and a.place / \(size) * \(size) + \(size)"
-            case .onward: "t.place <= least(a.place, \(Self.maximumOnward))"
+            case .page: "c.place between a.place / \(size) * \(size) - 1 and a.place / \(size) * \(size) + \(size)"
+            case .onward: "c.place <= least(a.place, \(Self.maximumOnward))"
             }
         let found: [Entry] = try tx.records(
             """
             with thread as (
-                select c.message_id, other.read_at is not null as is_read,
+                select c.message_id, c.is_sent, c.read_at, other.read_at is not null as is_read,
                     row_number() over (order by c.sent_at desc, c.message_id desc) - 1 as place
                 from message_copy c join message_copy other on other.message_id = c.message_id and other.is_sent <> c.is_sent
                 where c.person_id = \(owner) and c.deleted_at is null and other.person_id = \(partner))
-            select \(Mailbox.fields), t.is_read, t.place, \(Mailbox.soleRecipient) is null as is_shared, \(MessageHours.fields)
+            select \(Mailbox.fields), c.is_read, c.place, \(Mailbox.soleRecipient) is null as is_shared, \(MessageHours.fields)
             from (select coalesce(max(place), \(size - 1)) as place from thread where message_id = \(first ?? message.id)) a
-            join thread t on \(isWanted) join message m on m.id = t.message_id
-            join message_copy c on c.message_id = m.id and c.person_id = \(owner)
+            join thread c on \(isWanted) join message m on m.id = c.message_id
             left join \(MessageHours.table(of: [partner])) hours on true
-            order by t.place desc
+            order by c.place desc
             """
         ) {
             try Entry(
