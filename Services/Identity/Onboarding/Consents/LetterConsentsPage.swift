@@ -41,6 +41,8 @@ struct LetterConsentsPage: Page {
         let value: String
         let whose: String
         let title: String
+        /// The school that has worded the text; nil for the installation's text.
+        let school: String?
         let text: String
         /// Who took it back, and when; nil if nobody has decided.
         let takenBack: String?
@@ -73,7 +75,8 @@ struct LetterConsentsPage: Page {
             let isOwn: Bool = consent.person == reader
             return Row(
                 value: consent.value, whose: isOwn ? visit.tr("Your own data") : consent.name.listed,
-                title: consent.line.title, text: Routes.address("/identity/consent-texts/{text}", consent.line.textID),
+                title: consent.line.title, school: consent.line.schoolName,
+                text: Routes.address("/identity/consent-texts/{text}", consent.line.textID),
                 takenBack: consent.line.last.map { last in
                     let by: String? = consent.line.lastBy.map { visit.tr("by %@", $0.initials) }
                     return [visit.tr(consent.line.state.text), visit.format.moment(last.at, now: visit.now), by]

@@ -272,6 +272,8 @@ import Testing
             try await school.store(.curator, of: "S1", at: "other")
             let both: String = try await browser.get("/identity/people/\(mother.text)").body
             expect(both.ranges(of: row).count == 2 && both.contains(row + " · Гимназия"), "\(both)")
+            let asked: String = try await school.signedIn("G1", at: client).get("/identity/family/consents").body
+            expect(asked.contains("Согласие</a> · Гимназия на горе"), "\(asked)")
         }
     }
 
