@@ -102,9 +102,10 @@ public struct Format: Sendable {
     /// `Пятница, 20 ноября`, to begin a line with.
     public func longDate(_ day: Day) -> String { weekdayTitle(day) + ", " + date(day) }
 
-    /// `16–21 ноября`, `30 ноября – 5 декабря`.
+    /// `16–21 ноября`, `30 ноября – 5 декабря`, and `16 ноября` for a single day.
     public func days(_ first: Day, _ last: Day) -> String {
-        first.month == last.month && first.year == last.year
+        guard first != last else { return date(first) }
+        return first.month == last.month && first.year == last.year
             ? "\(first.day)–\(date(last))" : "\(date(first)) – \(date(last))"
     }
 
@@ -127,5 +128,11 @@ public struct Format: Sendable {
             default: self.date(day, thisYear: today.year)
             }
         return "\(name), \(time(date))"
+    }
+
+    /// `9:30` for today, otherwise `17 ноября, 8:00`: a moment after «с» or «до», where «сегодня» and «вчера» do not fit.
+    public func momentAfterPreposition(_ date: Date, now: Date) -> String {
+        let (day, today): (Day, Day) = (zone.day(of: date), zone.day(of: now))
+        return day == today ? time(date) : "\(self.date(day, thisYear: today.year)), \(time(date))"
     }
 }

@@ -32,6 +32,10 @@ import Testing
         #expect(russian.moment(noon, now: noon + 60) == "сегодня, 9:05")
         #expect(russian.moment(noon, now: noon + 86_400) == "вчера, 9:05")
         #expect(russian.moment(noon, now: noon + 3 * 86_400) == "20\u{A0}ноября, 9:05")
+        #expect(russian.momentAfterPreposition(noon, now: noon + 60) == "9:05")
+        #expect(russian.momentAfterPreposition(noon, now: noon + 86_400) == "20\u{A0}ноября, 9:05")
+        #expect(russian.days(day, day) == "20\u{A0}ноября")
+        #expect(russian.days(day, day + 1) == "20–21\u{A0}ноября")
     }
 
     @Test("Russian plurals follow the rule of the header for every number") func plurals() {

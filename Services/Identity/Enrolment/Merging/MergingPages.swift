@@ -175,7 +175,7 @@ struct MergingsPage: Page {
                 if let undone = merging.undoneAt {
                     visit.tr("taken back %@", visit.format.moment(undone, now: visit.now))
                 } else if visit.now < merging.undoUntil {
-                    visit.tr("can be taken back until %@", visit.format.moment(merging.undoUntil, now: visit.now))
+                    visit.tr("can be taken back until %@", visit.format.momentAfterPreposition(merging.undoUntil, now: visit.now))
                 } else {
                     visit.tr("final")
                 }

@@ -72,7 +72,7 @@ struct TransferCard: Encodable, Sendable {
         let names = record.missing.map { visit.name(of: $0) }
         missing = isOver || names.isEmpty ? nil : names.joined(separator: ", ")
         since = missing.map { _ in
-            let since = visit.tr("since %@", visit.format.moment(record.waitingSince, now: visit.now))
+            let since = visit.tr("since %@", visit.format.momentAfterPreposition(record.waitingSince, now: visit.now))
             guard let again = record.askedAgainAt, again > record.waitingSince else { return since }
             return since + "; " + visit.tr("asked again %@", visit.format.moment(again, now: visit.now))
         }

@@ -37,7 +37,9 @@ struct GuessesPage: Page {
                 id: account.id, name: account.name.full,
                 link: visit.sections.contains("people") ? Routes.address("/identity/people/{person}", account.id) : nil,
                 login: account.login, attempts: parts.compactMap(\.self).joined(separator: ", "),
-                waits: account.waitsUntil.map { visit.tr("comes in only from browsers of his own until %@", visit.format.moment($0, now: visit.now)) })
+                waits: account.waitsUntil.map {
+                    visit.tr("comes in only from browsers of his own until %@", visit.format.momentAfterPreposition($0, now: visit.now))
+                })
         }
         isEmpty = accounts.isEmpty
         empty = .empty(visit.tr("Nobody guesses"), visit.tr("In the last quarter of an hour there was no wrong attempt at an account of your schools."))

@@ -81,7 +81,7 @@ struct KioskRoutes: Sendable {
                 ).with(.cacheControl, "no-store")  // Whoever comes after him at the terminal must not find his number.
             case .wait(let until):
                 let time = visit.format.moment(until.addingTimeInterval(60), now: visit.now)
-                return .page(KioskPage(visit, wrong: visit.tr("Too many attempts. Try again at %@.", time)), .tooManyRequests)
+                return .page(KioskPage(visit, wrong: visit.tr("Too many attempts. Try again later: %@.", time)), .tooManyRequests)
                     .with(.retryAfter, "\(max(1, Int(until.timeIntervalSince(visit.now))))")
             }
         } catch is HashingBusy {

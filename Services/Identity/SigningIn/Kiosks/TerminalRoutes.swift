@@ -70,7 +70,7 @@ struct TerminalRoutes: Sendable {
         return .page(
             TerminalCodePage(
                 title: visit.tr("Code of the terminal"), id: id, name: name, code: code, address: cabinet.publicAddress + "/identity/kiosk",
-                until: visit.format.moment(until, now: visit.now))
+                until: visit.format.momentAfterPreposition(until, now: visit.now))
         ).with(.cacheControl, "no-store")
     }
 

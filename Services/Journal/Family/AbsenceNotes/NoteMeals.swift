@@ -49,7 +49,7 @@ package struct NoteMeals: Sendable {
         func listed(_ days: [Day], where fits: (Day) -> Bool) -> String? {
             let days = days.filter { fits($0) && shown?.contains($0) != false }
             guard let first = days.first, let last = days.last else { return nil }
-            return first == last ? visit.format.date(first) : visit.format.days(first, last)
+            return visit.format.days(first, last)
         }
         let released: [Day] = note.mealsCancelledOn.filter { !isAway($0) && !days.areMealsOff(on: $0) }
         let moment: Date = note.lapsesAfter == nil ? note.writtenAt : visit.now

@@ -105,7 +105,7 @@ extension DepartmentPage {
 
     private static func charts(_ days: [TownAttendance.TownDay], _ visit: Visit) -> [ChartDrawing] {
         guard let first: Day = days.first?.day, let last: Day = days.last?.day else { return [] }
-        let span: String = first == last ? visit.format.date(last) : visit.format.days(first, last)
+        let span: String = visit.format.days(first, last)
         func label(_ day: TownAttendance.TownDay) -> String { visit.format.date(day.day) + (day.partial.isEmpty ? "" : "*") }
         func groups(_ share: (AttendanceSum) -> Int?) -> [ReportChart.Group] {
             days.map { ReportChart.Group(label($0), values: [share($0.sum).map { $0 * 10 }]) }

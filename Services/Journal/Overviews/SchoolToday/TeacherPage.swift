@@ -76,8 +76,7 @@ extension TeacherPage {
         now = place.now
         next = place.next
         absences = facts.absences.map { absence in
-            let days: String =
-                absence.from == absence.until ? visit.format.date(absence.from) : visit.format.days(absence.from, absence.until)
+            let days: String = visit.format.days(absence.from, absence.until)
             return ReportLink(
                 visit.tr("Absent %@: substitutes", days),
                 Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, absence.id))

@@ -227,7 +227,7 @@ extension SubstitutionsPage {
             let open = present.countOpenHours(of: absence.person)
             return Missing(
                 name: read.planner.name(absence.person),
-                days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),
+                days: format.days(absence.from, absence.until),
                 open: open == 0 ? nil : visit.trn(open, "%d lesson without a substitute", "%d lessons without a substitute"),
                 address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", read.school, absence.id))
         }

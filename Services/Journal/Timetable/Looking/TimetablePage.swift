@@ -167,7 +167,7 @@ extension TimetablePage {
             let length = holidays.first.days(until: holidays.last) + 1
             return Holiday(
                 name: holidays.name ?? visit.tr(Self.season(of: holidays)),
-                days: length == 1 ? format.date(holidays.first) : format.days(holidays.first, holidays.last),
+                days: format.days(holidays.first, holidays.last),
                 length: visit.trn(length, "%d day", "%d days"))
         }
         hasHolidays = !holidays.isEmpty

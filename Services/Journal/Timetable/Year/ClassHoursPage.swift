@@ -96,7 +96,7 @@ extension ClassHours {
         return [
             visit.tr("Shift %@", shift),
             weekdays.isEmpty ? visit.tr("every day") : weekdays.map { format.weekday(number: $0) }.joined(separator: ", "),
-            last.map { $0 == first ? format.date(first) : format.days(first, $0) } ?? visit.tr("from %@ on", format.date(first)),
+            last.map { format.days(first, $0) } ?? visit.tr("from %@ on", format.date(first)),
             times.joined(separator: ", "),
         ].filter { !$0.isEmpty }.joined(separator: "; ")
     }

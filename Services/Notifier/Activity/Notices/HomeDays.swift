@@ -128,6 +128,6 @@ extension Words {
     }
 
     private func dates(of home: HomeDays) -> String {
-        home.first == home.last ? format.date(home.first) : format.days(home.first, home.last)
+        format.days(home.first, home.last)
     }
 }

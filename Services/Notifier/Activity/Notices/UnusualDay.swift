@@ -38,7 +38,7 @@ extension Words {
         case .bells(let day, let name, let begins, let ends):
             return "\(format.longDate(day)): \(hours(from: begins, to: ends)) (\(name.map(subjectInSentence) ?? tr("back to normal")))"
         case .holidays(let first, let last, let name, _, let back):
-            let days: String = first == last ? format.date(first) : format.days(first, last)
+            let days: String = format.days(first, last)
             guard let name else {
                 guard let back else { return tr("Holidays from %@", format.date(first)) }
                 return tr("Holidays: %@; back to school on %@", days, format.date(back))

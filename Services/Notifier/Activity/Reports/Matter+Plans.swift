@@ -97,7 +97,7 @@ extension Words {
             "\(format.date(day)) " + hours(from: begins, to: ends)
         case .holidays(let first, _, nil, _, _): tr("holidays from %@", format.date(first))
         case .holidays(let first, let last, _, _, _):
-            tr("no lessons on %@", first == last ? format.date(first) : format.days(first, last))
+            tr("no lessons on %@", format.days(first, last))
         case .firstDayBack(let day, _): tr("back to school on %@", format.date(day))
         }
     }

@@ -24,7 +24,7 @@ struct MissedDays: Sendable, Equatable {
     /// Returns the link to a note for these days. A Journal that does not know `until` proposes the first of them.
     func link(toNoteAbout child: UUID, _ words: Words) -> Matter.Link {
         let until: Day? = first == last ? nil : last
-        let dates: String = first == last ? words.format.date(first) : words.format.days(first, last)
+        let dates: String = words.format.days(first, last)
         return Matter.Link(
             title: words.tr("Explain the absence on %@", dates),
             path: Routes.address("/journal/children/{child}/absence", child, query: ["day": first, "until": until]))

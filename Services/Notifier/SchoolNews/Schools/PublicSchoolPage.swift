@@ -93,7 +93,7 @@ extension PublicSchoolPage {
         holidays = (told.holidays + own).sorted { $0.first < $1.first }.map { one in
             Line(
                 name: one.name ?? visit.tr("Holidays"),
-                time: one.first == one.last ? format.date(one.first) : format.days(one.first, one.last))
+                time: format.days(one.first, one.last))
         }
         hasHolidays = !holidays.isEmpty
         news = told.news.map { Story(title: $0.title, day: format.date(told.school.zone.day(of: $0.publishedAt)), text: $0.text) }

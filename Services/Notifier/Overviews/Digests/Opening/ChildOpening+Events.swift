@@ -117,7 +117,7 @@ extension ChildOpening {
 
     func atHome(_ home: HomeDays, _ weight: Matter.Weight) -> Clause {
         let text: String = words.headline(home)
-        let days: String = home.first == home.last ? words.format.date(home.first) : words.format.days(home.first, home.last)
+        let days: String = words.format.days(home.first, home.last)
         return switch home.kind {
         case .holidays, .remote: maker.possession(weight, text)
         case .suspended: maker.circumstance(weight, text)
