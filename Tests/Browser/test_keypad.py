@@ -1,5 +1,6 @@
 """A lesson on a telephone: a pupil, then a key. No press is lost or doubled, whatever the network does."""
 
+import re
 from typing import Any
 
 import pytest
@@ -91,7 +92,8 @@ def test_two_teachers_and_no_scripts(visitor: Any, chromium: Any) -> None:
     plain.close()
     give(page, 23, mine)
     expect(page.get_by_role("alert")).to_contain_text("Этот урок уже изменили")
-    page.get_by_role("button", name=f"{mine}»").click()
+    # The played day may have left an absence or a comment in the cell, and the new mark keeps them.
+    page.get_by_role("button", name=re.compile(f"^Записать «.*{mine}")).click()
     expect(page.locator(".keypad-last")).to_contain_text("Записано")
     expect(pupil(page, 23)).to_contain_text(mine)
 
