@@ -50,12 +50,13 @@ extension RationsPage {
                 let former: [FormerRation] = try row["former", as: JSON<[FormerRation]>.self].value
                 return try (row["id", as: UUID.self], FormerRation.holding(on: shown, among: former) ?? latest)
             }
-            // A join with `child_ration` lets the planner walk through all schools' pupils in the order of their IDs.
+            // The pupils are read class by class, because the planner would merge a list of classes with all schools' pupils.
             let pupils: [(classID: UUID, own: DatedRation)] = try tx.records(
                 """
                 select p.class_id, (select ration from child_ration where person_id = p.person_id) as ration,
                     \(FormerRation.list(ofChild: "p.person_id", from: shown)) as former
-                from \(Directory.pupilsInClasses) p where p.class_id = any(\(records.map(\.id)))
+                from unnest(\(records.map(\.id))::uuid[]) as k (id)
+                cross join lateral (select * from \(Directory.pupilsInClasses) listed where class_id = k.id offset 0) p
                 """
             ) { row in
                 let own: DatedRation = try DatedRation(latest: row["ration"], former: row["former", as: JSON<[FormerRation]>.self].value)
