@@ -28,7 +28,7 @@ struct LetterConsent: Sendable {
             let lines: [ConsentLine] = try ConsentsOf.read(person.id, in: transaction).filter {
                 $0.purpose == .personalData
             }
-            guard !lines.contains(where: \.state.holds) else { continue }
+            if try lines.contains(where: \.state.holds) || ConsentsOf.restsOnEarlier(person.id, lines, in: transaction) { continue }
             missing += lines.map { LetterConsent(person: person.id, name: person.name, line: $0) }
         }
         return missing

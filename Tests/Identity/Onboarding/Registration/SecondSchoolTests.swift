@@ -184,6 +184,8 @@ import Testing
                 let page: String = try await browser.get(address).body
                 expect(page.contains(earlier) && !page.contains("Пока его нет") && page.contains("value=\"no\""), "\(page)")
             }
+            let missing: String = try await browser.get("/identity/family/consents").body
+            expect(![mother, son].contains { missing.contains("name=\"consent\" value=\"\($0.text)") }, "\(missing)")
             // Without her own consent she gets no e-mails, so the child's page must not promise any.
             _ = try await browser.post("/identity/profile/consents/\(words.text)", ["given": "no"])
             try await expectEqual(lastConsent(of: mother)?.holds, false)
