@@ -61,6 +61,7 @@ public struct DeadLetters: Sendable {
             }
             // Where the broker itself gave it up nobody has written down under which key it had come.
             message.headers[HearingLoop.Header.key] = .text(letter.key)
+            message.headers[HearingLoop.Header.replayed] = .flag(true)
             try await publisher.publish([message])
             return .remove
         }

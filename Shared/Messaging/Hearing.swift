@@ -20,11 +20,23 @@ public struct RawMessage: Sendable {
     public let body: [UInt8]
     /// When we took it from the queue.
     public let receivedAt: Date
+    /// When we took it for the first time, before it waited in a retry level or among the dead letters.
+    public let firstReceivedAt: Date
+    /// Whether an operator has put it back from the dead letters.
+    public let isReplayed: Bool
 
-    public init(routingKey: String, body: [UInt8], receivedAt: Date) {
+    public init(routingKey: String, body: [UInt8], receivedAt: Date, firstReceivedAt: Date? = nil, isReplayed: Bool = false) {
         self.routingKey = routingKey
         self.body = body
         self.receivedAt = receivedAt
+        self.firstReceivedAt = firstReceivedAt ?? receivedAt
+        self.isReplayed = isReplayed
+    }
+
+    init(_ arrived: Subscription.Arrived) {
+        self.init(
+            routingKey: arrived.routingKey, body: arrived.body, receivedAt: arrived.receivedAt, firstReceivedAt: arrived.firstReceivedAt,
+            isReplayed: arrived.isReplayed)
     }
 }
 
@@ -47,6 +59,14 @@ public struct Subscription: Sendable {
     var patience: Duration = .zero
     /// Whether its messages wait for what other replicas have gathered.
     var followsGathered: Bool = false
+    var noteParked: (@Sendable (RawMessage, borrowing Transaction) throws -> Void)?
+
+    /// Records that a message is about to be parked, in a transaction of its own. After a crash it may run twice for one message.
+    public func whenParked(_ note: @escaping @Sendable (RawMessage, borrowing Transaction) throws -> Void) -> Subscription {
+        var noting: Subscription = self
+        noting.noteParked = note
+        return noting
+    }
 
     /// Lets these messages share a transaction: they wait until this time has passed since the queue's previous batch.
     ///
@@ -94,6 +114,8 @@ public struct Subscription: Sendable {
         let body: [UInt8]
         let routingKey: String
         let receivedAt: Date
+        var firstReceivedAt: Date?
+        var isReplayed: Bool = false
     }
 
     /// Reacts to each event by itself, within its trace; what is said meanwhile has the event as its cause.
@@ -148,9 +170,7 @@ public struct Subscription: Sendable {
     ) -> Subscription {
         Subscription(
             name: routingKey, neverSkip: false, isRaw: true,
-            read: { arrived, _ in
-                RawMessage(routingKey: arrived.routingKey, body: arrived.body, receivedAt: arrived.receivedAt)
-            },
+            read: { arrived, _ in RawMessage(arrived) },
             handle: { read, _, transaction, outbox in
                 try react(read.compactMap { $0 as? RawMessage }, transaction, outbox)
             }, endUnnamed: nil)

@@ -21,14 +21,14 @@ extension HearingLoop {
             return true
         }
         let last = Int(delivery.headers[Header.level]?.number ?? 0)
-        // What is only too slow stays at the last level as well: nobody has said that anything is wrong with it.
+        // What waits for a lock or for an overloaded database stays at the last level as well: nothing is wrong with it.
         if last >= Self.lastLevel, !neverSkip, !Self.isOutage(error) {
             try await park(taken, "\(error)")
             return true
         }
         let level = error is Killer ? Self.lastLevel : min(last + 1, Self.lastLevel)
         var message = waiting(delivery, at: level)
-        annotate(&message, taken.key, "\(error)", delivery)
+        annotate(&message, taken, "\(error)")
         message.headers[Header.level] = .number(Int64(level))
         try await publisher.publish([message])
         retried.increment()
@@ -55,16 +55,30 @@ extension HearingLoop {
     }
 
     private func waiting(_ delivery: Delivery, at level: Int) -> BrokerMessage {
-        BrokerMessage(
-            delivery, exchange: outbox.prefix + "school.retry",
-            routingKey: Topology.retryKey(level: level, queue: outbox.prefix + hearing.queue))
+        moved(delivery, to: "school.retry", key: Topology.retryKey(level: level, queue: outbox.prefix + hearing.queue))
+    }
+
+    private func moved(_ delivery: Delivery, to exchange: String, key: String) -> BrokerMessage {
+        var message: BrokerMessage = BrokerMessage(delivery, exchange: outbox.prefix + exchange, routingKey: key)
+        for name in [Header.receivedAt, Header.replayed] { message.headers[name] = Taken.ownHeader(name, of: delivery) }
+        return message
+    }
+
+    /// Lets the subscription record that its message is parked. Only an outage keeps the message from being parked.
+    private func noteParking(of taken: Taken) async throws {
+        guard let note = taken.subscription.flatMap({ hearing.subscriptions[$0].noteParked }) else { return }
+        do {
+            try await database.transaction { try note(RawMessage(taken.arrived), $0) }
+        } catch where !Self.isOutage(error) && !(error is CancellationError) {
+            logger.error("the parking of a message could not be recorded", metadata: ["error": "\(error)"])
+        }
     }
 
     private func park(_ taken: Taken, _ reason: String) async throws {
         let delivery = taken.delivery
-        var message = BrokerMessage(
-            delivery, exchange: outbox.prefix + "school.dead", routingKey: outbox.prefix + hearing.queue)
-        annotate(&message, taken.key, reason, delivery)
+        try await noteParking(of: taken)
+        var message = moved(delivery, to: "school.dead", key: outbox.prefix + hearing.queue)
+        annotate(&message, taken, reason)
         try await publisher.publish([message])
         parked.increment()
         logger.error(
@@ -75,8 +89,11 @@ extension HearingLoop {
             ])
     }
 
-    private func annotate(_ message: inout BrokerMessage, _ key: String, _ reason: String, _ delivery: Delivery) {
-        message.headers[Header.key] = .text(key)
+    private func annotate(_ message: inout BrokerMessage, _ taken: Taken, _ reason: String) {
+        let delivery: Delivery = taken.delivery
+        message.headers[Header.key] = .text(taken.key)
+        let first: Date = taken.arrived.firstReceivedAt ?? taken.receivedAt
+        message.headers[Header.receivedAt] = .number(Int64((first.timeIntervalSince1970 * 1000).rounded()))
         // A header is for reading, not for a whole stack of causes.
         message.headers[Header.reason] = .text(String(reason.prefix(900)))
         message.headers[Header.attempts] = .number((delivery.headers[Header.attempts]?.number ?? 0) + 1)

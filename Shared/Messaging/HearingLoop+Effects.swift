@@ -18,7 +18,9 @@ extension HearingLoop {
         let subscription: Int?
         /// What its subscription reads it as, or why it cannot; nil until it is read.
         private let early: Result<any Sendable, any Error>?
-        let receivedAt: Date
+        let arrived: Subscription.Arrived
+
+        var receivedAt: Date { arrived.receivedAt }
 
         init(_ delivery: Delivery, hearing: Hearing, receivedAt: Date, decoder: JSONDecoder) {
             self.delivery = delivery
@@ -26,25 +28,30 @@ extension HearingLoop {
             type = delivery.type ?? (delivery.properties.contentType == Envelope.contentType ? Envelope.type(of: delivery.body) : nil)
             key = Self.key(of: delivery)
             subscription = hearing.subscription(for: type, key: key)
-            self.receivedAt = receivedAt
-            let arrived = Subscription.Arrived(body: delivery.body, routingKey: key, receivedAt: receivedAt)
+            let first: Int64? = Self.ownHeader(Header.receivedAt, of: delivery)?.number
+            let arrived = Subscription.Arrived(
+                body: delivery.body, routingKey: key, receivedAt: receivedAt,
+                firstReceivedAt: first.map { min(receivedAt, Date(timeIntervalSince1970: Double(max(0, $0)) / 1000)) },
+                isReplayed: Self.ownHeader(Header.replayed, of: delivery) != nil)
+            self.arrived = arrived
             // What came back may be what ended us, were it by reading it: not before it is counted.
             early = delivery.isRedelivered
                 ? nil : subscription.map { place in Result { try hearing.subscriptions[place].read(arrived, decoder) } }
         }
 
-        /// Our own header names the key of what has waited. Straight from hardware it counts for nothing: the broker holds a device to
-        /// its routing key alone.
-        static func key(of delivery: Delivery) -> String {
-            guard !delivery.headers.isEmpty, !delivery.exchange.hasSuffix(SchoolExchange.edge.rawValue) else { return delivery.routingKey }
-            return delivery.headers[Header.key]?.text ?? delivery.routingKey
+        /// Our own header names the key of what has waited.
+        static func key(of delivery: Delivery) -> String { ownHeader(Header.key, of: delivery)?.text ?? delivery.routingKey }
+
+        /// Straight from hardware a header counts for nothing: the broker holds a device to its routing key alone.
+        static func ownHeader(_ name: String, of delivery: Delivery) -> HeaderValue? {
+            guard !delivery.headers.isEmpty, !delivery.exchange.hasSuffix(SchoolExchange.edge.rawValue) else { return nil }
+            return delivery.headers[name]
         }
 
         /// What its subscription reads it as; nil when nobody wants it.
         func content(for hearing: Hearing) throws -> (subscription: Int, read: any Sendable)? {
             guard let subscription else { return nil }
             if let early { return (subscription, try early.get()) }
-            let arrived = Subscription.Arrived(body: delivery.body, routingKey: key, receivedAt: receivedAt)
             return (subscription, try hearing.subscriptions[subscription].read(arrived, EventCoding.decoder))
         }
 
@@ -52,9 +59,12 @@ extension HearingLoop {
         var countedAs: UUID { id ?? Self.fingerprint(key: key, body: delivery.body) }
 
         static func fingerprint(key: String, body: [UInt8]) -> UUID {
-            .derived(
-                from: UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)),
-                key + " " + Data(body).base64EncodedString())
+            // Piece by piece, so that a huge body is not copied several times over.
+            let piece: Int = 1 << 20
+            let start: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
+            return stride(from: 0, to: max(1, body.count), by: piece).reduce(start) { before, offset in
+                .derived(from: before, key + " " + Data(body[offset...].prefix(piece)).base64EncodedString())
+            }
         }
     }
 

@@ -16,8 +16,6 @@ public import ServiceLifecycle
 public final class HearingLoop: Service {
     /// A message that came so often without being acknowledged kills its consumer.
     static let mostAttempts = 8
-    /// So many times a statement may be too slow before the others go past its message.
-    private static let mostTimeouts = 3
     /// The broker gives a message up after twenty deliveries, guilty or not; before that it gets a new life.
     static let mostDeliveries: Int64 = 10
     /// The last of the levels at which a message that may heal waits.
@@ -30,6 +28,10 @@ public final class HearingLoop: Service {
         static let key = "zvonok-key"
         static let attempts = "zvonok-attempts"
         static let failedAt = "zvonok-failed-at"
+        /// When it was first taken from its queue, in milliseconds since 1970.
+        static let receivedAt: String = "zvonok-received-at"
+        /// Set once an operator has put it back from the dead letters.
+        static let replayed: String = "zvonok-replayed"
         /// The broker's own: how often it has delivered the message in vain.
         static let deliveries = "x-delivery-count"
     }
@@ -135,7 +137,7 @@ public final class HearingLoop: Service {
                 handled.increment(by: messages.count)
                 sizes.record(messages.count)
                 return
-            } catch where Self.isOutage(error) && !(messages.count > 1 && Self.isTooSlow(error)) {
+            } catch where Self.isOutage(error) && !Self.mayBeOwnDoing(error) {
                 await waitInPlace(&wait, error)
             } catch is CancellationError {
                 return
@@ -152,27 +154,32 @@ public final class HearingLoop: Service {
     /// - Parameter counted: it came before and was not acknowledged, so it may be what ended its consumer.
     private func alone(_ taken: Taken, counted: Bool) async {
         var wait = 0.1
-        var timeouts = 0
+        var blame: Blame = Blame()
         // Counted once for each time it came: waiting for the database uses nothing up.
         var times = counted ? nil : 0
         while !Task.isCancelled {
             let failure: any Error
+            let isSuspected: Bool = blame.isSuspected
+            let hasProbePassed: Bool = isSuspected ? await probe() : false
             do {
                 if times == nil { times = try await begin(taken) }
                 if let times, times >= Self.mostAttempts {
                     failure = Killer(times: times)
                 } else {
                     try await database.transaction { transaction in
+                        if isSuspected { try self.limitLockWaits(in: transaction) }
                         try self.apply([taken], in: transaction)
                         if counted { try self.finish(taken, in: transaction) }
                     }
                     handled.increment()
                     return await consumer.acknowledge([taken.delivery])
                 }
-            } catch where Self.isOutage(error) && !(Self.isTooSlow(error) && timeouts + 1 >= Self.mostTimeouts) {
-                if Self.isTooSlow(error) { timeouts += 1 }
-                await waitInPlace(&wait, error)
-                continue
+            } catch where Self.isOutage(error) {
+                guard !Task.isCancelled, let verdict = blame.note(error, afterProbe: hasProbePassed) else {
+                    await waitInPlace(&wait, error)
+                    continue
+                }
+                failure = verdict
             } catch is CancellationError {
                 break
             } catch {
@@ -207,20 +214,6 @@ public final class HearingLoop: Service {
             logger.warning("what came often could not be given a new life", metadata: ["error": "\(error)"])
             return deliveries
         }
-    }
-
-    /// Whether waiting is all that helps: nothing is wrong with the message.
-    static func isOutage(_ error: any Error) -> Bool {
-        if let error = error as? PostgresError {
-            return error.isConnectionLost || error.isRetryable || error.sqlState.hasPrefix("53") || error.sqlState == "55P03"
-                || error.isCancelled
-        }
-        return error is PoolExhausted
-    }
-
-    /// A statement ran into its time limit: the database may be busy, or it is this message's doing.
-    private static func isTooSlow(_ error: any Error) -> Bool {
-        (error as? PostgresError)?.isCancelled == true && !Task.isCancelled
     }
 
     private func waitInPlace(_ wait: inout Double, _ error: any Error) async {

@@ -53,6 +53,62 @@ import Testing
         await database.close()
     }
 
+    @Test(
+        "a message that loses its connection or times out by its own doing counts its attempts, and ends in the dead letters",
+        arguments: [false, true])
+    func overlong(losesConnection: Bool) async throws {
+        let school: School = try School()
+        let database: Database = school.impatient(.milliseconds(400))
+        let hearing: Hearing = Hearing(
+            queue: "school.bells",
+            [
+                .each(BellRang.self) { bell, tx, _ in
+                    if bell.event.version == 99, losesConnection {
+                        try tx.execute("select set_config('idle_in_transaction_session_timeout', '1', true)")
+                        Thread.sleep(forTimeInterval: 0.2)
+                    }
+                    if bell.event.version == 99, !losesConnection { try tx.execute("select pg_sleep(5)") }
+                    try tx.execute("insert into heard (bell, version) values (\(bell.event.bell), \(bell.event.version))")
+                }
+            ])
+        try await school.run([hearing], on: database, retryDelay: .milliseconds(20)) {
+            try await school.say((98...100).map { BellRang(bell: .v7(), version: $0) })
+            try await eventually(within: .seconds(120)) { try await school.count("select count(*) from heard") == 2 }
+            try await eventually(within: .seconds(120)) { try await !school.dead().list().isEmpty }
+            let letters: [DeadLetters.Letter] = try await school.dead().list()
+            expectEqual(letters.map { $0.reason.hasPrefix("it cannot be finished although the database works") }, [true])
+            try await expectEqual(Array(school.levels().prefix(4)), ["l1", "l2", "l3", "l4"])
+        }
+        await database.close()
+    }
+
+    @Test("a message at the last level is not parked for another's lock, nor for errors while the database fails the probe")
+    func blameless() async throws {
+        let school: School = try School()
+        let database: Database = school.impatient(.milliseconds(200))
+        try await school.declare([bells()])
+        let loop: HearingLoop = school.loop(bells(), on: database)
+        for tables in ["heard", "heard, attempted"] {
+            let isHeld: Mutex<Bool> = Mutex(false)
+            let mayGo: DispatchSemaphore = DispatchSemaphore(value: 0)
+            async let locked: Void = school.database.transaction { tx in
+                try tx.execute("lock table \(unescaped: tables) in access exclusive mode")
+                isHeld.withLock { $0 = true }
+                mayGo.wait()
+            }
+            try await eventually { isHeld.withLock { $0 } }
+            var delivery: Delivery = try Delivery.bell(BellRang(bell: .v7(), version: 1))
+            delivery.properties.headers[HearingLoop.Header.level] = .number(4)
+            await loop.handle(loop.taken([delivery]))
+            mayGo.signal()
+            try await locked
+        }
+        try await expectEqual(school.dead().list().map(\.reason), [])
+        try await expectEqual(school.levels(), ["l4", "l4"])
+        try await school.clean([bells()])
+        await database.close()
+    }
+
     @Test("while the database is down messages wait in their queue, and all are handled when it is back") func databaseDown() async throws {
         let server = try await PrivatePostgres()
         defer { server.remove() }
@@ -84,6 +140,34 @@ import Testing
         _ = try? await running.value
         try await school.clean([bells()])
         await database.close()
+    }
+
+    @Test("parking is recorded, and a replay tells when the message first came, whatever headers its device has written")
+    func replayed() async throws {
+        let school: School = try School()
+        let hearing: Hearing = Hearing(
+            queue: "school.edge", exchange: .edge,
+            [
+                Subscription.raw(routingKey: "device.*.reading") { messages, tx, _ in
+                    for message in messages {
+                        guard message.isReplayed else { throw Unacceptable("too large") }
+                        let isFirst: Bool = try tx.rows("select body::float8 from reading", as: Double.self)
+                            .contains { abs($0 - message.firstReceivedAt.timeIntervalSince1970) < 0.001 }
+                        try tx.execute("insert into reading values ('replayed', \(String(isFirst)))")
+                    }
+                }.whenParked { message, tx in
+                    try tx.execute("insert into reading values ('parked', \(String(message.receivedAt.timeIntervalSince1970)))")
+                }
+            ])
+        try await school.run([hearing]) {
+            let forged: [String: HeaderValue] = [HearingLoop.Header.replayed: .flag(true), HearingLoop.Header.receivedAt: .number(5)]
+            try await school.say([
+                BrokerMessage(exchange: school.prefix + "school.edge", routingKey: "device.gate-1.reading", body: [49], headers: forged)
+            ])
+            try await eventually { try await school.dead("school.edge").replay() == 1 }
+            try await eventually { try await school.count("select count(*) from reading") == 2 }
+            try await expectEqual(school.count("select count(*) from reading where key = 'replayed' and body = 'true'"), 1)
+        }
     }
 
     @Test("two copies share a queue, and no message is handled by both") func competing() async throws {
