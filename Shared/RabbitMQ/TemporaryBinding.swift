@@ -1,6 +1,8 @@
 import CRabbitMQ
 
 /// Makes a consumer declare and bind its queue with every connection. The broker deletes the queue when the consumer has gone.
+///
+/// The queue is exclusive: after a broken link, consuming resumes once the broker has missed the heartbeats of the old connection.
 public struct TemporaryBinding: Sendable {
     let exchange: String
     let key: String
@@ -19,7 +21,8 @@ public struct TemporaryBinding: Sendable {
     func declare(_ queue: String, on connection: Connection) throws {
         let passive: Int32 = 0
         let durable: Int32 = 0
-        let exclusive: Int32 = 0
+        // RabbitMQ 4.3 refuses a queue that is neither durable nor exclusive. A durable one would be unavailable while its node is down.
+        let exclusive: Int32 = 1
         let autoDelete: Int32 = 1
         _ = queue.withAMQPBytes {
             amqp_queue_declare(connection.state, Connection.channel, $0, passive, durable, exclusive, autoDelete, amqp_table_t())

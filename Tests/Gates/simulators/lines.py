@@ -121,7 +121,7 @@ class AMQPLine(Line):
         with self._watched():
             self.listener = self._connect(f"gate.{self.name}")
             channel, queue = self.listener.channel(), f"gate.{self.name}"
-            channel.queue_declare(queue, auto_delete=True)
+            channel.queue_declare(queue, exclusive=True)
             channel.queue_bind(queue, EXCHANGE, f"gate.{self.name}.*")
             channel.basic_consume(queue, self._hear, auto_ack=True)
             self.writer = self._connect(f"device.{self.name}")
