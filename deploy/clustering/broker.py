@@ -11,6 +11,7 @@ from typing import Any
 from stack import secrets_file
 from stack.layout import RABBITMQ_PROGRAMS, ROOT
 from stack.servers import Failed, wait_until
+from zvonok_tools import message_size
 
 from clustering.machines import BROKERS, ENVIRONMENT, Machines, run
 
@@ -33,7 +34,7 @@ class Broker:
         self.folder = machines.layout.folder / "rabbitmq"
         secrets_file.write_private(self.folder / ".erlang.cookie", secrets["cookie"])
         (self.folder / "enabled_plugins").write_text("[rabbitmq_management,rabbitmq_mqtt].\n")
-        lines = [*SINGLE, *CLUSTER, "default_user = admin", f"default_pass = {self.password}"]
+        lines = [*SINGLE, *message_size.settings(RABBITMQ_PROGRAMS), *CLUSTER, "default_user = admin", f"default_pass = {self.password}"]
         secrets_file.write_private(self.folder / "rabbitmq.conf", "\n".join(lines) + "\n")
         # Debian's wrappers of the tools change to an account that has another cookie.
         self.tools = ENVIRONMENT | {"HOME": str(self.folder), "PATH": f"{RABBITMQ_PROGRAMS}:{ENVIRONMENT['PATH']}"}

@@ -10,7 +10,8 @@ TOOLS = ROOT / ".run-tools"
 SERVICES = ["identity", "ledger", "canteen", "access", "journal", "notifier"]
 # Files from Debian packages that we name by path; PostgreSQL keeps its programs out of PATH.
 POSTGRES_PROGRAMS = Path("/usr/lib/postgresql/15/bin")
-RABBITMQ_PROGRAMS = Path("/usr/lib/rabbitmq/bin")
+OTHER_RABBITMQ = os.environ.get("ZVONOK_RABBITMQ_PROGRAMS")
+RABBITMQ_PROGRAMS = Path(OTHER_RABBITMQ or "/usr/lib/rabbitmq/bin")
 FONTS = Path("/usr/share/fonts/truetype/paratype")
 
 

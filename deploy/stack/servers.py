@@ -10,8 +10,10 @@ from base64 import b64encode
 from collections.abc import Sequence
 from pathlib import Path
 
+from zvonok_tools import message_size
+
 from . import secrets_file
-from .layout import POSTGRES_PROGRAMS, RABBITMQ_PROGRAMS, Layout
+from .layout import OTHER_RABBITMQ, POSTGRES_PROGRAMS, RABBITMQ_PROGRAMS, Layout
 
 
 class Failed(Exception):
@@ -121,7 +123,8 @@ def broker_environment(layout: Layout) -> dict[str, str]:
     return {
         "HOME": str(folder),
         "LANG": "C.UTF-8",
-        "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+        # Another RabbitMQ than Debian's needs the Erlang that the caller has chosen.
+        "PATH": os.environ["PATH"] if OTHER_RABBITMQ else "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
         "RABBITMQ_NODENAME": f"zvonok{layout.ports.base}@localhost",
         "RABBITMQ_CONFIG_FILE": str(folder / "rabbitmq.conf"),
         "RABBITMQ_ENABLED_PLUGINS_FILE": str(folder / "enabled_plugins"),
@@ -149,6 +152,7 @@ def prepare_broker(layout: Layout, definitions: Path | None, administrator: str)
         "mqtt.exchange = school.edge",
         "mqtt.allow_anonymous = false",
         "mqtt.durable_queue_type = quorum",
+        *message_size.settings(RABBITMQ_PROGRAMS),
         "management.tcp.ip = 127.0.0.1",
         f"management.tcp.port = {ports.management}",
         "prometheus.tcp.ip = 127.0.0.1",

@@ -7,7 +7,7 @@ import json
 import socket
 from pathlib import Path
 
-from .. import management
+from .. import management, message_size
 from ..system import Failed, run, wait_for, write_file
 from . import units
 from .choices import LOOPBACK, Choices
@@ -55,6 +55,7 @@ def configuration(choices: Choices) -> str:
         "mqtt.exchange = school.edge",
         "mqtt.allow_anonymous = false",
         "mqtt.durable_queue_type = quorum",
+        *message_size.settings(),
         f"management.tcp.ip = {LOOPBACK}",
         "management.tcp.port = 15672",
         f"prometheus.tcp.ip = {LOOPBACK}",
