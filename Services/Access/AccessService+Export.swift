@@ -12,7 +12,7 @@ extension AccessService {
         omitted: [
             .personal: "leave_permission",
             .details: "raw_reading reading swept_reading refusal ended_passage device_message",
-            .unfinished: "waiting_card year_change",
+            .unfinished: "waiting_card year_change waiting_batch parked_batch",
             .records: """
             visitor visit fire_mode roll_call_start roll_call_tick roll_call_expected roll_call_sighted passage_correction device_silence
             """,

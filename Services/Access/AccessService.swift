@@ -86,6 +86,7 @@ import Web
             ReviewDeviceMessages(context: context), RemindOfBooks(context: context), EndTemporaryCards(context: context),
             SendLists(context: context, post: GatePost(parts)), ModeReplies(context: context, owed: owedReplies, post: GatePost(parts)),
             EraseVisitors(context: context), SweepGateRecords(parts), MeasureDevices(context: context), EndLeaversCards(context: context),
+            RecordWaitingBatches(context: context, report: ReadingReport(logger: parts.logger)),
         ]
         if let users = brokerUsers(parts) { work.append(users) }
         // The last to start is the first to stop: no new calls of controllers.
@@ -95,7 +96,7 @@ import Web
     static func concerns(_ parts: Parts) -> [ReadinessCheck] { [questionsHeard.concern] }
 
     static let commands: [any AsyncParsableCommand.Type] = [
-        RegisterDeviceCommand.self, ImportCardsCommand.self, ImportLogCommand.self, BridgeCommand.self,
+        RegisterDeviceCommand.self, ImportCardsCommand.self, ImportLogCommand.self, BridgeCommand.self, AsyncAPICommand.self,
     ]
 
     /// The keeper of device users, where the broker's management is configured.

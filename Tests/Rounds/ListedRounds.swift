@@ -26,6 +26,7 @@ enum ListedRounds {
     static let unseeded: [String: [String]] = [
         "poisoned at their own servers, by OutsideRoundTests": ["BrokerUsers", "CollectReturned"],
         "goes over kinds of states, and is poisoned by UpgradingTests": ["CatchUpRound"],
+        "goes over devices, and is poisoned by LongBatchTests": ["RecordWaitingBatches"],
         "goes over shops, and is poisoned by CardComparisonTests": ["CompareWithAcquirer"],
         "only measure": [
             "BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureMachines", "MeasureReadiness", "MeasureSales", "WatchStandbys",

@@ -59,6 +59,10 @@ struct ReadStatus: Sendable, Equatable {
     private(set) var fault: DeviceMessage.Fault?
 
     init(_ body: [UInt8]) {
+        guard body.count <= MessageLimits.mostBytes else {
+            fault = .tooLarge
+            return
+        }
         if let read = try? JSONDecoder().decode(Self.self, from: Data(body)) { self = read } else { fault = .notJSON }
     }
 }

@@ -40,13 +40,14 @@ struct ConfirmPassages {
         let schools: [SchoolRecord] = try Directory.schools(Set(gates.map(\.school)).sorted(), in: tx)
         let counts: [UUID: Int] = try passageCounts(at: schools, in: tx)
         let lost: LostPeriods = try LostPeriods(around: checkpoint, in: tx)
+        let unrecorded: UnrecordedBatches = try UnrecordedBatches(in: tx)
         var events: [PassagesConfirmed] = []
         for school in schools {
             let own = try lost.holding(buildings(of: school, bySchool[school.id] ?? []), of: school, at: checkpoint, in: tx)
             events.append(
                 PassagesConfirmed(
                     schoolID: school.id, checkedAt: checkpoint, day: school.zone.day(of: checkpoint), passageCount: counts[school.id] ?? 0,
-                    buildings: own))
+                    buildings: unrecorded.holding(own, of: school, at: checkpoint)))
         }
         try GateGaps.store(events, in: tx)
         try outbox.publish(events, in: tx)

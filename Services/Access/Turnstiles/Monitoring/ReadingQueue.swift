@@ -26,7 +26,9 @@ enum ReadingQueue {
                     let readings: [RawMessage] = messages.filter { $0.routingKey.hasSuffix(".reading") }
                     if !readings.isEmpty { try WhenReadingArrives.react(to: readings, in: tx, outbox: outbox, report: report) }
                     try noteSigns(messages.filter { $0.routingKey.hasSuffix(".status") }, in: tx)
-                }.gathered(for: .milliseconds(200)),
+                }.gathered(for: .milliseconds(200)).whenParked { message, tx in
+                    if message.routingKey.hasSuffix(".reading") { try ParkedBatch.note(message, in: tx) }
+                },
             ])
     }
 
@@ -34,13 +36,14 @@ enum ReadingQueue {
     static func checkpoint(at moment: Date) -> [UInt8] { Array(String(Int(moment.timeIntervalSince1970)).utf8) }
 
     private static func noteSigns(_ statuses: [RawMessage], in tx: borrowing Transaction) throws {
+        for status in statuses { try ParkedBatch.check(status, nil) }
         let names: [String] = statuses.filter { ReadStatus($0.body).status.refusedCall == nil }.map { Device.name(inKey: $0.routingKey) }
         guard !names.isEmpty else { return }
         try GateProgress.note(Array(try Device.named(Set(names), in: tx).values), in: tx)
     }
 }
 
-/// Sends the time through the queue of readings. When it comes out, every reading that reached the broker before it is recorded.
+/// Sends the time through the queue of readings. When it comes out, every earlier reading is recorded or among the `UnrecordedBatches`.
 struct SendCheckpoints: ScheduledJob {
     static let name: String = "checkpoints of readings"
 

@@ -2,101 +2,117 @@ import Foundation
 import Messaging
 import Postgres
 
-/// Stores the readings of devices as they arrived, and then makes passages of them.
+/// Stores the readings of devices as they arrived, and then makes passages of them. A long batch is left to `RecordWaitingBatches`.
 enum WhenReadingArrives {
-    /// - Parameter report: is told of the batch once it is committed.
-    static func react(to messages: [RawMessage], in transaction: borrowing Transaction, outbox: Outbox, report: ReadingReport? = nil) throws {
-        let names = messages.map { Device.name(inKey: $0.routingKey) }
-        let senders = try RecordReadings.Senders(Set(names), in: transaction)
-        var unreadable: [ReadingReport.Unreadable] = []
-        var arrivals: [RecordReadings.Arrival] = []
-        // Of each message.
-        var understood: [Result<Range<Int>, ReadingMessage.Refused>] = []
-        // The messages of which old readings were left out.
-        var shortened: Set<Int> = []
-        for (message, name) in zip(messages, names) {
-            let device = senders.devices[name]
-            do throws(ReadingMessage.Refused) {
-                let read = try ReadingMessage(
-                    message.body, from: name, zone: senders.zone(of: device), cards: (device?.settings.cards ?? CardFormat()).read)
-                let old = read.oldWithoutTime(receivedAt: message.receivedAt, in: senders.zone(of: device))
-                if !old.isEmpty { shortened.insert(understood.count) }
-                let readings = read.readings.indices.filter { !old.contains($0) }.map { read.readings[$0] }
-                understood.append(.success(arrivals.count..<arrivals.count + readings.count))
-                arrivals += readings.map {
-                    RecordReadings.Arrival(
-                        reading: $0, receivedAt: message.receivedAt, sentAt: read.sentAt, isStored: read.isStored)
-                }
-            } catch {
-                understood.append(.failure(error))
-                let logged = if case .tampered = error { "it claims to be another device" } else { reason(error) }
-                unreadable.append(ReadingReport.Unreadable(device: name, reason: logged))
-            }
-        }
-        let outcomes = understood.map { if case .failure(let refused) = $0 { reason(refused) } else { "readings" } }
-        try transaction.execute(
-            """
-            insert into raw_reading (device_name, received_at, body, outcome)
-            select * from unnest(\(names), \(messages.map(\.receivedAt)), \(messages.map { Bytes($0.body) }), \(outcomes))
-            """)
-        let result = try RecordReadings(arrivals: arrivals).run(from: senders, in: transaction, outbox: outbox)
-        let findings = understood.enumerated().map { index, outcome -> Finding in
-            if shortened.contains(index) { return Finding(fault: .oldWithoutTime) }
-            switch outcome {
-            case .failure(let refused): return Finding(fault: fault(refused))
-            case .success(let indices):
-                guard let first = indices.first(where: { result.faults[$0] != nil }) else { return Finding() }
-                let place = indices.count > 1 ? "readings[\(first - indices.lowerBound)] \(arrivals[first].reading.cardText): " : ""
-                return Finding(fault: result.faults[first], place: place)
-            }
-        }
-        try note(messages, from: names, findings, in: transaction)
-        let behind: [UUID] = arrivals.filter(\.isOfBacklog).compactMap { senders.devices[$0.reading.device]?.id }
-        try GateProgress.note(Array(senders.devices.values), withBacklog: Set(behind), in: transaction)
-        GateNews.note(senders.devices.values.map(\.schoolID), in: transaction)
-        let devices = arrivals.map(\.reading.device)
-        transaction.afterCommit { [unreadable] in report?.add(result, from: devices, unreadable: unreadable) }
+    /// A message of at most so many bytes holds a dozen readings, and is not worth counting.
+    private static let shortMessage: Int = 1024
+
+    /// A message that is recorded at once.
+    private struct Heard {
+        let message: RawMessage
+        let name: String
+        let read: Result<DatedReadings, ReadingMessage.Refused>
     }
 
-    /// What was wrong with a message, if anything.
-    private struct Finding {
-        var fault: DeviceMessage.Fault?
-        /// Which reading of a batch it was. It stands before the body, of which only the beginning is kept.
-        var place = ""
+    /// - Parameter report: is told of the batch once it is committed.
+    /// - Throws: `Unacceptable` if a message is beyond `MessageLimits`.
+    static func react(to messages: [RawMessage], in transaction: borrowing Transaction, outbox: Outbox, report: ReadingReport? = nil) throws {
+        let outlines: [BatchOutline?] = messages.map { $0.body.count > shortMessage ? BatchOutline($0.body) : nil }
+        for (message, outline) in zip(messages, outlines) { try ParkedBatch.check(message, outline) }
+        let senders = try RecordReadings.Senders(Set(messages.map { Device.name(inKey: $0.routingKey) }), in: transaction)
+        let (heard, postponed) = try sort(messages, outlines, from: senders, in: transaction)
+        try store(heard, in: transaction)
+        let arrivals: [RecordReadings.Arrival] = heard.flatMap { (try? $0.read.get().arrivals) ?? [] }
+        let result = try RecordReadings(arrivals: arrivals).run(from: senders, in: transaction, outbox: outbox)
+        try note(heard, faults: result.faults, in: transaction)
+        let behind: [UUID] = arrivals.filter(\.isOfBacklog).compactMap { senders.devices[$0.reading.device]?.id }
+        try GateProgress.note(Array(senders.devices.values), withBacklog: postponed.union(behind), in: transaction)
+        GateNews.note(senders.devices.values.map(\.schoolID), in: transaction)
+        let devices = arrivals.map(\.reading.device)
+        let unreadable: [ReadingReport.Unreadable] = heard.compactMap { one in
+            guard case .failure(let refused) = one.read else { return nil }
+            return ReadingReport.Unreadable(device: one.name, reason: refused.logged)
+        }
+        transaction.afterCommit { report?.add(result, from: devices, unreadable: unreadable) }
+    }
+
+    /// Reads up to one portion of each device's batches, and stores the others as waiting. An unknown device's are not read.
+    ///
+    /// - Returns: the messages that are read, and the devices whose batches were stored.
+    private static func sort(
+        _ messages: [RawMessage], _ outlines: [BatchOutline?], from senders: RecordReadings.Senders, in tx: borrowing Transaction
+    ) throws -> (heard: [Heard], postponed: Set<UUID>) {
+        var heard: [Heard] = []
+        var postponed: Set<UUID> = []
+        var counts: [String: Int] = [:]
+        var waiting: Set<UUID>?
+        // A device's log is recorded in its order, so only what happens now goes past its waiting batches.
+        func mustFollow(_ read: Result<DatedReadings, ReadingMessage.Refused>, of device: Device) throws -> Bool {
+            guard case .success(let dated) = read, !dated.arrivals.allSatisfy(\.isLive) else { return false }
+            waiting = try waiting ?? WaitingBatch.devices(among: senders.devices.values.map(\.id), in: tx)
+            return postponed.contains(device.id) || waiting?.contains(device.id) == true
+        }
+        for (message, outline) in zip(messages, outlines) {
+            let name: String = Device.name(inKey: message.routingKey)
+            let count: Int = counts[name, default: 0] + (outline?.count ?? 0)
+            let fits: Bool = count <= BatchOutline.portion
+            let read = fits ? Self.read(message, from: name, senders) : .success(DatedReadings())
+            let device: Device? = senders.devices[name]
+            if message.isReplayed, let device { try ParkedBatch.release(message, from: device, in: tx) }
+            if let device, try !fits || mustFollow(read, of: device), let outline = outline ?? BatchOutline(message.body) {
+                try WaitingBatch.store(message, outline, from: device, in: tx)
+                postponed.insert(device.id)
+            } else {
+                if fits { counts[name] = count }
+                heard.append(Heard(message: message, name: name, read: read))
+            }
+        }
+        return (heard, postponed)
+    }
+
+    private static func read(
+        _ message: RawMessage, from name: String, _ senders: RecordReadings.Senders
+    ) -> Result<DatedReadings, ReadingMessage.Refused> {
+        Result { () throws(ReadingMessage.Refused) -> DatedReadings in
+            let read: ReadingMessage = try senders.read(message.body, from: name)
+            let clock: BatchClock = BatchClock(
+                read.readings.map(\.deviceTime), sentAt: read.sentAt, isStored: read.isStored, receivedAt: message.firstReceivedAt,
+                zone: senders.zone(of: senders.devices[name]))
+            // The decoder also reads UTF-16, in which a long batch has no outline.
+            guard read.readings.count <= BatchOutline.portion else { throw .notJSON }
+            return DatedReadings(read, by: clock)
+        }
+    }
+
+    private static func store(_ heard: [Heard], in tx: borrowing Transaction) throws {
+        guard !heard.isEmpty else { return }
+        let outcomes: [String] = heard.map { if case .failure(let refused) = $0.read { refused.reason } else { "readings" } }
+        try tx.execute(
+            """
+            insert into raw_reading (device_name, received_at, body, outcome)
+            select * from unnest(\(heard.map(\.name)), \(heard.map(\.message.receivedAt)), \(heard.map { Bytes($0.message.body) }),
+                \(outcomes))
+            """)
     }
 
     /// For the devices' pages, which show the last few of each sort: the others are not even copied.
-    private static func note(
-        _ messages: [RawMessage], from names: [String], _ findings: [Finding], in transaction: borrowing Transaction
-    ) throws {
-        let last = Dictionary(grouping: messages.indices) { [names[$0], findings[$0].fault?.rawValue] }.values
+    ///
+    /// - Parameter faults: by the index among the arrivals of all messages.
+    private static func note(_ heard: [Heard], faults: [Int: DeviceMessage.Fault], in transaction: borrowing Transaction) throws {
+        var offset: Int = 0
+        let findings: [ReadingFinding] = heard.map { one in
+            defer { offset += (try? one.read.get().arrivals.count) ?? 0 }
+            return ReadingFinding(one.read) { faults[offset + $0] }
+        }
+        let last = Dictionary(grouping: heard.indices) { [heard[$0].name, findings[$0].fault?.rawValue] }.values
             .flatMap { $0.suffix(DeviceMessage.mostOfOneSort) }
         try DeviceMessage.note(
-            last.map {
-                DeviceMessage(
-                    device: names[$0], kind: .reading, receivedAt: messages[$0].receivedAt,
-                    body: Array(findings[$0].place.utf8) + messages[$0].body, fault: findings[$0].fault)
-            }, in: transaction)
+            last.map { findings[$0].message(heard[$0].message.body, from: heard[$0].name, at: heard[$0].message.receivedAt) },
+            in: transaction)
     }
+}
 
-    private static func reason(_ refused: ReadingMessage.Refused) -> String {
-        switch refused {
-        case .notJSON, .wrongFields: "not readable as JSON"
-        case .noReading: "no reading in it"
-        case .noCard: "a reading without a card"
-        case .noText: "a text in it is too long or has the character 0"
-        case .tampered(let claims): "tampered: it claims to be \(claims)"
-        }
-    }
-
-    private static func fault(_ refused: ReadingMessage.Refused) -> DeviceMessage.Fault {
-        switch refused {
-        case .notJSON: .notJSON
-        case .wrongFields: .wrongFields
-        case .noReading: .noReading
-        case .noCard: .noCard
-        case .noText: .noText
-        case .tampered: .tampered
-        }
-    }
+extension RecordReadings.Arrival {
+    /// Whether it tells of something that happens now.
+    fileprivate var isLive: Bool { !isOfBacklog && place == nil }
 }

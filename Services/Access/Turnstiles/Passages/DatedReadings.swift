@@ -1,0 +1,35 @@
+import Foundation
+import Kernel
+
+/// The readings of a message, or of one portion of it, ready to be recorded.
+struct DatedReadings: Sendable {
+    private(set) var arrivals: [RecordReadings.Arrival] = []
+    /// The positions in the whole message of the readings that cannot be read.
+    private(set) var unreadable: [Int] = []
+    /// Whether old readings without a time were left out.
+    private(set) var isShortened: Bool = false
+
+    init() {}
+
+    /// - Parameters:
+    ///   - clock: of the whole message.
+    ///   - sent: how many readings the message has before these.
+    ///   - readable: how many of those can be read.
+    init(_ read: ReadingMessage, by clock: BatchClock, afterSent sent: Int = 0, readable: Int = 0) {
+        arrivals = read.readings.enumerated().compactMap { index, reading in
+            var reading: Reading = reading
+            reading.position += sent
+            return clock.arrival(of: reading, at: readable + index)
+        }
+        unreadable = read.unreadable.map { $0 + sent }
+        isShortened = arrivals.count < read.readings.count
+    }
+}
+
+extension RecordReadings.Senders {
+    /// Reads a message by the settings of the device that has sent it.
+    func read(_ body: [UInt8], from name: String) throws(ReadingMessage.Refused) -> ReadingMessage {
+        let device: Device? = devices[name]
+        return try ReadingMessage(body, from: name, zone: zone(of: device), cards: (device?.settings.cards ?? CardFormat()).read)
+    }
+}
