@@ -6,20 +6,7 @@ import Foundation
 @main struct ContractsTool: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "Contracts", abstract: "The messages of the services, as documents.",
-        subcommands: [Document.self, Golden.self])
-
-    struct Document: ParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "asyncapi", abstract: "The AsyncAPI 3 document of all messages.")
-
-        @Flag(help: "Write Shared/Events/asyncapi.json instead of printing.") var write = false
-
-        func run() throws {
-            let text = try AsyncAPI.text()
-            guard write else { return print(text, terminator: "") }
-            try text.write(toFile: "Shared/Events/asyncapi.json", atomically: true, encoding: .utf8)
-        }
-    }
+        subcommands: [Golden.self])
 
     struct Golden: ParsableCommand {
         static let configuration = CommandConfiguration(

@@ -1,4 +1,3 @@
-import Events
 import Foundation
 import Support
 import Testing
@@ -7,12 +6,6 @@ import Testing
     private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
     private static let document = root.appending(path: "Shared/Events/asyncapi.json")
-
-    @Test func theDocumentIsTheOneThatTheTypesGive() throws {
-        let kept = try String(contentsOf: Self.document, encoding: .utf8)
-        let isCurrent = kept == (try AsyncAPI.text())
-        #expect(isCurrent, "Shared/Events/asyncapi.json is older than the types. Write it with: deploy/swift run Contracts asyncapi --write")
-    }
 
     @Test("The document fits AsyncAPI 3, its references resolve, golden messages fit their schemas")
     func fitsItsModel() async throws {

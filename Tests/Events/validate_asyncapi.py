@@ -6,6 +6,7 @@ Usage: validate_asyncapi.py DOCUMENT GOLDEN_FOLDER. Prints what is wrong, one li
 import json
 import pathlib
 import sys
+from collections.abc import Iterator
 
 import asyncapi3
 import jsonschema
@@ -48,6 +49,7 @@ def complaints(document_path, golden_folder):
             yield f"{path}: {reference} points nowhere"
     if broken:
         return
+    yield from of_devices(document)
     messages = {message["name"]: message for message in document["components"]["messages"].values()}
     schemas = {"components": {"schemas": document["components"]["schemas"]}}
     files = {path.stem: path for path in pathlib.Path(golden_folder).glob("*.json")}
@@ -71,6 +73,18 @@ def complaints(document_path, golden_folder):
                 if field in required(document, messages[name]):
                     if validator.is_valid({**event, "data": {k: v for k, v in golden.items() if k != field}}):
                         yield f"{name}: the schema does not miss the required field {field}"
+
+
+def of_devices(document: dict) -> Iterator[str]:
+    """The messages of devices stand in their channels, and have examples in place of golden files."""
+    messages = [one for channel in document["channels"].values() for one in channel["messages"].values() if "payload" in one]
+    if not messages:
+        yield "No message of a device is described"
+    for message in messages:
+        for example in message["examples"]:
+            for error in jsonschema.Draft7Validator(message["payload"]).iter_errors(example["payload"]):
+                yield f"{message['name']}: {error.message}"
+            yield from undescribed(message["name"], document, message["payload"], example["payload"])
 
 
 def required(document, message):

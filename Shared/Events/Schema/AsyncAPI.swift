@@ -4,14 +4,15 @@ import Foundation
 public enum AsyncAPI {
     /// JSON, sorted and indented, with a line break at the end.
     ///
+    /// - Parameter devices: the topics of hardware.
     /// - Throws: when a type cannot be described.
-    public static func text() throws -> String {
+    public static func text(devices: [DeviceTopic]) throws -> String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .prettyPrinted, .withoutEscapingSlashes]
-        return String(decoding: try encoder.encode(document()), as: UTF8.self) + "\n"
+        return String(decoding: try encoder.encode(document(devices: devices)), as: UTF8.self) + "\n"
     }
 
-    static func document() throws -> JSONValue {
+    static func document(devices: [DeviceTopic]) throws -> JSONValue {
         let probe = SchemaProbe()
         var messages: [String: JSONValue] = [:]
         for type in EventCatalogue.all {
@@ -21,13 +22,24 @@ public enum AsyncAPI {
         }
         var schemas = probe.components
         schemas["CloudEvent"] = envelope
+        var channels: [String: JSONValue] = [
+            "school_events": channel("school.events", "Facts: whoever is interested binds a queue.", facts.map { $0.name }),
+            "school_commands": channel(
+                "school.commands", "Wishes to one receiver; an unroutable one fails its sender.",
+                EventCatalogue.commands.map { $0.command.name }),
+        ]
+        var operations: [String: JSONValue] = operations()
+        for topic in devices {
+            channels[topic.key] = topic.channel
+            operations[topic.operation.key] = topic.operation.value
+        }
         return [
             "asyncapi": "3.0.0",
             "info": [
                 "title": "Zvonok", "version": "1",
                 "description": .text(
-                    "What the services of a school tell each other. Every message is a CloudEvent in structured JSON; "
-                        + "its type is the routing key. Within a version fields are only ever added."),
+                    "What the services of a school tell each other, and exchange with turnstiles. A message between services is a "
+                        + "CloudEvent in structured JSON; its type is the routing key. Within a version fields are only ever added."),
             ],
             "defaultContentType": "application/cloudevents+json",
             "servers": [
@@ -38,14 +50,8 @@ public enum AsyncAPI {
                     ],
                 ]
             ],
-            "channels": [
-                "school_events": channel(
-                    "school.events", "Facts: whoever is interested binds a queue.", facts.map { $0.name }),
-                "school_commands": channel(
-                    "school.commands", "Wishes to one receiver; an unroutable one fails its sender.",
-                    EventCatalogue.commands.map { $0.command.name }),
-            ],
-            "operations": .object(operations()),
+            "channels": .object(channels),
+            "operations": .object(operations),
             "components": ["messages": .object(messages), "schemas": .object(schemas)],
         ]
     }

@@ -7,6 +7,10 @@ import Kernel
 final class SchemaProbe {
     /// Schemas of the structures met, by the name of their Swift type.
     private(set) var components: [String: JSONValue] = [:]
+    /// Whether a structure's schema stands in place of its reference.
+    private let isInline: Bool
+
+    init(isInline: Bool = false) { self.isInline = isInline }
 
     /// Gives the schema of a type: a reference for structures, whose schema goes to `components`.
     ///
@@ -14,9 +18,11 @@ final class SchemaProbe {
     func schema(of type: any Decodable.Type) throws -> JSONValue {
         if let known = Self.scalar(type) { return known }
         if let described = type as? any DescribedEnum.Type { return Self.enumeration(described) }
+        if let described = type as? any SelfDescribing.Type { return try described.schema() }
         if let list = type as? any Listed.Type {
             return ["type": "array", "items": try schema(of: list.element)]
         }
+        if isInline { return try structure(type) }
         let name = String(describing: type)
         let reference: JSONValue = ["$ref": .text("#/components/schemas/\(name)")]
         if components[name] == nil {

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 
@@ -28,7 +29,7 @@ struct GateStatus: Codable, Sendable, Equatable {
 
 /// A call that the bridge has not let in.
 struct RefusedCall: Codable, Sendable, Equatable {
-    enum Reason: String, Codable, Sendable, CaseIterable {
+    enum Reason: String, DescribedEnum {
         case wrongPassword, wrongAddress
         /// Reasons for which the calling device is not known.
         case noPassword, unknownCaller
@@ -91,7 +92,7 @@ struct GateList: Codable, Sendable, Equatable {
 
 /// `gate.<name>.mode`.
 struct GateMode: Codable, Sendable, Equatable {
-    enum Mode: String, Codable, Sendable {
+    enum Mode: String, DescribedEnum {
         case normal
         /// Everybody passes.
         case fire
