@@ -8,13 +8,14 @@ import time
 
 from comparison import Comparison, Figure, Figures
 from context import scaled
-from installations import SavedSchool
+from installations import Holder, SavedSchool
 from processor import Meter, idle_second, median
-from system import percentile
+from system import System, percentile
 
 from school import derived  # isort: skip  (system has made it known)
 
 RATE = 50
+GATES = ["gate-1", "gate-2"]
 #: How often each pupil passes in a round.
 TURNS = scaled(6)
 #: Access merges a card's swipes within a minute, so a pupil's swipes are dated this many seconds apart.
@@ -25,38 +26,38 @@ PASSAGE = f"a passage, {RATE} a second"
 @Comparison
 def morning(system: SavedSchool, rounds: int) -> Figures:
     start = int(time.time()) - PAUSE * (1 + rounds * TURNS)
-    _swipe(system, start, range(1))
+    swipe(system, system.holders, GATES, start, range(1))
     system.settle()
     times, delays = [], []
     for number in range(rounds):
         idle, meter = idle_second(system), Meter(system)
-        sent = _swipe(system, start, range(1 + number * TURNS, 1 + (number + 1) * TURNS))
+        sent = swipe(system, system.holders, GATES, start, range(1 + number * TURNS, 1 + (number + 1) * TURNS))
         system.finish()
         times.append(meter.spent(idle).per(len(sent)))
-        delays += _feed_delays(system, sent)
+        delays += feed_delays(system, sent)
     return {
         PASSAGE: Figure.of(median(times), 0.35),
         "from a swipe into the feed, p99": Figure(percentile(delays, 0.99), "ms", f"p50 {percentile(delays, 0.5):.0f} ms", most=1000)}
 
 
-def _swipe(system: SavedSchool, start: int, turns: range) -> list[tuple[str, int, float]]:
+def swipe(system: System, holders: list[Holder], gates: list[str], start: int, turns: range) -> list[tuple[str, int, float]]:
     """Sends one swipe in each message. Returns each swipe's pupil, its date, and when it was sent."""
     def text(moment: float) -> str:
         return datetime.datetime.fromtimestamp(moment, datetime.UTC).isoformat(timespec="milliseconds")
 
     swipes, lines = [], []
     for turn in turns:
-        for place, holder in enumerate(system.holders):
+        for place, holder in enumerate(holders):
             at = start + turn * PAUSE
             reading = {"seq": turn * 1000 + place, "at": text(at), "card": holder.card, "direction": "out" if turn % 2 else "in"}
             body = {"boot": start, "sentAt": text(time.time() + len(lines) / RATE), "readings": [reading]}
-            lines.append(f"device.gate-{1 + place % 2}.reading\t-\t{json.dumps(body)}")
+            lines.append(f"device.{gates[place % len(gates)]}.reading\t-\t{json.dumps(body)}")
             swipes.append((holder.id, at))
     first = json.loads(system.shoot("school.edge", lines, RATE).communicate()[0])["first"]
     return [(*swipe, first + place / RATE) for place, swipe in enumerate(swipes)]
 
 
-def _feed_delays(system: SavedSchool, sent: list[tuple[str, int, float]]) -> list[float]:
+def feed_delays(system: System, sent: list[tuple[str, int, float]]) -> list[float]:
     """Milliseconds from sending each swipe to the commit of its entry in the feed."""
     passages = system.demo.gather(
         "create temporary table swipe (person uuid, at bigint, sent float8)", "swipe", sent,

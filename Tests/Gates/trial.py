@@ -1,4 +1,4 @@
-"""`deploy/test Gates`: 44 gates of six kinds tell three days of backlog while everything on their way is killed."""
+"""`deploy/test Gates`: 44 gates of six kinds tell three days of backlog while all on their way is killed, and one sends huge batches."""
 
 import argparse
 import datetime
@@ -19,6 +19,7 @@ from crowd import Crowd, Touch
 from entrance import ROOT, Demo, Entrance
 from large_school import LargeSchool
 from lone_bridge import LoneBridge
+from long_batches import LongBatches
 from simulators.gate import Away, Gate, each
 from simulators.ironlogic import IronLogic
 from simulators.perco import HOLDER, PercoController
@@ -183,6 +184,10 @@ def trial(demo: Demo, readings: int, chance: random.Random) -> bool:
         bridge.entrance.close()
 
 
+def both_parts(demo: Demo, readings: int, chance: random.Random) -> bool:
+    return all([trial(demo, readings, chance), LongBatches(demo, readings, chance, say).is_right()])
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(prog="deploy/test Gates", description=__doc__)
     parser.add_argument("readings", nargs="?", type=int, default=READINGS, help=f"how many ({READINGS:,})")
@@ -193,14 +198,14 @@ def main() -> None:
     seed = int(os.environ.get("ZVONOK_SEED", random.randrange(10**6)))
     say(f"ZVONOK_SEED={seed}")
     if arguments.running:
-        sys.exit(0 if trial(Demo(), arguments.readings, random.Random(seed)) else 1)
+        sys.exit(0 if both_parts(Demo(), arguments.readings, random.Random(seed)) else 1)
     folder = ROOT / ".run-tests" / "gates"
     ports = os.environ.get("ZVONOK_TEST_PORTS", "26200")
     os.environ.update(ZVONOK_RUN=str(folder), ZVONOK_PORTS=ports, ZVONOK_DEMO=str(folder / "demo.json"))
     subprocess.run([ROOT / "deploy" / "down", "--wipe"], stdout=subprocess.DEVNULL)
     try:
         subprocess.run([ROOT / "deploy" / "up", "--detach", "--empty"], check=True, stdout=subprocess.DEVNULL)
-        sys.exit(0 if trial(Demo(), arguments.readings, random.Random(seed)) else 1)
+        sys.exit(0 if both_parts(Demo(), arguments.readings, random.Random(seed)) else 1)
     finally:
         if (folder / "logs").exists():
             shutil.copytree(folder / "logs", folder.with_name("gates-logs"), dirs_exist_ok=True)

@@ -22,9 +22,10 @@ class Recorded(NamedTuple):
 
 
 def wait_until_settled(demo: Demo, seconds: float = 600) -> None:
-    """Until no outbox and no queue holds anything and no count changes, for longer than the broker's own counts lag."""
+    """Until no outbox, queue or batch holds anything and no count changes, for longer than the broker's own counts lag."""
     outboxes = " + ".join(f"(select count(*) from {service}.outbox)" for service in demo.facts["services"])
-    counts = f"select {outboxes}, (select max(id) from access.raw_reading), (select count(*) from notifier.notice)"
+    waiting = f"{outboxes} + (select count(*) from access.waiting_batch)"
+    counts = f"select {waiting}, (select max(id) from access.raw_reading), (select count(*) from notifier.notice)"
     end, last, calm = time.monotonic() + seconds, None, 0
     while calm < 4:
         assert time.monotonic() < end, f"not settled within {seconds} s"
@@ -69,14 +70,20 @@ def is_right(demo: Demo, school: LargeSchool, crowd: Crowd, given_up: int) -> bo
              f" where p.school_id = '{school.id}' and kind in ('entered', 'left')"))),
         ("dead letters", Counter(), Counter(letters=given_up)),
     ]
-    print(f"\n  {'':28}{'happened':>10}{'recorded':>10}{'missing':>10}{'too many':>10}")
-    for name, wanted, found in rows:
-        print(f"  {name:28}{wanted.total():>10}{found.total():>10}{(wanted - found).total():>10}{(found - wanted).total():>10}")
+    is_equal = print_table(rows)
     late = [found.at - touch.at.timestamp() for touch, found in pairs if not touch.is_timed and isinstance(touch.gate, OwnGate)]
     print(f"\n  {len(late):,} passages by wrong clocks were set right to within {max(map(abs, late), default=0):.0f} s")
     wrong = [pupil for pupil, own in happened.items() if not agree(own, recorded[pupil])]
     for pupil in wrong[:3]:
         show(pupil, happened[pupil], recorded[pupil])
+    return is_equal
+
+
+def print_table(rows: list[tuple[str, Counter, Counter]]) -> bool:
+    """Prints what happened beside what was recorded; gives whether they are equal in every row."""
+    print(f"\n  {'':28}{'happened':>10}{'recorded':>10}{'missing':>10}{'too many':>10}")
+    for name, wanted, found in rows:
+        print(f"  {name:28}{wanted.total():>10}{found.total():>10}{(wanted - found).total():>10}{(found - wanted).total():>10}")
     return all(+wanted == +found for _, wanted, found in rows)
 
 
