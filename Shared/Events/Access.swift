@@ -86,7 +86,7 @@ public struct PassageRecorded: Event {
     public static let name = "access.passage.recorded.v1"
 
     public let passageID: UUID
-    /// None when nobody has this card.
+    /// None when nobody has this card, or when it is blocked and so may be in anybody's hand.
     public let personID: UUID?
     public let schoolID: UUID
     public let deviceID: UUID
@@ -102,11 +102,15 @@ public struct PassageRecorded: Event {
     public let byHand: Bool?
     /// The building of the gate; nil for the main one, and from an older publisher.
     public let buildingID: UUID?
+    /// True when the device's clock was lost. ``occurredAt`` then only orders the passage, and is the latest moment that it can have.
+    public let isTimeUnknown: Bool?
+    /// Whose blocked card opened the gate; it counts only without ``personID``. It says nothing of where the holder is.
+    public let blockedCardHolderID: UUID?
 
     public init(
         passageID: UUID, personID: UUID? = nil, schoolID: UUID, deviceID: UUID, place: String,
         direction: PassageDirection, occurredAt: Date, receivedAt: Date, day: Day, repaired: Bool, byHand: Bool? = nil,
-        buildingID: UUID? = nil
+        buildingID: UUID? = nil, isTimeUnknown: Bool? = nil, blockedCardHolderID: UUID? = nil
     ) {
         self.passageID = passageID
         self.personID = personID
@@ -120,6 +124,8 @@ public struct PassageRecorded: Event {
         self.repaired = repaired
         self.byHand = byHand
         self.buildingID = buildingID
+        self.isTimeUnknown = isTimeUnknown
+        self.blockedCardHolderID = blockedCardHolderID
     }
 
     public var aggregate: UUID { deviceID }
@@ -128,7 +134,8 @@ public struct PassageRecorded: Event {
         PassageRecorded(
             passageID: Example.passage, personID: Example.child, schoolID: Example.school, deviceID: Example.device,
             place: "Главный вход", direction: .entered, occurredAt: Example.moment, receivedAt: Example.later,
-            day: Example.day, repaired: false, byHand: false, buildingID: Example.building)
+            day: Example.day, repaired: false, byHand: false, buildingID: Example.building, isTimeUnknown: false,
+            blockedCardHolderID: Example.child)
     }
 }
 
@@ -149,10 +156,14 @@ public struct PassageChanged: VersionedEvent {
     public let day: Day
     /// True when it was taken back, or has turned out to be a second touch of another; the other fields then say what was last known.
     public let ended: Bool
+    /// As in `access.passage.recorded.v1`.
+    public let isTimeUnknown: Bool?
+    /// True when it has ended because nothing shows that this person passed, so that news of it was false. A second touch is not refuted.
+    public let isRefuted: Bool?
 
     public init(
         passageID: UUID, version: Int64, personID: UUID, schoolID: UUID, place: String, direction: PassageDirection, occurredAt: Date,
-        day: Day, ended: Bool = false
+        day: Day, ended: Bool = false, isTimeUnknown: Bool? = nil, isRefuted: Bool? = nil
     ) {
         self.passageID = passageID
         self.version = version
@@ -163,6 +174,8 @@ public struct PassageChanged: VersionedEvent {
         self.occurredAt = occurredAt
         self.day = day
         self.ended = ended
+        self.isTimeUnknown = isTimeUnknown
+        self.isRefuted = isRefuted
     }
 
     public var aggregate: UUID { passageID }
@@ -170,7 +183,7 @@ public struct PassageChanged: VersionedEvent {
     public static var example: PassageChanged {
         PassageChanged(
             passageID: Example.passage, version: 1, personID: Example.child, schoolID: Example.school, place: "Главный вход",
-            direction: .left, occurredAt: Example.moment, day: Example.day, ended: false)
+            direction: .left, occurredAt: Example.moment, day: Example.day, ended: false, isTimeUnknown: false, isRefuted: false)
     }
 }
 
