@@ -64,7 +64,8 @@ import Testing
         try await expectEqual(refusals(), ["byGate 0", "blocked 0"])
     }
 
-    @Test("AX-04: a temporary card is its holder's from the moment he gets it to its last day") func temporary() async throws {
+    @Test("AX-04: a temporary card is its holder's from the moment he gets it, and the guard sees the cards that should not open")
+    func temporary() async throws {
         try await school.open()
         try await school.addGate("gate-1")
         let school = school
@@ -83,7 +84,7 @@ import Testing
             school.held(4, "08:00:00", spare), school.held(4, "11:59:30", spare), school.held(3, "08:00:00"),
             school.held(2, "08:00:00", spare),
         ])
-        try await expectEqual(passed(), [school.masha])
+        try await expectEqual(passed(), [school.masha, school.masha, school.masha])
         try await expectEqual(refusals(), ["unknownCard nobody through", "suspended 0 through", "expired 0 through"])
     }
 

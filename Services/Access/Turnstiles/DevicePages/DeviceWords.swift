@@ -30,6 +30,9 @@ extension Visit {
         case .noReading: tr("The batch «readings» is empty.")
         case .noCard: tr("A reading has neither «card» nor «user».")
         case .noText: tr("A text in it is longer than 200 bytes or has the character 0.")
+        case .tooLarge:
+            tr("The message is too large and was set aside: the limit is 16 MiB and 100,000 readings. Split such batches.")
+                + " " + tr("Ask the server's administrator to replay it, or that day's gate data count as missing.")
         case .tampered: tr("The field «device» names another device.")
         case .wrongFields: tr("A field is missing or of another type. «card» and «id» are texts; «seq», «boot» and «list» are numbers.")
         case .unreadableCard: tr("The number of the card cannot be read. Check in the settings how the device writes cards.")
@@ -37,8 +40,12 @@ extension Visit {
         case .unknownCard:
             tr("Nobody at this school has this card. If somebody does, press «Set by this card».")
         case .unknownUser: tr("Nobody has this user number. Load the list of the terminal's users.")
-        case .unreadableTime: tr("The time cannot be read, so that of its arrival counts. Write it as 2026-12-01T08:05:11+03:00.")
+        case .unreadableTime: tr("The time cannot be read. Write it as 2026-12-01T08:05:11+03:00.")
         case .wrongClock: tr("The device's clock is wrong; the time was put right.")
+        case .unknownTime: tr("A reading has no plausible time. It keeps its place in the batch, with an unknown time. Check the clock.")
+        case .unreadableReading:
+            tr("The readings named here, counted from 0, cannot be read. The others were taken.")
+                + " " + tr("A reading needs «card» or «user». «seq» is a number, «card» and «at» are texts of up to 200 bytes.")
         case .unknownResult: tr("The field «result» is none of passed, refused and abandoned.")
         case .unknownDirection: tr("The field «direction» is neither in nor out, so it does not count.")
         case .wrongTopic: tr("Nobody reads this topic, so the message does not count. A topic ends in reading, status or question.")
@@ -149,6 +156,7 @@ extension Visit {
         }
         switch health?.fault {
         case nil, .wrongClock: break
+        case .unknownTime: tags.append(.wait(tr("its clock is lost")))
         case .reportsProblem: tags.append(.wait(tr("reports a problem")))
         case .wrongPassword, .wrongAddress: tags.append(.wait(tr("is not let in")))
         case .noPassword, .unknownCaller: tags.append(.wait(tr("an unknown device calls the server")))

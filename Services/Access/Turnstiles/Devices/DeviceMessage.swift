@@ -28,6 +28,12 @@ struct DeviceMessage: Sendable, Equatable {
         case wrongPassword, wrongAddress, noPassword, unknownCaller
         /// A reading made with a reset clock came among readings of earlier days.
         case oldWithoutTime
+        /// Some readings of a batch cannot be read, and the others were taken.
+        case unreadableReading
+        /// A stored reading has no plausible time.
+        case unknownTime
+        /// The message is beyond `MessageLimits`, and waits among the dead letters.
+        case tooLarge
         case wrongTopic
     }
 

@@ -43,13 +43,15 @@ enum Admission: Sendable, Equatable {
     /// The reason, and the card if it belongs to one of the school's own people.
     case refused(RefusalReason, Card?)
 
-    /// Whose card it is; nil for a card that is nobody's at this school, and for one that may be either of two people's.
-    var person: UUID? {
+    /// The card; nil for one that is nobody's at this school, and for one that may be either of two people's.
+    var card: Card? {
         switch self {
-        case .opens(let card): card.personID
-        case .refused(_, let card): card?.personID
+        case .opens(let card): card
+        case .refused(_, let card): card
         }
     }
+
+    var person: UUID? { card?.personID }
 
     /// Why the card is refused; nil when it opens.
     var reason: RefusalReason? {

@@ -40,7 +40,7 @@ struct CorrectPassage: Sendable {
         case .takeBack: next.isEnded = true
         case .set(let direction, let time):
             (next.direction, next.isEnded) = (direction, false)
-            if time != zone.timeOfDay(of: was.occurredAt) { next.occurredAt = zone.date(was.day, time) }
+            if time != zone.timeOfDay(of: was.occurredAt) { (next.occurredAt, next.isTimeUnknown) = (zone.date(was.day, time), false) }
             guard next.occurredAt <= max(now, was.occurredAt) else { throw Refused.notYet }
         }
         var settling = SettlePassages(zones: [school: zone])
@@ -77,10 +77,11 @@ struct CorrectPassage: Sendable {
         try tx.execute(
             """
             insert into passage_correction (passage_id, number, school_id, person_id, day, was_direction, was_at, direction, occurred_at,
-                is_taken_back, touched_from, touched_until, reason, made_by, made_at)
+                is_taken_back, touched_from, touched_until, reason, made_by, made_at, was_time_unknown)
             values (\(passage), (select coalesce(max(number), 0) + 1 from passage_correction where passage_id = \(passage)), \(school),
                 \(was.personID), \(was.day), \(was.direction?.rawValue ?? "unknown"), \(was.occurredAt), \((next.direction ?? .entered).rawValue),
-                \(next.occurredAt), \(next.isEnded), \(touched.lowerBound), \(touched.upperBound), \(reason), \(by), \(now))
+                \(next.occurredAt), \(next.isEnded), \(touched.lowerBound), \(touched.upperBound), \(reason), \(by), \(now),
+                \(was.isTimeUnknown))
             """)
     }
 }

@@ -10,6 +10,8 @@ enum DeviceClock {
     static let tolerance: TimeInterval = 120
     /// The oldest a stored reading can be: a device that was off the network for a whole holiday.
     static let oldestStored: TimeInterval = 45 * 86_400
+    /// How far a stored reading's time may lie in the future for its clock to count as merely fast, and its arrival as its time.
+    private static let longestDrift: TimeInterval = 15 * 60
 
     /// When it happened, and whether the device's own time had to be set right.
     struct Verdict: Equatable, Sendable {
@@ -17,6 +19,8 @@ enum DeviceClock {
         let isRepaired: Bool
         /// How many seconds the clock is ahead; nil when it is in order or says nothing.
         let aheadSeconds: Int64?
+        /// Whether `occurredAt` is only the latest moment at which it can have happened.
+        var isTimeUnknown: Bool = false
     }
 
     /// Decides when a reading happened.
@@ -27,7 +31,7 @@ enum DeviceClock {
     ///   - receivedAt: our clock when the message came.
     ///   - isStored: whether the reading waited in the device.
     static func verdict(deviceTime: Date?, sentAt: Date?, receivedAt: Date, isStored: Bool) -> Verdict {
-        guard let deviceTime else { return Verdict(occurredAt: receivedAt, isRepaired: true, aheadSeconds: nil) }
+        guard let deviceTime else { return Verdict(occurredAt: receivedAt, isRepaired: true, aheadSeconds: nil, isTimeUnknown: isStored) }
         if let sentAt {
             let ahead = sentAt.timeIntervalSince(receivedAt)
             if abs(ahead) > tolerance {
@@ -35,13 +39,16 @@ enum DeviceClock {
                 let possible = set <= receivedAt && set > receivedAt.addingTimeInterval(-oldestStored)
                 let isBefore = isStored && precedesReset(deviceTime, sentAt: sentAt, receivedAt: receivedAt)
                 return Verdict(
-                    occurredAt: possible ? set : isBefore ? deviceTime : receivedAt, isRepaired: true, aheadSeconds: seconds(ahead))
+                    occurredAt: possible ? set : isBefore ? deviceTime : receivedAt, isRepaired: true, aheadSeconds: seconds(ahead),
+                    isTimeUnknown: isStored && !possible && !isBefore && !(0...longestDrift).contains(set.timeIntervalSince(receivedAt)))
             }
         }
         let ahead = deviceTime.timeIntervalSince(receivedAt)
         let oldest = isStored ? oldestStored : tolerance
         guard ahead <= tolerance, ahead >= -oldest else {
-            return Verdict(occurredAt: receivedAt, isRepaired: true, aheadSeconds: seconds(ahead))
+            return Verdict(
+                occurredAt: receivedAt, isRepaired: true, aheadSeconds: seconds(ahead),
+                isTimeUnknown: isStored && !(0...longestDrift).contains(ahead))
         }
         return Verdict(occurredAt: min(deviceTime, receivedAt), isRepaired: false, aheadSeconds: nil)
     }

@@ -28,7 +28,7 @@ enum EraseReadings {
                 select device_id, key, card from reading
                 where person_id = \(person) or (person_id is null and card = any(\(unknown)))
             ), forgotten as (
-                update reading r set person_id = null, card = null,
+                update reading r set person_id = null, card = null, card_id = null,
                     key = case when strpos(r.key, r.card || '@') = 1 or (length(r.card) >= 6 and strpos(r.key, r.card) > 0)
                         then gen_random_uuid()::text else r.key end
                 from his where r.device_id = his.device_id and r.key = his.key
@@ -37,6 +37,7 @@ enum EraseReadings {
             """, as: String.self)
         let spellings = Set(sent + cards.map(\.number.text) + cards.compactMap(\.written))
         guard !spellings.isEmpty else { return }
+        try WaitingBatch.erase(cards: spellings.sorted(), in: tx)
         // What was understood has the card as a text of its own; in anything else it may stand anywhere.
         try tx.execute(
             """

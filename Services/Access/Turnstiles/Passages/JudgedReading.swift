@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -6,9 +7,9 @@ import Postgres
 struct JudgedReading {
     /// The result of a reading, as stored in `reading.outcome`.
     enum Outcome: String {
-        /// Somebody known went through. `SettlePassages` calls it a double touch if it repeats another.
+        /// Somebody known went through. `SettlePassages` renames it if it repeats another, or does not count.
         case passage
-        /// Somebody went through with a card that does not open.
+        /// Somebody went through with a card that is blocked, or is nobody's here.
         case unknownCard
         case refused, abandoned
     }
@@ -20,24 +21,36 @@ struct JudgedReading {
     let receivedAt: Date
     let clock: DeviceClock.Verdict
     let day: Day
+    let isStored: Bool
     /// The moment as of which the card is judged; for a live reading our own clock, which best places a recent block.
     private let judgedAt: Date
     private var number: CardNumber?
     /// The card's holder; nil for a card that is nobody's at this school.
     private(set) var person: UUID?
+    private(set) var card: UUID?
     /// The leaver whose card it was, for a card that is nobody's now.
     private var leaver: UUID?
     /// Why the card does not open; nil when it does.
     private var reason: RefusalReason?
 
     init(_ arrival: RecordReadings.Arrival, index: Int, device: Device, zone: SchoolZone, outage: Outage?) {
+        let delay: RecordReadings.Delay = arrival.delay ?? RecordReadings.Delay(outage: outage, aheadSeconds: device.clockAheadSeconds)
         let waited = arrival.clockAtSending.flatMap {
-            outage?.arrival(ofSent: $0, ahead: device.clockAheadSeconds, takenAt: arrival.receivedAt)
+            delay.outage?.arrival(ofSent: $0, ahead: delay.aheadSeconds, takenAt: arrival.receivedAt)
         }
         // What has not waited long is judged as ever, by our own clock.
         let came = waited.flatMap { $0 < arrival.receivedAt - DeviceClock.tolerance ? $0 : nil } ?? arrival.receivedAt
-        clock = DeviceClock.verdict(
-            deviceTime: arrival.reading.deviceTime, sentAt: arrival.sentAt, receivedAt: came, isStored: arrival.isStored)
+        func verdict(_ time: Date?) -> DeviceClock.Verdict {
+            DeviceClock.verdict(deviceTime: time, sentAt: arrival.sentAt, receivedAt: came, isStored: arrival.isStored)
+        }
+        let own: DeviceClock.Verdict = verdict(arrival.reading.deviceTime)
+        clock =
+            arrival.place.map { place in
+                DeviceClock.Verdict(
+                    occurredAt: verdict(place.anchor).occurredAt - place.lead, isRepaired: true, aheadSeconds: own.aheadSeconds,
+                    isTimeUnknown: true)
+            } ?? own
+        isStored = arrival.isStored
         self.index = index
         self.device = device
         reading = arrival.reading
@@ -55,10 +68,13 @@ struct JudgedReading {
     /// The direction of passage: a one-way device's own direction overrides the one that it sends.
     var direction: Direction? { device.direction ?? reading.direction }
 
+    /// Whether the card is suspended or expired. It is probably still in its holder's hand.
+    var isLapsed: Bool { reason == .suspended || reason == .expired }
+
     var outcome: Outcome {
         switch reading.result {
-        case .passed: reason == nil ? .passage : .unknownCard
-        case .refused: .refused
+        case .passed: reason == nil || isLapsed ? .passage : .unknownCard
+        case .refused, .doubtful: .refused
         case .abandoned: .abandoned
         }
     }
@@ -68,19 +84,35 @@ struct JudgedReading {
         Touch(
             id: .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id,
             key: reading.key, time: occurredAt, receivedAt: receivedAt, direction: direction,
-            isTimeRepaired: clock.isRepaired, buildingID: device.buildingID)
+            isTimeRepaired: clock.isRepaired, buildingID: device.buildingID, isTimeUnknown: clock.isTimeUnknown, card: card,
+            isLapsed: isLapsed)
     }
 
     /// What the guard is shown: the gate stayed shut, or let through a card that does not open.
     var refusal: Refusal? {
-        guard outcome == .refused || outcome == .unknownCard else { return nil }
+        guard outcome == .refused || reading.result == .passed && reason != nil else { return nil }
         let id = reading.question.map { Refusal.id(ofQuestion: $0, card: number, at: device.id, on: day) }
         return Refusal(
-            id: id ?? .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id,
-            personID: person ?? leaver,
+            id: id ?? .derived(from: device.id, reading.key + (outcome == .passage ? " let through" : "")), schoolID: device.schoolID,
+            deviceID: device.id, personID: person ?? leaver,
             card: number.flatMap { reading.user == nil ? nil : $0.text } ?? reading.cardText, reason: (reason ?? .byGate).rawValue,
-            direction: direction, occurredAt: occurredAt, day: day, wasLetThrough: reading.result == .passed)
+            direction: direction, occurredAt: occurredAt, day: day, wasLetThrough: reading.result == .passed,
+            isTimeUnknown: clock.isTimeUnknown, isDoubtful: person != nil && (reading.result == .doubtful || isBlockedCardUsed))
     }
+
+    /// The news that a blocked card has opened the gate. The touches of one minute share its identifier.
+    var blockedCardUse: PassageRecorded? {
+        guard isBlockedCardUsed, let person else { return nil }
+        let told: PassageDirection = PassageDirection(direction)
+        let minute: Int = Int(occurredAt.timeIntervalSince1970 / 60)
+        return PassageRecorded(
+            passageID: .derived(from: device.id, "blocked card of \(person.text) \(told.rawValue) \(minute)"), schoolID: device.schoolID,
+            deviceID: device.id, place: device.place, direction: told, occurredAt: occurredAt, receivedAt: receivedAt, day: day,
+            repaired: clock.isRepaired, buildingID: device.buildingID, isTimeUnknown: clock.isTimeUnknown ? true : nil,
+            blockedCardHolderID: person)
+    }
+
+    private var isBlockedCardUsed: Bool { reading.result == .passed && reason == .blocked }
 
     /// What may be wrong with how the device is set up.
     var fault: DeviceMessage.Fault? {
@@ -92,6 +124,7 @@ struct JudgedReading {
         if reason == .notOfThisSchool { return .unknownCard }
         if !reading.hasRepeatKey { return .noRepeatKey }
         if reading.slips.contains(.unreadableTime) { return .unreadableTime }
+        if clock.isTimeUnknown, reading.deviceTime != nil { return .unknownTime }
         return clock.aheadSeconds == nil ? nil : .wrongClock
     }
 
@@ -109,10 +142,11 @@ struct JudgedReading {
             questions.append(
                 .init(
                     number: number, schoolID: one.device.schoolID, time: one.judgedAt, day: one.day,
-                    hasPassed: one.reading.result == .passed))
+                    hasPassed: one.reading.result == .passed || one.reading.result == .doubtful))
         }
         for (index, admission) in zip(asked, try PastCards.admissions(of: questions, in: tx)) {
             (all[index].person, all[index].reason) = (admission.person, admission.reason)
+            all[index].card = admission.card?.id
         }
         let unknown = zip(asked, questions).filter { index, _ in all[index].reason == .unknownCard }
         let leavers = try LeaversCards(for: unknown.map(\.1.number), in: tx)

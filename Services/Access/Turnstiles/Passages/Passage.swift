@@ -22,25 +22,33 @@ struct Passage: Sendable, Equatable {
     var isEnded = false
     /// The building of its device; nil for the main one.
     var buildingID: UUID?
+    /// Whether `occurredAt` only keeps its order, and is the latest moment that it can have.
+    var isTimeUnknown: Bool = false
+    /// Whether it ends now because a finder may have held the card. It is not stored.
+    var isUncounted: Bool = false
 
     var isByHand: Bool { deviceID == Device.desk(of: buildingID ?? schoolID) }
 
     var recorded: PassageRecorded {
         PassageRecorded(
             passageID: id, personID: personID, schoolID: schoolID, deviceID: deviceID, place: place, direction: told, occurredAt: occurredAt,
-            receivedAt: receivedAt, day: day, repaired: isRepaired, byHand: isByHand ? true : nil, buildingID: buildingID)
+            receivedAt: receivedAt, day: day, repaired: isRepaired, byHand: isByHand ? true : nil, buildingID: buildingID,
+            isTimeUnknown: isTimeUnknown ? true : nil)
     }
 
     var changed: PassageChanged {
         PassageChanged(
             passageID: id, version: version, personID: personID, schoolID: schoolID, place: place, direction: told, occurredAt: occurredAt,
-            day: day, ended: isEnded)
+            day: day, ended: isEnded, isTimeUnknown: isTimeUnknown ? true : nil,
+            isRefuted: isEnded && (isCorrected || isUncounted) ? true : nil)
     }
 
-    private var told: PassageDirection { direction.map { $0 == .entered ? .entered : .left } ?? .unknown }
+    private var told: PassageDirection { PassageDirection(direction) }
 
     /// The same in `passage` and `ended_passage`.
-    static let columns: SQL = "id, school_id, device_id, person_id, direction, occurred_at, received_at, day, repaired, version, is_corrected"
+    static let columns: SQL = """
+        id, school_id, device_id, person_id, direction, occurred_at, received_at, day, repaired, version, is_corrected, is_time_unknown
+        """
 
     /// Writes passages; one that is there already stays as it is.
     static func insert(_ passages: [Passage], in transaction: borrowing Transaction) throws {
@@ -50,7 +58,7 @@ struct Passage: Sendable, Equatable {
                 insert into \(unescaped: table) (\(columns))
                 select * from unnest(\(some.map(\.id)), \(some.map(\.schoolID)), \(some.map(\.deviceID)), \(some.map(\.personID)),
                     \(some.map(\.told.rawValue)), \(some.map(\.occurredAt)), \(some.map(\.receivedAt)), \(some.map(\.day)),
-                    \(some.map(\.isRepaired)), \(some.map(\.version)), \(some.map(\.isCorrected)))
+                    \(some.map(\.isRepaired)), \(some.map(\.version)), \(some.map(\.isCorrected)), \(some.map(\.isTimeUnknown)))
                 on conflict do nothing
                 """)
         }
@@ -120,7 +128,12 @@ struct Passage: Sendable, Equatable {
                 id: row["id"], personID: row["person_id"], schoolID: row["school_id"], deviceID: row["device_id"],
                 direction: Direction(rawValue: row["direction", as: String.self]), occurredAt: row["occurred_at"],
                 receivedAt: row["received_at"], day: row["day"], place: row["place", as: String?.self] ?? "", isRepaired: row["repaired"],
-                version: row["version"], isCorrected: row["is_corrected"], isEnded: row["is_ended"], buildingID: row["building_id"])
+                version: row["version"], isCorrected: row["is_corrected"], isEnded: row["is_ended"], buildingID: row["building_id"],
+                isTimeUnknown: row["is_time_unknown"])
         }
     }
+}
+
+extension PassageDirection {
+    init(_ direction: Direction?) { self = direction.map { $0 == .entered ? .entered : .left } ?? .unknown }
 }

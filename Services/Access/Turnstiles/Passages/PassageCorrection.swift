@@ -7,6 +7,7 @@ struct PassageCorrection: Sendable, Equatable {
     let passageID: UUID
     let wasDirection: Direction?
     let wasAt: Date
+    let wasTimeUnknown: Bool
     let direction: Direction?
     let occurredAt: Date
     let isTakenBack: Bool
@@ -17,7 +18,8 @@ struct PassageCorrection: Sendable, Equatable {
     let madeAt: Date
 
     private static let columns: SQL = """
-        select passage_id, was_direction, was_at, direction, occurred_at, is_taken_back, touched_from, touched_until, reason, made_by, made_at
+        select passage_id, was_direction, was_at, direction, occurred_at, is_taken_back, touched_from, touched_until, reason, made_by,
+            made_at, was_time_unknown
         from passage_correction
         """
 
@@ -43,6 +45,7 @@ extension PassageCorrection: Record {
         let until = try row["touched_until", as: Date.self]
         try self.init(
             passageID: row["passage_id"], wasDirection: Direction(rawValue: row["was_direction"]), wasAt: row["was_at"],
+            wasTimeUnknown: row["was_time_unknown"],
             direction: Direction(rawValue: row["direction"]), occurredAt: row["occurred_at"], isTakenBack: row["is_taken_back"],
             touched: from...max(from, until), reason: row["reason"], madeBy: row["made_by"], madeAt: row["made_at"])
     }

@@ -49,12 +49,14 @@ extension PassagePage {
         let read = try await database.read { try Read(passage: id, at: school, in: $0) }
         let passage = read.passage
         let format = visit.format
-        func said(_ direction: Direction?, _ time: Date) -> String {
-            direction == .left ? visit.tr("exit at %@", format.time(time)) : visit.tr("entry at %@", format.time(time))
+        func said(_ direction: Direction?, _ time: Date, isUnknown: Bool) -> String {
+            if isUnknown { return direction == .left ? visit.tr("exit, time unknown") : visit.tr("entry, time unknown") }
+            return direction == .left ? visit.tr("exit at %@", format.time(time)) : visit.tr("entry at %@", format.time(time))
         }
+        func said(_ passage: Passage) -> String { said(passage.direction, passage.occurredAt, isUnknown: passage.isTimeUnknown) }
         let name = read.people[passage.personID]?.name.listed ?? KeptBook.nobody
         title = read.className.map { "\(name), \($0)" } ?? name
-        what = "\(format.longDate(passage.day)), \(said(passage.direction, passage.occurredAt)), \(passage.place)"
+        what = "\(format.longDate(passage.day)), \(said(passage)), \(passage.place)"
         state = passage.isEnded ? .alarm(visit.tr("does not count")) : passage.isCorrected ? .plain(visit.tr("corrected")) : nil
         isTakenBack = passage.isEnded
         done = visit.query(Self.done).map {
@@ -70,8 +72,8 @@ extension PassagePage {
         time = form.field(PassageForm.inputs.time, visit.zone.timeOfDay(of: passage.occurredAt))
         reason = form.field(PassageForm.inputs.reason)
         corrections = read.corrections.enumerated().reversed().map { place, one in
-            let was = said(one.wasDirection, one.wasAt)
-            let now = said(one.direction, one.occurredAt)
+            let was = said(one.wasDirection, one.wasAt, isUnknown: one.wasTimeUnknown)
+            let now = said(one.direction, one.occurredAt, isUnknown: one.wasTimeUnknown && one.occurredAt == one.wasAt)
             let change =
                 if one.isTakenBack {
                     visit.tr("Taken back: %@", was)
@@ -85,7 +87,7 @@ extension PassagePage {
                 when: format.moment(one.madeAt, now: visit.now))
         }
         others = read.others.map {
-            Other(text: "\(said($0.direction, $0.occurredAt)), \($0.place)", address: Self.address(school: school, passage: $0.id))
+            Other(text: "\(said($0)), \($0.place)", address: Self.address(school: school, passage: $0.id))
         }
     }
 

@@ -15,10 +15,13 @@ struct PastCards {
         let former: [(status: CardStatus, until: Date)]
         /// The schools where the card's owner studies or works now.
         let schools: [UUID]
+        /// When a temporary card ended that has not come back to the school.
+        let unreturnedSince: Date?
 
-        func card(at time: Date) -> Card {
-            guard let status = former.first(where: { time < $0.until })?.status else { return card }
-            return Card(
+        func card(at time: Date) -> Card { former.first { time < $0.until }.map { card(with: $0.status) } ?? card }
+
+        func card(with status: CardStatus) -> Card {
+            Card(
                 id: card.id, personID: card.personID, number: card.number, written: card.written, kind: card.kind, status: status,
                 validUntil: card.validUntil, version: card.version)
         }
@@ -42,7 +45,10 @@ struct PastCards {
     static func admissions(of questions: [Question], in tx: borrowing Transaction) throws -> [Admission] {
         guard !questions.isEmpty else { return [] }
         let past = try PastCards(lowBits: Set(questions.map(\.number.low16)), in: tx)
-        let found = questions.map { past.cards(of: $0.number, at: $0.time) }
+        let found = try questions.map { question in
+            let cards = past.cards(of: question.number, at: question.time)
+            return try cards.isEmpty && question.hasPassed ? past.unreturnedCards(question, in: tx) : cards
+        }
         let away = zip(questions, found).flatMap { question, cards in
             cards.filter { !$0.schools.contains(question.schoolID) }.map { (person: $0.card.personID, day: question.day) }
         }
@@ -60,6 +66,9 @@ struct PastCards {
             """
             select c.id, c.person_id, c.written, c.value, c.mask, c.kind, c.status, c.valid_until, c.version, c.is_lost, c.given_at,
                 former.statuses, former.ends,
+                case when c.kind = 'temporary' and c.status = 'ended' and c.left_as is null then (
+                    select c.changed_at from spare_card s where s.card_id = c.id and not s.ended limit 1
+                ) end as unreturned_since,
                 array(select p.school_id from \(Directory.peopleOfSchools) p where p.person_id = c.person_id) as schools
             from (
                 select * from card where status <> 'ended' and low16 = any(\(lowBits))
@@ -73,7 +82,7 @@ struct PastCards {
             let former = try zip(row["statuses", as: [String].self], row["ends", as: [Date].self])
             return try Known(
                 card: Card(row: row), givenAt: row["given_at"], former: former.map { (CardStatus(rawValue: $0) ?? .ended, $1) },
-                schools: row["schools"])
+                schools: row["schools"], unreturnedSince: row["unreturned_since"])
         }
         byLowBits = Dictionary(grouping: rows, by: \.card.number.low16)
     }
@@ -91,6 +100,15 @@ struct PastCards {
         let found = open(givenBy: time)
         // A card goes from the guard's hand straight to a gate whose clock is a little behind.
         return found.isEmpty ? open(givenBy: time + DeviceClock.tolerance) : found
+    }
+
+    /// Returns the temporary card that its borrower has not given back: as expired if it ran out, and as blocked if it was lost before.
+    private func unreturnedCards(_ question: Question, in tx: borrowing Transaction) throws -> [(card: Card, schools: [UUID])] {
+        try (byLowBits[question.number.low16] ?? []).compactMap { known in
+            guard let since = known.unreturnedSince, since <= question.time, known.card.number.matches(question.number) else { return nil }
+            let endedOn: Day = try Directory.zone(of: question.schoolID, in: tx).day(of: since)
+            return (known.card(with: known.card.validUntil ?? endedOn < endedOn ? .active : .blocked), known.schools)
+        }
     }
 
     /// Decides which people count at a school although they neither study nor work there now.

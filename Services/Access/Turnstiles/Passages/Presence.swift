@@ -13,6 +13,7 @@ struct Presence: Sendable, Equatable {
     let day: Day
     /// Until when he counts as inside without another touch.
     let staysUntil: Date?
+    var isTimeUnknown: Bool = false
 }
 
 extension Presence {
@@ -20,8 +21,11 @@ extension Presence {
         let isInside = passage.direction == .entered
         self.init(
             schoolID: passage.schoolID, deviceID: passage.deviceID, isInside: isInside, since: passage.occurredAt, day: passage.day,
-            staysUntil: isInside ? way.endOfStay(begunAt: passage.occurredAt, at: passage.schoolID) : nil)
+            staysUntil: isInside ? way.endOfStay(begunAt: passage.occurredAt, at: passage.schoolID) : nil,
+            isTimeUnknown: passage.isTimeUnknown)
     }
+
+    private static let isUntimed: SQL = "untimed_since is not distinct from since"
 
     /// What is known of these people, and who of them is a guard. Their rows stay locked, in one order, until the transaction ends:
     /// whoever changes a person's passages holds his row.
@@ -43,13 +47,14 @@ extension Presence {
             """
             select person_id, school_id, last_device_id, is_inside, since, day, stays_until, person_id = any(array(
                 select held.person_id from \(Directory.rolesHeld) held
-                where held.person_id = any(\(people)) and held.role = \(Role.gateGuard.rawValue))) as is_guard
+                where held.person_id = any(\(people)) and held.role = \(Role.gateGuard.rawValue))) as is_guard,
+                \(isUntimed) as is_time_unknown
             from presence where person_id = any(\(people))
             """
         ) { row -> (person: UUID, presence: Presence, isGuard: Bool) in
             let presence = try Presence(
                 schoolID: row["school_id"], deviceID: row["last_device_id"], isInside: row["is_inside"], since: row["since"], day: row["day"],
-                staysUntil: row["stays_until"])
+                staysUntil: row["stays_until"], isTimeUnknown: row["is_time_unknown"])
             return try (row["person_id"], presence, row["is_guard"])
         }
         let known = rows.filter { $0.presence.schoolID != nowhere }.map { ($0.person, $0.presence) }
@@ -64,13 +69,13 @@ extension Presence {
         guard !known.isEmpty else { return }
         try transaction.execute(
             """
-            insert into presence (person_id, school_id, is_inside, since, day, last_reading_at, last_device_id, stays_until)
+            insert into presence (person_id, school_id, is_inside, since, day, last_reading_at, last_device_id, stays_until, untimed_since)
             select * from unnest(\(known.map(\.person)), \(known.map(\.now.schoolID)), \(known.map(\.now.isInside)),
                 \(known.map(\.now.since)), \(known.map(\.now.day)), \(known.map(\.now.since)), \(known.map(\.now.deviceID)),
-                \(known.map(\.now.staysUntil)))
+                \(known.map(\.now.staysUntil)), \(known.map { $0.now.isTimeUnknown ? $0.now.since : nil }))
             on conflict (person_id) do update set school_id = excluded.school_id, is_inside = excluded.is_inside,
                 since = excluded.since, day = excluded.day, last_reading_at = excluded.last_reading_at,
-                last_device_id = excluded.last_device_id, stays_until = excluded.stays_until
+                last_device_id = excluded.last_device_id, stays_until = excluded.stays_until, untimed_since = excluded.untimed_since
             """)
     }
 
@@ -83,11 +88,16 @@ extension Presence {
 
     /// Everyone inside a school today, with the moment of entering.
     static func inside(school: UUID, on day: Day, at now: Date = Date(), in transaction: borrowing Transaction) throws -> [UUID: Date] {
-        Dictionary(
-            try transaction.rows(
-                "select person_id, since from presence where school_id = \(school) and \(isInside(on: day, at: now))",
-                as: UUID.self, Date.self
-            ), uniquingKeysWith: { first, _ in first })
+        try entries(school: school, on: day, at: now, in: transaction).reduce(into: [:]) { $0[$1.person] = $1.since }
+    }
+
+    /// Returns the entry of everyone who is inside a school today.
+    static func entries(
+        school: UUID, on day: Day, at now: Date = Date(), in transaction: borrowing Transaction
+    ) throws -> [(person: UUID, since: Date, isTimeUnknown: Bool)] {
+        try transaction.rows(
+            "select person_id, since, \(isUntimed) from presence where school_id = \(school) and \(isInside(on: day, at: now))",
+            as: UUID.self, Date.self, Bool.self)
     }
 
     /// Returns the building in which each of these people is, by the gate that he has passed. Those who are not inside are left out.

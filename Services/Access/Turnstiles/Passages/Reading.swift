@@ -24,12 +24,16 @@ struct Reading: Sendable, Equatable {
     var slips: Set<Slip> = []
     /// False when it has neither a number, a key nor a time: every later reading of its card then counts as a repeat.
     var hasRepeatKey = true
+    /// Its index among the readings that its message has sent.
+    var position: Int = 0
 
     /// What the gate did.
     enum Result: String, Sendable {
         case passed, refused
         /// It opened and nobody went.
         case abandoned
+        /// Somebody may have gone through.
+        case doubtful
     }
 
     /// A field that was not understood and counts as absent.
@@ -43,6 +47,8 @@ struct ReadingMessage: Sendable, Equatable {
     let sentAt: Date?
     /// Whether the readings waited in the device, so that they are old without its clock being wrong.
     let isStored: Bool
+    /// The indices of the sent readings that cannot be read, and that `readings` lacks.
+    let unreadable: [Int]
 
     /// Why nothing can be understood of a message. The body is kept all the same.
     enum Refused: Error, Equatable {
@@ -61,7 +67,7 @@ struct ReadingMessage: Sendable, Equatable {
     private static let mostBytes = 200
 
     /// A field that is a text or a whole number. Anything else counts as absent: a device may have had a field of this name for itself.
-    private struct Word: Decodable {
+    struct Word: Decodable, Sendable {
         let text: String?
 
         init(from decoder: any Decoder) throws {
@@ -72,7 +78,7 @@ struct ReadingMessage: Sendable, Equatable {
     }
 
     /// One reading as it is sent.
-    private struct Sent: Decodable {
+    struct Sent: Decodable, Sendable {
         let seq: Int64?
         let at: String?
         let card: String?
@@ -82,17 +88,19 @@ struct ReadingMessage: Sendable, Equatable {
         let key: Word?
         let user: Word?
         let question: Word?
+        let doubtful: Lenient<Bool>?
 
         var texts: [String?] { [at, card, key?.text, user?.text, question?.text] }
     }
 
-    private struct Wire: Decodable {
+    struct Wire: Decodable {
         private enum CodingKeys: CodingKey { case device, boot, sentAt, readings }
 
         let device: String?
         let boot: Int64?
         let sentAt: String?
-        let readings: [Sent]
+        /// Nil for a reading that is no object, or has a field of another type.
+        let readings: [Sent?]
         let isBatch: Bool
 
         init(from decoder: any Decoder) throws {
@@ -100,13 +108,13 @@ struct ReadingMessage: Sendable, Equatable {
             device = try fields.decodeIfPresent(String.self, forKey: .device)
             boot = try fields.decodeIfPresent(Int64.self, forKey: .boot)
             sentAt = try fields.decodeIfPresent(String.self, forKey: .sentAt)
-            let batch = try fields.decodeIfPresent([Sent].self, forKey: .readings)
-            readings = try batch ?? [Sent(from: decoder)]
+            let batch = try fields.decodeIfPresent([Lenient<Sent>].self, forKey: .readings)
+            readings = try batch?.map(\.value) ?? [Sent(from: decoder)]
             isBatch = batch != nil
         }
     }
 
-    /// Reads a message.
+    /// Reads a message. It is refused for a fault of its readings only if none of them can be read.
     ///
     /// - Parameters:
     ///   - body: JSON: `{"boot":3,"seq":17,"at":"2026-11-20T08:09:12+03:00","card":"188,24910","direction":"in"}`, or
@@ -126,45 +134,57 @@ struct ReadingMessage: Sendable, Equatable {
         } catch {
             throw .notJSON
         }
-        let texts: [String?] = [wire.device, wire.sentAt] + wire.readings.flatMap(\.texts)
-        guard texts.compactMap(\.self).allSatisfy({ $0.utf8.count <= Self.mostBytes && !$0.hasZero }) else { throw .noText }
+        guard Self.areTexts([wire.device, wire.sentAt]) else { throw .noText }
         if let claimed = wire.device, claimed != device { throw .tampered(claims: claimed) }
-        guard !wire.readings.isEmpty else { throw .noReading }
         var readings: [Reading] = []
-        for one in wire.readings {
-            let card = one.card?.isEmpty == false ? one.card : nil
-            guard let text = card ?? one.user?.text else { throw .noCard }
-            let notation = one.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) }
-            let result = one.result?.text.flatMap { Reading.Result(rawValue: $0.lowercased()) }
-            var reading = Reading(
-                device: device, key: Self.key(of: one, text, boot: wire.boot, result ?? .passed),
-                deviceTime: one.at.flatMap { DeviceClock.time($0, in: zone) }, card: card.flatMap { cards($0, notation) }, cardText: text,
-                direction: one.direction.flatMap(Direction.init(sent:)), person: nil, user: card == nil ? text : nil,
-                result: result ?? .passed, question: one.question?.text)
-            if one.form != nil, notation == nil { reading.slips.insert(.unknownNotation) }
-            if one.at != nil, reading.deviceTime == nil { reading.slips.insert(.unreadableTime) }
-            if one.result != nil, result == nil { reading.slips.insert(.unknownResult) }
-            if reading.direction == nil, !["", "unknown"].contains(one.direction?.lowercased() ?? "") { reading.slips.insert(.unknownDirection) }
-            reading.hasRepeatKey = (wire.boot != nil && one.seq != nil) || one.key?.text != nil || one.at != nil
-            readings.append(reading)
+        var faults: [(position: Int, why: Refused)] = []
+        for (position, one) in wire.readings.enumerated() {
+            do throws(Refused) {
+                guard let one else { throw .wrongFields }
+                var reading: Reading = try Self.reading(one, from: device, boot: wire.boot, zone: zone, cards: cards)
+                reading.position = position
+                readings.append(reading)
+            } catch {
+                faults.append((position, error))
+            }
         }
+        guard !readings.isEmpty else { throw faults.first?.why ?? .noReading }
         self.readings = readings
+        unreadable = faults.map(\.position)
         sentAt = wire.sentAt.flatMap { DeviceClock.time($0, in: zone) }
         isStored = wire.isBatch
     }
 
-    /// The places of its readings whose time is lost, and that stand among those of earlier days.
-    func oldWithoutTime(receivedAt: Date, in zone: SchoolZone) -> Set<Int> {
-        guard readings.count > 1 else { return [] }
-        let days = readings.map { reading -> Day? in
-            guard var time = reading.deviceTime else { return nil }
-            if let sentAt, !DeviceClock.precedesReset(time, sentAt: sentAt, receivedAt: receivedAt) {
-                time += receivedAt.timeIntervalSince(sentAt)
-            }
-            // A calendar is asked only about the centuries around ours.
-            return abs(time.timeIntervalSince(receivedAt)) < 100 * 365 * 86_400 ? zone.day(of: time) : nil
+    /// Names readings of a batch for the device's page: `readings[3], readings[7]: `.
+    static func places(_ positions: [Int]) -> String {
+        positions.prefix(10).map { "readings[\($0)]" }.joined(separator: ", ") + (positions.count > 10 ? ", …: " : ": ")
+    }
+
+    private static func areTexts(_ texts: [String?]) -> Bool {
+        texts.compactMap(\.self).allSatisfy { $0.utf8.count <= mostBytes && !$0.hasZero }
+    }
+
+    private static func reading(
+        _ one: Sent, from device: String, boot: Int64?, zone: SchoolZone, cards: (String, CardNumber.Notation?) -> CardNumber?
+    ) throws(Refused) -> Reading {
+        guard areTexts(one.texts) else { throw .noText }
+        let card = one.card?.isEmpty == false ? one.card : nil
+        guard let text = card ?? one.user?.text else { throw .noCard }
+        let notation = one.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) }
+        let result: Reading.Result? = [.passed, .refused, .abandoned].first { $0.rawValue == one.result?.text?.lowercased() }
+        var reading = Reading(
+            device: device, key: key(of: one, text, boot: boot, result ?? .passed),
+            deviceTime: one.at.flatMap { DeviceClock.time($0, in: zone) }, card: card.flatMap { cards($0, notation) }, cardText: text,
+            direction: one.direction.flatMap(Direction.init(sent:)), person: nil, user: card == nil ? text : nil,
+            result: result == .refused && one.doubtful?.value == true ? .doubtful : result ?? .passed, question: one.question?.text)
+        if one.form != nil, notation == nil { reading.slips.insert(.unknownNotation) }
+        if one.at != nil, reading.deviceTime == nil { reading.slips.insert(.unreadableTime) }
+        if one.result != nil, result == nil { reading.slips.insert(.unknownResult) }
+        if reading.direction == nil, !["", "unknown"].contains(one.direction?.lowercased() ?? "") {
+            reading.slips.insert(.unknownDirection)
         }
-        return LogAges(of: days, today: zone.day(of: receivedAt), oldest: Int(DeviceClock.oldestStored / 86_400)).oldWithoutTime
+        reading.hasRepeatKey = (boot != nil && one.seq != nil) || one.key?.text != nil || one.at != nil
+        return reading
     }
 
     private static func key(of one: Sent, _ card: String, boot: Int64?, _ result: Reading.Result) -> String {

@@ -10,12 +10,23 @@ import Postgres
 /// Everything is done for the whole batch at once, a handful of statements however many readings there are, because
 /// at the first bell a school sends hundreds within a minute.
 struct RecordReadings {
+    /// What decides how long a message has waited at the broker.
+    struct Delay: Sendable {
+        let outage: Outage?
+        /// By how many seconds the device's clock was last found ahead.
+        let aheadSeconds: Int64?
+    }
+
     /// A reading with what is known of how it arrived.
     struct Arrival: Sendable {
         let reading: Reading
         let receivedAt: Date
         let sentAt: Date?
         let isStored: Bool
+        /// Where it stands in its batch, if its own time is implausible.
+        var place: BatchClock.Place?
+        /// As it was when the message came; nil for a message that has only just come.
+        var delay: Delay?
 
         /// What the device's clock showed when it sent the message, where that is known.
         var clockAtSending: Date? { sentAt ?? (isStored ? nil : reading.deviceTime) }
@@ -47,7 +58,11 @@ struct RecordReadings {
         private(set) var zones: [UUID: SchoolZone] = [:]
 
         init(_ names: Set<String>, in transaction: borrowing Transaction) throws {
-            devices = try Device.named(names, in: transaction)
+            try self.init(devices: Device.named(names, in: transaction), in: transaction)
+        }
+
+        init(devices: [String: Device], in transaction: borrowing Transaction) throws {
+            self.devices = devices
             for school in try Directory.schools(Array(Set(devices.values.map(\.schoolID))), in: transaction) { zones[school.id] = school.zone }
         }
 
@@ -58,7 +73,8 @@ struct RecordReadings {
         var result = Result()
         let senders = try senders ?? Senders(Set(arrivals.map(\.reading.device)), in: transaction)
         let hasOddClock = arrivals.contains { arrival in
-            arrival.clockAtSending.map { abs($0.timeIntervalSince(arrival.receivedAt)) > DeviceClock.tolerance } ?? false
+            guard arrival.delay == nil, let sent = arrival.clockAtSending else { return false }
+            return abs(sent.timeIntervalSince(arrival.receivedAt)) > DeviceClock.tolerance
         }
         let outage = try hasOddClock ? arrivals.last.flatMap { try Outage.recent(at: $0.receivedAt, in: transaction) } : nil
         var all = arrivals.enumerated().compactMap { index, arrival -> JudgedReading? in
@@ -69,7 +85,7 @@ struct RecordReadings {
         guard !all.isEmpty else { return result }
         try JudgedReading.findHolders(&all, in: transaction)
         for one in all { result.faults[one.index] = one.fault }
-        let new = try unrepeated(all, in: transaction)
+        let (new, withUntimed) = try unrepeated(all, in: transaction)
         result.repeats = all.count - new.count
         guard !new.isEmpty else { return result }
 
@@ -85,28 +101,41 @@ struct RecordReadings {
             case .abandoned: result.abandoned += 1
             }
         }
-        result.passages = min(try settling.run(in: transaction, outbox: outbox).count, touches)
-        result.doubleTouches = touches - result.passages
+        if today == nil { try UntimedReadings.move(before: new.filter { withUntimed.contains($0.device.id) }, &settling, in: transaction) }
+        let added: [Passage] = try settling.run(in: transaction, outbox: outbox)
+        let uncounted: Int = Set(new.filter { $0.outcome == .passage && $0.isLapsed }.map(\.touch.id)).subtracting(added.map(\.id)).count
+        result.unknownCards += uncounted
+        result.passages = min(added.count, touches - uncounted)
+        result.doubleTouches = touches - uncounted - result.passages
+        try outbox.publish(new.filter { $0.day >= today ?? $0.day }.compactMap(\.blockedCardUse), in: transaction)
         try Device.noteSeen(new.map { ($0.device.id, $0.receivedAt, $0.clock.aheadSeconds) }, in: transaction)
         return result
     }
 
     /// Keeps the readings, and drops what a device said before, in this batch or an earlier one.
-    private func unrepeated(_ all: [JudgedReading], in transaction: borrowing Transaction) throws -> [JudgedReading] {
+    ///
+    /// - Returns: the new readings, and the devices that have just sent some without a plausible time.
+    private func unrepeated(
+        _ all: [JudgedReading], in transaction: borrowing Transaction
+    ) throws -> (new: [JudgedReading], withUntimed: Set<UUID>) {
         var seen: Set<ReadingKey> = []
         let once = all.filter { seen.insert(ReadingKey(device: $0.device.id, key: $0.reading.key)).inserted }
         let directions = once.map { $0.outcome == .passage ? $0.direction?.rawValue ?? "unknown" : nil }
-        let fresh = try transaction.records(
+        let valid: [String?] = zip(once, directions).map { $0.isLapsed ? nil : $1 }
+        let lapsed: [String?] = zip(once, directions).map { $0.isLapsed ? $1 : nil }
+        let stored = try transaction.rows(
             """
-            insert into reading (device_id, key, card, person_id, occurred_at, received_at, outcome, direction, is_time_repaired)
+            insert into reading (device_id, key, card, person_id, occurred_at, received_at, outcome, direction, is_time_repaired,
+                lapsed_direction, card_id, is_time_unknown)
             select * from unnest(\(once.map(\.device.id)), \(once.map(\.reading.key)), \(once.map(\.reading.cardText)), \(once.map(\.person)),
-                \(once.map(\.occurredAt)), \(once.map(\.receivedAt)), \(once.map(\.outcome.rawValue)), \(directions),
-                \(once.map(\.clock.isRepaired)))
+                \(once.map(\.occurredAt)), \(once.map(\.receivedAt)), \(once.map(\.outcome.rawValue)), \(valid),
+                \(once.map(\.clock.isRepaired)), \(lapsed), \(once.map(\.card)), \(once.map(\.clock.isTimeUnknown)))
             on conflict do nothing
-            returning device_id, key
-            """, as: ReadingKey.self)
+            returning device_id, key, \(once.contains(where: \.isStored) ? UntimedReadings.isNear : "false")
+            """, as: UUID.self, String.self, Bool.self)
+        let fresh: [ReadingKey] = stored.map { ReadingKey(device: $0.0, key: $0.1) }
         let swept = try SweptReadings.removeRepeats(among: fresh, in: transaction)
         let new = Set(fresh).subtracting(swept)
-        return once.filter { new.contains(ReadingKey(device: $0.device.id, key: $0.reading.key)) }
+        return (once.filter { new.contains(ReadingKey(device: $0.device.id, key: $0.reading.key)) }, Set(stored.filter(\.2).map(\.0)))
     }
 }

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A card that does not open at a device: an event for the guard, never a passage.
+/// What the guard is shown of a gate that stayed shut, or that let through a card which does not open.
 struct Refusal: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
@@ -19,6 +19,9 @@ struct Refusal: Sendable, Equatable {
     let day: Day
     /// The gate opened all the same: by its own decision, or because it was the way out.
     var wasLetThrough = false
+    var isTimeUnknown: Bool = false
+    /// Whether the holder may have gone through, although that makes no passage. Such an entry puts him on the roll.
+    var isDoubtful: Bool = false
 
     /// Returns the refusal ID shared by an online question and the reading that names it.
     ///
@@ -53,9 +56,11 @@ struct Refusal: Sendable, Equatable {
         guard !all.isEmpty else { return }
         try tx.execute(
             """
-            insert into refusal (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_let_through)
+            insert into refusal (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_let_through,
+                is_time_unknown, is_doubtful)
             select * from unnest(\(all.map(\.id)), \(all.map(\.schoolID)), \(all.map(\.deviceID)), \(all.map(\.personID)), \(all.map(\.card)),
-                \(all.map(\.reason)), \(all.map { $0.direction?.rawValue }), \(all.map(\.occurredAt)), \(all.map(\.day)), \(all.map(\.wasLetThrough)))
+                \(all.map(\.reason)), \(all.map { $0.direction?.rawValue }), \(all.map(\.occurredAt)), \(all.map(\.day)),
+                \(all.map(\.wasLetThrough)), \(all.map(\.isTimeUnknown)), \(all.map(\.isDoubtful)))
                 as told (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_let_through)
             where not exists (
                 select from refusal asked
@@ -64,7 +69,10 @@ struct Refusal: Sendable, Equatable {
                     and (asked.card = told.card or asked.person_id = told.person_id)
                     and asked.occurred_at between told.occurred_at - interval '30 seconds' and told.occurred_at + interval '30 seconds')
             order by id
-            on conflict (id) do update set was_let_through = true where excluded.was_let_through
+            on conflict (id) do update set was_let_through = true, is_doubtful = excluded.is_doubtful,
+                direction = coalesce(excluded.direction, refusal.direction), person_id = coalesce(refusal.person_id, excluded.person_id),
+                reason = case when refusal.person_id is null then excluded.reason else refusal.reason end
+            where excluded.was_let_through
             """)
     }
 }

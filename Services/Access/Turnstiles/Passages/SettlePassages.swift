@@ -8,7 +8,7 @@ import Postgres
 /// Recomputes people's passages and presence from their card swipes by `WayThrough`, and publishes the difference.
 ///
 /// It reads the minutes around what is new,
-/// and goes on only where a double swipe or an inferred direction leads further.
+/// and goes on only where a double swipe, an inferred direction, or a suspended or expired card leads further.
 /// Swipes that are a person's latest, with no other in the minute before, need only his presence.
 struct SettlePassages {
     /// For an imported log: the school's today. Earlier passages are published as history, which notifies nobody.
@@ -43,6 +43,13 @@ struct SettlePassages {
         places[touch.deviceID] = place
     }
 
+    /// Marks a person's passages for recomputing because a stored swipe has got another time. Call it after every ``add(_:of:at:)``.
+    mutating func move(_ person: UUID, from earlier: Date, to time: Date) {
+        add(person, at: earlier)
+        add(person, at: time)
+        newTouches[person] = nil
+    }
+
     /// What one pass over the stretches has found to write.
     private struct Writes {
         var new: [Passage] = []
@@ -69,7 +76,8 @@ struct SettlePassages {
             spans = [:]
             for (person, stretch) in stretches {
                 way.isGuard = guards.contains(person)
-                spans[person] = stretch.isOpen ? Self.widened(stretch.span) : settle(person, stretch, way, present[person], into: &writes)
+                let wider: ClosedRange<Date>? = stretch.isOpen ? Self.widened(stretch.span) : stretch.spanWithEntries(by: way)
+                spans[person] = wider ?? settle(person, stretch, way, present[person], into: &writes)
             }
             try write(writes, in: tx, outbox: outbox)
             for (person, presence) in writes.presence { present[person] = presence }
@@ -85,7 +93,7 @@ struct SettlePassages {
 
     /// Recomputes one person's stretch into `writes`.
     ///
-    /// - Returns: the time span to recompute next, if a later passage may have another direction now.
+    /// - Returns: the time span to recompute next, if a later swipe may mean something else now.
     private func settle(_ person: UUID, _ stretch: Stretch, _ way: WayThrough, _ known: Presence?, into writes: inout Writes)
         -> ClosedRange<Date>?
     {
@@ -96,12 +104,19 @@ struct SettlePassages {
             let stored = left.removeValue(forKey: crossing.named.id)
             let isRuled = crossing.named.ruling != nil
             for touch in crossing.touches {
-                let outcome = touch.id == (isRuled ? crossing.named : crossing.touches[0]).id ? "passage" : "doubleTouch"
+                let isFirst: Bool = touch.id == (isRuled ? crossing.named : crossing.touches[0]).id
+                let outcome: String = !crossing.counts ? "notCounted" : isFirst ? "passage" : "doubleTouch"
                 if stretch.outcomes[touch.id, default: outcome] != outcome { writes.outcomes.append((touch, outcome)) }
             }
             if isRuled {
                 isDifferent = isDifferent || stored?.isCorrected == true
                 if let stored, !stored.isEnded, stretch.reach.contains(stored.occurredAt) { last = stored }
+                continue
+            }
+            guard crossing.counts else {
+                // Those of its touches that were passages end below.
+                if let stored { left[stored.id] = stored }
+                for touch in crossing.touches { left[touch.id]?.isUncounted = true }
                 continue
             }
             var passage = Self.passage(crossing, of: person, stretch.places, way)
@@ -123,8 +138,12 @@ struct SettlePassages {
             let presence = last.map { Presence(after: $0, way) }
             if presence == nil || presence != known { writes.presence[person] = .some(presence) }
         }
-        guard isDifferent, let next = stretch.after, next.isRepaired, !next.isCorrected else { return nil }
-        return (next.occurredAt - 1)...(next.occurredAt + Self.longestStay)
+        var later: [Date] = stretch.laterLapsedExit.map { [$0 - 1, $0 + 1] } ?? []
+        if isDifferent, let next = stretch.after, next.isRepaired, !next.isCorrected {
+            later += [next.occurredAt - 1, next.occurredAt + Self.longestStay]
+        }
+        guard let from = later.min(), let until = later.max() else { return nil }
+        return from...until
     }
 
     private static func passage(_ crossing: WayThrough.Crossing, of person: UUID, _ places: [UUID: String], _ way: WayThrough) -> Passage {
@@ -133,7 +152,8 @@ struct SettlePassages {
         return Passage(
             id: crossing.named.id, personID: person, schoolID: first.schoolID, deviceID: first.deviceID, direction: step.direction,
             occurredAt: step.time, receivedAt: first.receivedAt, day: way.zone(of: first.schoolID).day(of: step.time),
-            place: places[first.deviceID] ?? "", isRepaired: crossing.isRepaired, buildingID: first.buildingID)
+            place: places[first.deviceID] ?? "", isRepaired: crossing.isRepaired, buildingID: first.buildingID,
+            isTimeUnknown: crossing.isTimeUnknown)
     }
 
     private func write(_ writes: Writes, in tx: borrowing Transaction, outbox: Outbox) throws {
@@ -161,6 +181,6 @@ struct SettlePassages {
 extension Passage {
     fileprivate func differs(from stored: Passage) -> Bool {
         direction != stored.direction || deviceID != stored.deviceID || isRepaired != stored.isRepaired
-            || abs(occurredAt.timeIntervalSince(stored.occurredAt)) > 0.0001
+            || isTimeUnknown != stored.isTimeUnknown || abs(occurredAt.timeIntervalSince(stored.occurredAt)) > 0.0001
     }
 }

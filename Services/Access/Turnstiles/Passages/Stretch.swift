@@ -21,8 +21,21 @@ struct Stretch {
     /// Whether a double swipe may cross the span's border, so that a wider stretch must be read.
     private(set) var isOpen = false
 
+    /// The first possible exit with a suspended or expired card after the stretch. Whether it counts depends on the entries before it.
+    private(set) var laterLapsedExit: Date?
+
     /// The span with the time in which a touch outside may repeat one inside.
     var reach: ClosedRange<Date> { (span.lowerBound - WayThrough.doubleTouchSeconds)...(span.upperBound + WayThrough.doubleTouchSeconds) }
+
+    /// Returns the wider span that has all entries of the stay, if an exit with a suspended or expired card needs them; otherwise nil.
+    func spanWithEntries(by way: WayThrough) -> ClosedRange<Date>? {
+        guard touches.contains(where: { $0.isLapsed && $0.direction != .entered }) else { return nil }
+        // A passage that the guard has moved has its touches elsewhere.
+        var times: [Date] = touches.map(\.time).filter { !span.contains($0) }
+        if let lastStep, way.isInside(lastStep.schoolID, at: reach.lowerBound, after: lastStep) { times.append(lastStep.time) }
+        guard let first = times.min(), let last = times.max() else { return nil }
+        return min(span.lowerBound, first - 1)...max(span.upperBound, last + 1)
+    }
 
     /// Reads the stretches of many people with three statements, and one more if a guard has corrected anything.
     static func all(_ spans: [UUID: ClosedRange<Date>], in tx: borrowing Transaction) throws -> [UUID: Stretch] {
@@ -54,7 +67,7 @@ struct Stretch {
         after present: [UUID: Presence], in tx: borrowing Transaction
     ) throws -> [UUID: Stretch] {
         let candidates: [(person: UUID, stretch: Stretch)] = touches.compactMap { person, touches in
-            guard let span = spans[person], let known = present[person] else { return nil }
+            guard let span = spans[person], let known = present[person], !touches.contains(where: \.isLapsed) else { return nil }
             let step = WayThrough.Step(
                 schoolID: known.schoolID, direction: known.isInside ? .entered : .left, time: known.since)
             let outcomes = Dictionary(touches.map { ($0.id, "passage") }) { first, _ in first }
@@ -80,24 +93,30 @@ struct Stretch {
     private static func readTouches(within windows: SQL, into all: inout [UUID: Stretch], in tx: borrowing Transaction) throws {
         let rows = try tx.records(
             """
-            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.direction, r.is_time_repaired,
-                r.outcome, d.building_id
+            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.is_time_repaired, r.outcome,
+                d.building_id, coalesce(r.direction, r.lapsed_direction) as direction, r.direction is null as is_lapsed, r.card_id,
+                r.is_time_unknown, r.occurred_at > w.until_at as is_later
             from \(windows) cross join lateral (
-                select * from reading where person_id = w.person and occurred_at between w.from_at and w.until_at offset 0) r
+                (select * from reading where person_id = w.person and occurred_at between w.from_at and w.until_at)
+                union all (
+                    select * from reading where person_id = w.person and occurred_at > w.until_at
+                        and occurred_at < w.until_at + interval '2 days' and lapsed_direction <> 'entered'
+                    order by occurred_at limit 1)) r
             join device d on d.id = r.device_id
-            where r.direction is not null
+            where coalesce(r.direction, r.lapsed_direction) is not null
             """
-        ) { row -> (person: UUID, touch: Touch, place: String, outcome: String) in
+        ) { row -> (person: UUID, touch: Touch, place: String, outcome: String, isLater: Bool) in
             let device = try row["device_id", as: UUID.self]
             let key = try row["key", as: String.self]
             let touch = try Touch(
                 id: .derived(from: device, key), schoolID: row["school_id"], deviceID: device, key: key, time: row["occurred_at"],
                 receivedAt: row["received_at"], direction: Direction(rawValue: row["direction"]), isTimeRepaired: row["is_time_repaired"],
-                buildingID: row["building_id"])
-            return try (row["person_id"], touch, row["place"], row["outcome"])
+                buildingID: row["building_id"], isTimeUnknown: row["is_time_unknown"], card: row["card_id"], isLapsed: row["is_lapsed"])
+            return try (row["person_id"], touch, row["place"], row["outcome"], row["is_later"])
         }
         let desks = Set(Set(rows.map { $0.touch.buildingID ?? $0.touch.schoolID }).map(Device.desk))
-        for row in rows {
+        for row in rows where row.isLater { all[row.person]?.laterLapsedExit = row.touch.time }
+        for row in rows where !row.isLater {
             var touch = row.touch
             touch.isByHand = desks.contains(touch.deviceID)
             all[row.person]?.add(touch)
@@ -148,7 +167,8 @@ struct Stretch {
                     Touch(
                         id: passage.id, schoolID: passage.schoolID, deviceID: passage.deviceID, key: passage.id.text,
                         time: ruling.touched.lowerBound, receivedAt: passage.receivedAt, direction: passage.isCorrected ? nil : direction,
-                        isByHand: passage.isByHand, isKnown: true, ruling: ruling, buildingID: passage.buildingID))
+                        isByHand: passage.isByHand, isKnown: true, ruling: ruling, buildingID: passage.buildingID,
+                        isTimeUnknown: passage.isTimeUnknown))
             } else {
                 continue
             }

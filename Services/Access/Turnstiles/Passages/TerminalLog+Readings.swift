@@ -27,15 +27,17 @@ extension TerminalLog {
         var arrivals: [RecordReadings.Arrival] = []
         var strangers: [Mark] = []
         var ahead: [Mark] = []
-        for mark in marks {
-            let day = mark.day.adding(days: moveDays)
+        let times: [Date] = marks.map { zone.date($0.day.adding(days: moveDays), $0.time).addingTimeInterval(TimeInterval($0.second)) }
+        let places: [Int: BatchClock.Place] = Self.places(among: times, in: zone, at: now)
+        for (index, mark) in marks.enumerated() {
+            let time: Date = places[index]?.anchor ?? times[index]
+            let day: Day = places[index] == nil ? mark.day.adding(days: moveDays) : zone.day(of: time)
             guard first <= day, day <= last else { continue }
             let person = people(mark.user)
             guard person != nil || listed.contains(mark.user) else {
                 strangers.append(mark)
                 continue
             }
-            let time = zone.date(day, mark.time).addingTimeInterval(TimeInterval(mark.second))
             guard time <= now else {
                 ahead.append(mark)
                 continue
@@ -47,8 +49,25 @@ extension TerminalLog {
                         cardText: mark.user, direction: device.settings.way(mark.direction), person: person,
                         user: person == nil ? mark.user : nil),
                     // A stored log is as old as it is: it is believed wherever the clock had its power.
-                    receivedAt: time.addingTimeInterval(1), sentAt: nil, isStored: true))
+                    receivedAt: time.addingTimeInterval(1), sentAt: nil, isStored: true, place: places[index]))
         }
         return (arrivals, strangers, ahead)
+    }
+
+    /// Returns the places of the marks with an implausible time that stand between two marks of one day, by index.
+    private static func places(among times: [Date], in zone: SchoolZone, at now: Date) -> [Int: BatchClock.Place] {
+        let today: Day = zone.day(of: now)
+        let plausible: [Date?] = times.map { $0 <= now && LogAges.age(of: zone.day(of: $0), today: today) != nil ? $0 : nil }
+        var places: [Int: BatchClock.Place] = [:]
+        for run in LogAges.gaps(in: plausible) where run.lowerBound > 0 && run.upperBound < times.count {
+            let previous: Date = times[run.lowerBound - 1]
+            let next: Date = times[run.upperBound]
+            guard previous <= next, zone.day(of: previous) == zone.day(of: next) else { continue }
+            let shown: [Date?] = times[run].map(Optional.some)
+            for (index, lead) in zip(run, BatchClock.leads(of: shown[...], within: next.timeIntervalSince(previous), isFollowed: true)) {
+                places[index] = BatchClock.Place(anchor: next, lead: lead)
+            }
+        }
+        return places
     }
 }

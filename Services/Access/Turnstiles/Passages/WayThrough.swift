@@ -30,6 +30,11 @@ struct Touch: Sendable, Equatable {
     var ruling: Ruling?
     /// The building of the device; nil for the main one.
     var buildingID: UUID?
+    /// Whether `time` only keeps its place among the device's readings.
+    var isTimeUnknown: Bool = false
+    var card: UUID?
+    /// Whether the card was suspended or expired, so that a finder may have held it.
+    var isLapsed: Bool = false
 }
 
 /// Makes one passage of each real one: terminals without a turnstile do not know the direction, and people hold their card twice.
@@ -49,6 +54,8 @@ struct WayThrough {
         let schoolID: UUID
         let direction: Direction
         let time: Date
+        /// Of somebody inside, the cards with which every entry of his stay was made.
+        var cards: Set<UUID> = []
     }
 
     /// The touches of one passage, oldest first, and what they mean.
@@ -59,6 +66,10 @@ struct WayThrough {
         let step: Step
         /// Whether the direction or the time is ours and not the device's.
         let isRepaired: Bool
+        /// False for an exit with a suspended or expired card with which the person has not entered. It makes no passage.
+        var counts: Bool = true
+
+        var isTimeUnknown: Bool { touches.allSatisfy(\.isTimeUnknown) }
     }
 
     var zones: [UUID: SchoolZone] = [:]
@@ -73,7 +84,7 @@ struct WayThrough {
         return zone.date(zone.day(of: time) + 1, .midnight.adding(minutes: hour * 60))
     }
 
-    /// One person's passages in their order, those that were taken back included.
+    /// One person's passages in their order, with those that were taken back or do not count.
     ///
     /// - Parameter before: his last passage before these touches.
     func crossings(of touches: [Touch], after before: Step? = nil) -> [Crossing] {
@@ -91,8 +102,11 @@ struct WayThrough {
         }
         var last = before
         return ordered.map { _, touches, named in
+            let held: Set<UUID> = Set(touches.compactMap(\.card))
+            let stay: Step? = isInside(named.schoolID, at: named.ruling?.time ?? touches[0].time, after: last) ? last : nil
+            let cards: Set<UUID> = stay?.cards.intersection(held) ?? held
             if let ruling = named.ruling {
-                let step = Step(schoolID: named.schoolID, direction: ruling.direction, time: ruling.time)
+                let step = Step(schoolID: named.schoolID, direction: ruling.direction, time: ruling.time, cards: cards)
                 // A guard may have moved it to before the passage that these touches follow.
                 if !ruling.isTakenBack, step.time >= before?.time ?? .distantPast { last = step }
                 return Crossing(touches: touches, named: named, step: step, isRepaired: false)
@@ -100,15 +114,17 @@ struct WayThrough {
             let (first, told) = (touches[0], touches.lazy.compactMap(\.direction).first)
             // Passages of one moment, as a device without a clock sends them, stand a millisecond apart: every reader sorts by time.
             let time = last.map { max(first.time, $0.time + 0.001) } ?? first.time
-            let step = Step(schoolID: first.schoolID, direction: told ?? (isInside(first, after: last) ? .left : .entered), time: time)
-            last = step
-            return Crossing(touches: touches, named: named, step: step, isRepaired: told == nil || first.isTimeRepaired)
+            let step = Step(schoolID: first.schoolID, direction: told ?? (stay == nil ? .entered : .left), time: time, cards: cards)
+            let counts: Bool = step.direction == .entered || !touches.allSatisfy(\.isLapsed) || stay != nil && !cards.isEmpty
+            if counts { last = step }
+            return Crossing(touches: touches, named: named, step: step, isRepaired: told == nil || first.isTimeRepaired, counts: counts)
         }
     }
 
-    private func isInside(_ touch: Touch, after last: Step?) -> Bool {
-        guard let last, last.direction == .entered, last.schoolID == touch.schoolID else { return false }
-        return touch.time < endOfStay(begunAt: last.time, at: last.schoolID)
+    /// Whether a passage leaves somebody inside a school at a later moment.
+    func isInside(_ school: UUID, at time: Date, after last: Step?) -> Bool {
+        guard let last, last.direction == .entered, last.schoolID == school else { return false }
+        return time < endOfStay(begunAt: last.time, at: last.schoolID)
     }
 
     /// The touches of each passage; no group is empty, and none has two rulings.
@@ -142,7 +158,9 @@ struct WayThrough {
 
     /// Whoever is let in by hand and then finds his card has come once.
     private static func repeats(_ touch: Touch, _ last: Touch) -> Bool {
-        touch.time.timeIntervalSince(last.time) < doubleTouchSeconds && touch.schoolID == last.schoolID
+        // A touch without a time stands next to its neighbour however long before it was, so only equal directions make them one.
+        if touch.isTimeUnknown != last.isTimeUnknown, touch.direction == nil || last.direction == nil { return false }
+        return touch.time.timeIntervalSince(last.time) < doubleTouchSeconds && touch.schoolID == last.schoolID
             && (touch.deviceID == last.deviceID || touch.isByHand || last.isByHand)
     }
 
