@@ -72,8 +72,10 @@ struct Bridge: Sendable {
         // A fire input does not wait for the memory.
         if !others.isEmpty { try await deadline.wait { try await link.publish(others, from: device) } }
         let followsOld = try await continuesOldLog(translation, of: device, by: deadline)
-        let sifted = translation.sifted(today: device.zone.day(of: clock()), followsOld: followsOld)
-        let messages = EdgeMessage.batches(of: sifted.readings) + sifted.problems.map { EdgeMessage.status(GateStatus(problem: $0.text)) }
+        let today: Day = device.zone.day(of: clock())
+        let sifted = translation.sifted(today: today, followsOld: followsOld)
+        let problems: [EdgeMessage] = sifted.problems.map { .status(GateStatus(problem: $0.text)) }
+        let messages = EdgeMessage.batches(of: sifted.readings, today: today) + problems
         guard !messages.isEmpty else { return }
         try await deadline.wait { try await link.publish(messages, from: device) }
     }

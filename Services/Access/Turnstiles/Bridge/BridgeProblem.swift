@@ -6,6 +6,8 @@ enum BridgeProblem: Sendable, Equatable {
     case oldRecordsWithoutTime(Int)
     case accessControlMode, unknownTable
     case unknownAccessPoint(Int64?)
+    /// The kinds of PERCo-Web's events that look like passages, and are not taken for such.
+    case uncountedEvents([Int64])
     case full, additionsRefused, removalsRefused, commandRefused, noConfirmation
 
     /// The problem's English text, which `ru.po` translates.
@@ -19,6 +21,8 @@ enum BridgeProblem: Sendable, Equatable {
         case .accessControlMode: "The terminal is in the mode A&C PUSH instead of T&A PUSH."
         case .unknownTable: "The terminal sends records of an unknown kind. They are not acknowledged."
         case .unknownAccessPoint: "The bridge does not know access point %@: it is not registered, or not in the bridge's file."
+        case .uncountedEvents:
+            "Events with a card and a change of zone were not counted: %@. If they are passages, add them to perco.events."
         case .full: "The terminal is full: some cards do not open."
         case .additionsRefused: "The device does not take some cards, so they do not open. Its memory may be full."
         case .removalsRefused: "The device does not remove some cards, so they may still open."

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import RabbitMQ
 import Web
 
@@ -9,9 +10,20 @@ enum EdgeMessage: Sendable, Equatable {
     case question(GateQuestion)
 
     private static let readingsInOne = 100
+    private static let mostReadingsInOne: Int = 5000
 
-    static func batches(of readings: [BridgedReading]) -> [EdgeMessage] {
-        stride(from: 0, to: readings.count, by: readingsInOne).map { .readings(Array(readings[$0...].prefix(readingsInOne))) }
+    /// Cuts readings into messages. One without a real date stays with its neighbours, by which Access dates it.
+    static func batches(of readings: [BridgedReading], today: Day) -> [EdgeMessage] {
+        let isDated: [Bool] = readings.map { LogAges.age(of: $0.at.flatMap { Day(String($0.prefix(10))) }, today: today) != nil }
+        var batches: [EdgeMessage] = []
+        var start: Int = 0
+        for end in readings.indices.map({ $0 + 1 }) {
+            let limit: Int = end == readings.count ? 0 : isDated[end - 1] && isDated[end] ? readingsInOne : mostReadingsInOne
+            guard end - start >= limit else { continue }
+            batches.append(.readings(Array(readings[start..<end])))
+            start = end
+        }
+        return batches
     }
 
     func brokerMessage(from device: String, to exchange: String) throws -> BrokerMessage {
@@ -35,6 +47,7 @@ extension BridgeProblem {
         switch self {
         case .unreadableRecords(let count), .outdatedRecords(let count), .oldRecordsWithoutTime(let count):
             return text.replacing("%@", with: String(count))
+        case .uncountedEvents(let kinds): return text.replacing("%@", with: kinds.map(String.init).joined(separator: ", "))
         case .unknownAccessPoint(let point): return text.replacing("%@", with: point.map(String.init) ?? "?")
         default: return text
         }

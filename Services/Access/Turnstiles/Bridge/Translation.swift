@@ -16,6 +16,15 @@ struct BridgedReading: Encodable, Sendable, Equatable {
     var user: Int?
     let direction: Direction?
     var result = Result.passed
+    var doubtful: Bool?
+
+    /// The reading of somebody who may have gone through. An Access that does not know the doubt takes it for a refusal.
+    var inDoubt: BridgedReading {
+        guard result == .passed else { return self }
+        var reading: BridgedReading = self
+        (reading.result, reading.doubtful) = (.refused, true)
+        return reading
+    }
 }
 
 /// The readings translated from the records of one call, and the count of unreadable records.
@@ -46,12 +55,14 @@ struct Translation: Sendable, Equatable {
     ///   - today: the school's.
     ///   - followsOld: whether the call before has ended with an old record.
     func sifted(today: Day, followsOld: Bool) -> (readings: [BridgedReading], problems: [BridgeProblem]) {
-        let withoutTime = LogAges(of: days, today: today, followsOld: followsOld).oldWithoutTime
-        let outdated = Set(days.indices.filter { LogAges.age(of: days[$0], today: today) ?? 0 >= Int(DeviceClock.oldestStored / 86_400) })
+        let ages: LogAges = LogAges(of: days, today: today, followsOld: followsOld)
+        let withoutTime = ages.oldWithoutTime
+        let outdated = Set(days.indices.filter { LogAges.age(of: days[$0], today: today) ?? 0 >= LogAges.oldestTaken })
         var problems: [BridgeProblem] = []
         if unreadable > 0 { problems.append(.unreadableRecords(unreadable)) }
         if !outdated.isEmpty { problems.append(.outdatedRecords(outdated.count)) }
         if !withoutTime.isEmpty { problems.append(.oldRecordsWithoutTime(withoutTime.count)) }
-        return (readings.indices.filter { !withoutTime.contains($0) && !outdated.contains($0) }.map { readings[$0] }, problems)
+        let kept: [Int] = readings.indices.filter { !withoutTime.contains($0) && !outdated.contains($0) }
+        return (kept.map { ages.withoutDay.contains($0) ? readings[$0].inDoubt : readings[$0] }, problems)
     }
 }

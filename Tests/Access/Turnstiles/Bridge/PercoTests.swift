@@ -70,10 +70,30 @@ import Testing
             Event(at: now, "5", kind: 112), Event(at: now, "6", kind: 529), Event(at: now, "7", device: 8))
         await start(passages: counts529 ? [17, 529] : [17]).poll()
         let readings: [BridgedReading] = site.readings()
-        expectEqual(readings.map(\.card), counts529 ? ["1", "2", "6"] : ["1", "2"])
+        expectEqual(readings.filter { $0.result == .passed }.map(\.card), counts529 ? ["1", "2", "6"] : ["1", "2"])
         expectEqual(readings.prefix(2).map(\.direction), [.entered, .left])
         expectEqual(site.readings(of: "yard").map(\.direction), [.left])
+        expectEqual(site.statuses.compactMap(\.problem), [BridgeProblem.uncountedEvents([112]).text])
+    }
+
+    @Test("GA-2: a passage against the rules of zones or hours is doubtful") func violations() async throws {
+        for kind in [273, 529, 785] { server.store(Event(at: now, kind: kind)) }
+        await start().poll()
+        let read: ReadingMessage = try ReadingMessage(["readings": site.readings()].edgeJSON(), from: "hall")
+        expectEqual(read.readings.map(\.result), [.doubtful, .doubtful, .doubtful])
         expectEqual(site.statuses, [GateStatus(), GateStatus()])
+    }
+
+    @Test("GA-5: an event with a reset clock is fetched when a later one leaves a gap in the numbers") func resetClock() async {
+        store(1...1)
+        let poller: PercoPoller = start()
+        await poller.poll()
+        server.store(Event(at: Date(timeIntervalSince1970: 946_684_800), "2"))
+        await poller.poll()
+        store(3...3)
+        for _ in 1...2 { await poller.poll() }
+        expectEqual(cards(), [1, 2, 3])
+        expectEqual(requests(), ["auth", "1", "1", "1", "1", "1"])
     }
 
     @Test("GA-1, GA-5: the first start reads all pages of today, oldest first, and later polls stop at the position") func pages() async {
@@ -91,7 +111,8 @@ import Testing
         expectEqual(cards(), [6])
     }
 
-    @Test("GA-1: after status 401 the bridge signs in again once, and a refused password is tried once a minute") func signIn() async {
+    @Test("GA-1: after status 401 or 403 the bridge signs in again once, and a refused password is tried once a minute")
+    func signIn() async {
         let poller: PercoPoller = start()
         await poller.poll()
         server.with { $0.token = nil }
@@ -99,9 +120,11 @@ import Testing
         await expectEqual(poller.poll(), .seconds(5))
         expectEqual(requests(), ["auth", "1", "1", "auth", "1"])
         expectEqual(cards(), [1])
-        server.with { $0.fixedAnswer = (401, "") }
-        await poller.poll()
-        expectEqual(requests(), ["1", "auth", "1"])
+        for status in [401, 403] {
+            server.with { $0.fixedAnswer = (status, "") }
+            await poller.poll()
+            expectEqual(requests(), ["1", "auth", "1"])
+        }
         server.with { $0.password = "changed" }
         await expectEqual(poller.poll(), .seconds(60))
         await expectEqual(poller.trouble, PercoClient.Failure.signInRefused.description)

@@ -83,7 +83,7 @@ import Testing
         try await site.reports(.unknownTable)
     }
 
-    @Test("a record with a reset clock among old ones is left out, however the log is cut into calls and repeated", arguments: 1...9)
+    @Test("a record with a reset clock among old ones is no passage, however the log is cut into calls and repeated", arguments: 1...9)
     func oldLog(size: Int) async throws {
         let days = [
             "2026-03-02", "2000-01-01", "2000-01-01", "2026-11-30", "2000-01-01", "2026-12-01", "2000-01-01", "2026-12-01", "2000-01-01",
@@ -92,7 +92,7 @@ import Testing
         for start in stride(from: 0, to: lines.count, by: size) {
             for _ in 0..<2 { try await site.client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", lines[start...].prefix(size).joined()) }
         }
-        expectEqual(Set(site.readings().map(\.user)), [4, 6, 7, 8, 9])
+        expectEqual(Set(site.readings().filter { $0.doubtful == nil }.map(\.user)), [4, 6, 7, 8, 9])
         #expect(site.statuses.contains { $0.problem?.contains("со сброшенными часами") == true })
     }
 

@@ -40,6 +40,8 @@ actor PercoClient {
     static let rowsInPage: Int = 500
     /// The limit keeps a backlog within the memory that the bridge's unit allows.
     static let mostPages: Int = 1000
+    /// From 1970 to 2099, which has every date that a reset clock shows.
+    private static let allDays: ClosedRange<Day> = Day(daysSince1970: 0)...Day(daysSince1970: 47_481)
 
     private let options: PercoOptions
     private let send: Send
@@ -51,8 +53,22 @@ actor PercoClient {
         self.send = send ?? Self.overHTTP(trusting: options.authority)
     }
 
-    /// Reads the log from its newest event back to a mark, among the events dated to some days.
+    /// Reads the events that follow a mark, up to the newest one that is dated to some days.
+    ///
+    /// The server selects by an event's own time, so a controller with a reset clock leaves gaps in the numbers. Only then is the server
+    /// asked for all dates, which costs it more.
     func news(after mark: PercoPosition.Mark?, on days: ClosedRange<Day>, in zone: SchoolZone) async throws -> News {
+        let dated: News = try await events(after: mark, on: days, in: zone)
+        guard dated.followsMark, let mark, let newest = dated.events.last?.mark.id,
+            newest.subtractingReportingOverflow(mark.id).partialValue > dated.events.count
+        else { return dated }
+        // A server that cannot search its whole log must not hold back the dated events.
+        guard let all = try? await events(after: mark, on: Self.allDays, in: zone), all.followsMark else { return dated }
+        return News(events: all.events.filter { $0.mark.id <= newest }, followsMark: true)
+    }
+
+    /// Reads the log from its newest event back to a mark, among the events dated to some days.
+    private func events(after mark: PercoPosition.Mark?, on days: ClosedRange<Day>, in zone: SchoolZone) async throws -> News {
         var found: [PercoEvent] = []
         for number in 1...Self.mostPages {
             let (total, events) = try await page(number, of: days, in: zone)
@@ -80,11 +96,11 @@ actor PercoClient {
         return (total, events)
     }
 
-    /// Sends a GET, and signs in again once if the server no longer knows the token (GA-1).
+    /// Sends a GET, and signs in again once if the server does not accept the token (GA-1).
     private func get(_ path: String) async throws -> Data {
         if token == nil { try await signIn() }
         var answer: (status: Int, body: Data) = try await send(options.address + path, token, nil)
-        if answer.status == 401 {
+        if [401, 403].contains(answer.status) {
             try await signIn()
             answer = try await send(options.address + path, token, nil)
         }

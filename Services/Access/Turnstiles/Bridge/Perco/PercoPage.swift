@@ -28,6 +28,10 @@ struct PercoPage: Decodable, Sendable {
 struct PercoEvent: Sendable, Equatable {
     enum Meaning: Sendable, Equatable {
         case passage(card: String, Direction)
+        /// A passage against the rules of zones or hours, at which the turnstile may have stayed shut.
+        case doubtful(card: String, Direction)
+        /// An event of another kind that has a card, and leads into or out of the school.
+        case uncounted(kind: Int64)
         /// A passage whose card, time or zones cannot be read.
         case unreadable
         case other
@@ -35,6 +39,9 @@ struct PercoEvent: Sendable, Equatable {
 
     /// The zone that PERCo-Web calls the uncontrolled territory.
     private static let outside: Int64 = 1
+
+    /// The kinds that are named a passage against the rule of zones, of hours, or of both (GA-2).
+    private static let violations: Set<Int64> = [273, 529, 785]
 
     let mark: PercoPosition.Mark
     /// The server's `device_id`.
@@ -50,8 +57,16 @@ struct PercoEvent: Sendable, Equatable {
         let at: String? = utc ?? row.localTime?.text.flatMap { WallClock($0)?.iso }
         mark = PercoPosition.Mark(id: id, at: at, day: at.flatMap { DeviceClock.time($0, in: zone) }.map { zone.day(of: $0) })
         device = row.device?.number
-        meaning = passages.contains(kind) ? Self.meaning(ofPassage: row, isDated: mark.day != nil) : .other
+        meaning =
+            switch Self.meaning(ofPassage: row, isDated: mark.day != nil) {
+            case let read where passages.contains(kind): read
+            case .passage(let card, let direction):
+                Self.violations.contains(kind) ? .doubtful(card: card, direction) : .uncounted(kind: kind)
+            case let read: Self.violations.contains(kind) ? read : .other
+            }
     }
+
+    var uncountedKind: Int64? { if case .uncounted(let kind) = meaning { kind } else { nil } }
 
     /// Returns the card's number in decimal for an identifier that is decimal, or a series and a number (GA-4).
     static func card(_ identifier: String) -> String? {
@@ -62,11 +77,18 @@ struct PercoEvent: Sendable, Equatable {
         return value.flatMap { $0 == 0 ? nil : String($0) }
     }
 
-    /// Returns the event as a reading of a device; nil unless it is a passage.
+    /// Returns the event as a reading of a device; nil unless it is a passage, or may be one.
     func reading(with settings: DeviceSettings) -> BridgedReading? {
-        guard case .passage(let card, let direction) = meaning, let at = mark.at else { return nil }
-        return BridgedReading(
-            key: "\(mark.id)/\(at)", at: at, card: card, form: CardNumber.Notation.decimal.rawValue, direction: settings.way(direction))
+        guard let at = mark.at else { return nil }
+        func passage(_ card: String, _ direction: Direction) -> BridgedReading {
+            BridgedReading(
+                key: "\(mark.id)/\(at)", at: at, card: card, form: CardNumber.Notation.decimal.rawValue, direction: settings.way(direction))
+        }
+        return switch meaning {
+        case .passage(let card, let direction): passage(card, direction)
+        case .doubtful(let card, let direction): passage(card, direction).inDoubt
+        case .uncounted, .unreadable, .other: nil
+        }
     }
 
     /// Leaving the outside is an entry, and entering it is an exit. A move between inner zones is neither (GA-3).

@@ -126,11 +126,12 @@ actor PercoPoller: ServiceLifecycle.Service {
     /// Publishes the oldest events first, and then the statuses. Returns a line for each device that has not got through.
     private func publish(_ news: PercoClient.News, for followers: [Follower], readAt: Date) async -> [String] {
         var failures: [String: String] = [:]
+        var skipped: [String: [BridgeProblem]] = [:]
         for start in stride(from: 0, to: news.events.count, by: Self.portion) {
             let portion: ArraySlice<PercoEvent> = news.events[start...].prefix(Self.portion)
             for follower in followers where failures[follower.device.name] == nil {
                 do {
-                    try await publish(portion, followsMark: news.followsMark, for: follower)
+                    skipped[follower.device.name, default: []] += try await publish(portion, followsMark: news.followsMark, for: follower)
                 } catch {
                     failures[follower.device.name] = "\(follower.device.name): \(error)"
                 }
@@ -141,7 +142,7 @@ actor PercoPoller: ServiceLifecycle.Service {
             let now: Date = clock()
             guard now < readAt + Self.longestPoll else { break }
             do {
-                try await report(problems, of: follower.device, at: now)
+                try await report(problems + skipped[follower.device.name, default: []], of: follower.device, at: now)
             } catch {
                 failures[follower.device.name] = "\(follower.device.name): \(error)"
             }
@@ -150,23 +151,36 @@ actor PercoPoller: ServiceLifecycle.Service {
     }
 
     /// Publishes a device's passages among some events, and moves its position over them once the broker has confirmed them (GA-5).
-    private func publish(_ events: ArraySlice<PercoEvent>, followsMark: Bool, for follower: Follower) async throws {
-        guard let last = events.last?.mark else { return }
+    ///
+    /// - Returns: what was left out as too old.
+    private func publish(_ events: ArraySlice<PercoEvent>, followsMark: Bool, for follower: Follower) async throws -> [BridgeProblem] {
+        guard let last = events.last?.mark else { return [] }
         let device: BridgedDevice = follower.device
         let firstDay: Day = follower.position.firstDay
         // Without the mark the whole log was read, as after a restore of the server. Access knows repeats by their keys.
         let own: [PercoEvent] = events.filter { Self.isOf(device, $0) && (followsMark || $0.mark.day ?? firstDay >= firstDay) }
-        try await send(EdgeMessage.batches(of: own.compactMap { $0.reading(with: device.settings) }), from: device)
+        var translation: Translation = Translation()
+        for event in own {
+            if let reading = event.reading(with: device.settings) { translation.add(reading, of: event.mark.day) }
+        }
+        let today: Day = device.zone.day(of: clock())
+        let sifted = translation.sifted(today: today, followsOld: false)
+        try await send(EdgeMessage.batches(of: sifted.readings, today: today), from: device)
         try await link.change(memoryOf: device) { $0.state.perco = PercoPosition(firstDay: firstDay, last: last) }
+        return sifted.problems
     }
 
     /// Returns what the installer should know of some events. Only the first device tells of turnstiles that are not registered.
     private func problems(in events: [PercoEvent], of device: BridgedDevice, isFirst: Bool) -> [BridgeProblem] {
         let unreadable: Int = events.count { $0.meaning == .unreadable && Self.isOf(device, $0) }
-        let strays: [PercoEvent] = events.filter { event in isFirst && event.meaning != .other && !devices.contains { Self.isOf($0, event) }
+        let strays: [PercoEvent] = events.filter { event in
+            isFirst && event.meaning != .other && event.uncountedKind == nil && !devices.contains { Self.isOf($0, event) }
         }
         let unknown: [Int64?] = Set(strays.map(\.device)).sorted { $0 ?? .min < $1 ?? .min }
-        return (unreadable > 0 ? [.unreadableRecords(unreadable)] : []) + unknown.prefix(5).map { BridgeProblem.unknownAccessPoint($0) }
+        let kinds: [Int64] = events.filter { Self.isOf(device, $0) }.compactMap(\.uncountedKind)
+        var problems: [BridgeProblem] = unreadable > 0 ? [.unreadableRecords(unreadable)] : []
+        if !kinds.isEmpty { problems.append(.uncountedEvents(Array(Set(kinds).sorted().prefix(10)))) }
+        return problems + unknown.prefix(5).map { BridgeProblem.unknownAccessPoint($0) }
     }
 
     private func report(_ problems: [BridgeProblem], of device: BridgedDevice, at now: Date) async throws {
