@@ -42,6 +42,10 @@ struct GateLog: Sendable {
         let card: String?
         let reason: String?
         let wasLetThrough: Bool
+        let isTimeUnknown: Bool
+        let isDoubtful: Bool
+        /// Whether a suspended or expired card was let through, and no passage has come of it.
+        let isUncounted: Bool
     }
 
     let school: UUID
@@ -90,15 +94,22 @@ struct GateLog: Sendable {
             """
             with entry as (
                 select id, occurred_at, person_id, device_id, direction, false as is_taken_back, is_corrected, null::text as card,
-                    null::text as reason, false as was_let_through
+                    null::text as reason, false as was_let_through, is_time_unknown, false as is_doubtful
                 from \(standing)
                 union all
-                select id, occurred_at, person_id, device_id, direction, true, true, null, null, false
+                select id, occurred_at, person_id, device_id, direction, true, true, null, null, false, is_time_unknown, false
                 from ended_passage t where \(passages) and is_corrected
                 union all
-                select id, occurred_at, person_id, device_id, direction, false, false, card, reason, was_let_through
+                select id, occurred_at, person_id, device_id, direction, false, false, card, reason, was_let_through, is_time_unknown,
+                    is_doubtful
                 from refusal t where \(refusals))
             select e.id, e.occurred_at, e.person_id, e.direction, e.is_taken_back, e.card, e.reason, e.was_let_through,
+                e.is_time_unknown, e.is_doubtful,
+                case when e.was_let_through and e.reason in ('suspended', 'expired') then (
+                    select bool_or(r.outcome = 'notCounted') from reading r
+                    where r.person_id = e.person_id and r.device_id = e.device_id
+                        and r.occurred_at between e.occurred_at - interval '30 seconds' and e.occurred_at + interval '30 seconds'
+                ) end as is_uncounted,
                 (select place from device where device.id = e.device_id) as place,
                 case when e.is_corrected then (
                     select c.reason from passage_correction c where c.passage_id = e.id order by c.number desc limit 1) end as correction
@@ -109,7 +120,9 @@ struct GateLog: Sendable {
             try Entry(
                 id: row["id"], occurredAt: row["occurred_at"], person: row["person_id"], place: row["place", as: String?.self] ?? "",
                 direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), isTakenBack: row["is_taken_back"],
-                correction: row["correction"], card: row["card"], reason: row["reason"], wasLetThrough: row["was_let_through"])
+                correction: row["correction"], card: row["card"], reason: row["reason"], wasLetThrough: row["was_let_through"],
+                isTimeUnknown: row["is_time_unknown"], isDoubtful: row["is_doubtful"],
+                isUncounted: row["is_uncounted", as: Bool?.self] == true)
         }
     }
 
@@ -151,10 +164,12 @@ struct GateLog: Sendable {
                     : visit.tr("%@. A permission was given by a person whose rights have ended: %@", said, giver)
             }
             return Line(
-                id: entry.id.text, time: visit.format.time(entry.occurredAt),
+                id: entry.id.text, time: entry.isTimeUnknown ? "—" : visit.format.time(entry.occurredAt),
                 day: day == visit.today ? nil : visit.format.date(day, thisYear: visit.today.year),
                 name: person?.listedName ?? entry.card.map { visit.tr("Card %@", $0) } ?? visit.tr("Name not known"),
-                group: person.flatMap(visit.group(of:)), way: [direction, entry.place].compactMap(\.self).joined(separator: ", "),
+                group: person.flatMap(visit.group(of:)),
+                way: [direction, entry.place, entry.isTimeUnknown ? visit.tr("time unknown") : nil].compactMap(\.self)
+                    .joined(separator: ", "),
                 refusal: refusal,
                 correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) },
                 isTakenBack: entry.isTakenBack, address: isGuard ? address : nil,
@@ -167,7 +182,12 @@ struct GateLog: Sendable {
         let known = RefusalReason(rawValue: code) ?? .byGate
         let isLeavers = known == .unknownCard && entry.person != nil
         let reason = isLeavers ? visit.tr("The card of a pupil who has left") : visit.tr(known.english)
-        return entry.wasLetThrough ? visit.tr("The gate opened all the same. %@", reason) : visit.tr("Refused. %@", reason)
+        let effect: String = entry.direction == .left ? visit.tr("The exit does not count") : visit.tr("A roll call will expect the holder")
+        if entry.isDoubtful, !entry.wasLetThrough { return visit.tr("It is not certain that anybody went through. %@", effect) }
+        guard entry.wasLetThrough else { return visit.tr("Refused. %@", reason) }
+        let opened: String = visit.tr("The gate opened all the same. %@", reason)
+        if entry.isUncounted { return "\(opened). \(visit.tr("The exit does not count"))" }
+        return entry.isDoubtful ? "\(opened). \(effect)" : opened
     }
 }
 

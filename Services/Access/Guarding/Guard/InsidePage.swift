@@ -53,11 +53,10 @@ extension InsideList {
                 select received_at, card from reading
                 where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
                     and not exists (
-                        -- A leaver's card stands among the refusals, with his name.
+                        -- A blocked card and a leaver's stand among the refusals, with a name.
                         select from refusal f
                         where f.school_id = \(school) and f.day >= \(visit.today - 1) and f.device_id = device.id
-                            and f.occurred_at = reading.occurred_at and f.card = reading.card
-                            and f.reason = 'unknownCard' and f.person_id is not null)
+                            and f.occurred_at = reading.occurred_at and f.card = reading.card and f.person_id is not null)
                 offset 0) r
             where device.school_id = \(school) order by r.received_at desc limit 10)
             union all
@@ -100,7 +99,8 @@ extension InsideList {
         /// Since when somebody is there, who says so if no gate does, and in which of several buildings.
         func since(_ time: Date, _ person: UUID) -> String {
             if let sighting = present.sightings[person] { return sighting.words(for: visit) }
-            let text: String = read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
+            let shown: String = present.untimed.contains(person) ? visit.tr("time unknown") : visit.format.time(time)
+            let text: String = read.byHand.contains(person) ? visit.tr("%@, by hand", shown) : shown
             return buildings[person].map { "\(text), \($0)" } ?? text
         }
         // A newcomer has no class before his first day, and is not expected. Nor is a leaver whose order is dated back.

@@ -140,6 +140,7 @@ extension Visit {
         if time.lacksEntry, time.lacksExit { return tr("an entry and an exit are missing") }
         if time.lacksEntry { return tr("an entry is missing") }
         if time.lacksExit { return tr("an exit is missing") }
+        if time.lacksTime { return tr("the time of a passage is unknown") }
         return time.isRunning ? tr("still at school") : nil
     }
 }

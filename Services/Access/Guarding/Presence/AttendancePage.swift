@@ -64,6 +64,7 @@ extension ChildToday {
     init(_ child: ChildRecord, _ all: [Passage], _ learning: LearningDay?, hasGate: Bool, gap: Date?, for visit: Visit) {
         let passages = all.filter { !$0.isEnded }
         takenBack = all.filter(\.isEnded).map {
+            guard !$0.isTimeUnknown else { return visit.tr("The guard cancelled a passage whose time is unknown.") }
             let time = visit.format.time($0.occurredAt)
             return $0.direction == .left
                 ? visit.tr("The guard cancelled the exit at %@.", time) : visit.tr("The guard cancelled the entry at %@.", time)
@@ -80,6 +81,10 @@ extension ChildToday {
         }
         let last = passages.last
         switch last?.direction {
+        case .some(let direction) where last?.isTimeUnknown == true:
+            let left: String = isGirl ? visit.tr("she left, time unknown") : visit.tr("he left, time unknown")
+            let known: String = direction == .left ? left : visit.tr("at school, time of entry unknown")
+            state = gap.map { "\(known), \(missing(since: $0))" } ?? known
         case .entered:
             let since = passages.last { $0.direction == .entered }?.occurredAt ?? visit.now
             let time: String = visit.format.time(since)
@@ -107,8 +112,9 @@ extension ChildToday {
         let inferred: String = visit.tr("the turnstile gave no exact time or did not tell entry from exit, so the system worked it out")
         self.passages = passages.reversed().map {
             Pass(
-                time: visit.format.time($0.occurredAt), what: said($0),
-                repaired: $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? inferred : nil)
+                time: $0.isTimeUnknown ? "—" : visit.format.time($0.occurredAt), what: said($0),
+                repaired: $0.isTimeUnknown
+                    ? visit.tr("time unknown") : $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? inferred : nil)
         }
         liveAddress = Routes.address("/access/children/{child}/attendance/live", child.id)
     }
@@ -202,12 +208,11 @@ extension AttendancePage {
                 let events = own.filter { $0.day == day }
                 guard !events.isEmpty else { return nil }
                 let time = times[day] ?? TimeAtSchool()
-                let entered = events.first { $0.direction == .entered }?.occurredAt
-                let left = events.last?.direction == .left ? events.last?.occurredAt : time.leftAfterMidnight
+                let entered = events.first { $0.direction == .entered }
+                let left = events.last?.direction == .left ? events.last : time.leftAfterMidnight
                 return DayRow(
                     day: visit.format.longDate(day), shortDay: "\(visit.shortWeekdays[offset]) \(day.day)",
-                    entered: entered.map(visit.format.time) ?? "—",
-                    left: left.map(visit.format.time) ?? "—",
+                    entered: visit.cell(for: entered), left: visit.cell(for: left),
                     inside: visit.duration(time.minutes), note: visit.note(on: time))
             }
             var head: ChildToday = ChildToday(
@@ -227,5 +232,12 @@ extension AttendancePage {
         }
         isEmpty = records.isEmpty
         isPresentWeek = monday == today.monday
+    }
+}
+
+extension Visit {
+    /// Returns a passage's time for the week's table.
+    fileprivate func cell(for passage: Passage?) -> String {
+        passage.map { $0.isTimeUnknown ? tr("time unknown") : format.time($0.occurredAt) } ?? "—"
     }
 }

@@ -101,11 +101,10 @@ extension ByHandPage {
             // Where he is now says nothing of an earlier hour. Where the gates and the sightings differ, either passage may be missing.
             let isCertain: Bool = earlier == nil && (since == nil) == (read.entered[person.id] == nil)
             let ways = isCertain ? [since == nil ? into : out] : [into, out]
-            let sighting: String? = read.inside.sightings[person.id]?.words(for: visit)
             let isOwnPupil: Bool = person.isPupil && !person.isFinishingDay
             return Somebody(
                 id: person.id.text, name: visit.name(person),
-                state: sighting ?? since.map { visit.tr("at school since %@", visit.format.time($0)) }, ways: ways,
+                state: read.inside.state(of: person.id, for: visit), ways: ways,
                 cards: isOwnPupil ? Routes.address("/access/children/{child}/cards", person.id) : nil,
                 pupilPage: isOwnPupil ? Routes.address("/identity/people/{person}", person.id) : nil)
         }

@@ -13,9 +13,12 @@ struct Whereabouts {
         /// The building that the gate names; nil for the main one.
         let building: UUID?
         let isByHand: Bool
+        let isTimeUnknown: Bool
     }
 
     let last: [UUID: Last]
+    /// The latest time of a passage that was read.
+    let until: Date
     /// Those of the given pupils who passed another school's gate that day and have not passed this one's gates.
     let elsewhere: Set<UUID>
     private let inside: Set<UUID>
@@ -32,24 +35,28 @@ struct Whereabouts {
         let until: Date = isPast ? moment : moment + 3600
         let rows: [(person: UUID, last: Last?)] = try tx.records(
             """
-            select person_id, has_left, occurred_at, building_id, coalesce(\(Device.isDesk), false) as is_by_hand from (
-                select distinct on (person_id) person_id, direction = 'left' as has_left, occurred_at, device_id from passage
+            select person_id, has_left, occurred_at, building_id, coalesce(\(Device.isDesk), false) as is_by_hand, is_time_unknown from (
+                select distinct on (person_id) person_id, direction = 'left' as has_left, occurred_at, device_id, is_time_unknown
+                from passage
                 where school_id = \(school.id) and day between \(day - 1) and \(day) and occurred_at <= \(until)
                     and received_at <= coalesce(\(receivedBy), received_at)
                 order by person_id, occurred_at desc, id desc) newest
             left join device on device.id = newest.device_id and device.school_id = \(school.id)
             union all
-            select person_id, false, null, null, false from (\(Attending.begunElsewhere(pupils, than: school.id, on: day))) away
+            select person_id, false, null, null, false, false from (\(Attending.begunElsewhere(pupils, than: school.id, on: day))) away
             """
         ) { row in
             let last: Last? = try row["occurred_at", as: Date?.self].map {
-                try Last(hasLeft: row["has_left"], time: $0, building: row["building_id"], isByHand: row["is_by_hand"])
+                try Last(
+                    hasLeft: row["has_left"], time: $0, building: row["building_id"], isByHand: row["is_by_hand"],
+                    isTimeUnknown: row["is_time_unknown"])
             }
             return (try row["person_id", as: UUID.self], last)
         }
         let last: [UUID: Last] = rows.reduce(into: [:]) { found, row in found[row.person] = row.last ?? found[row.person] }
         self.school = school
         self.last = last
+        self.until = until
         elsewhere = Set(rows.map(\.person)).subtracting(last.keys)
         guard isPast else {
             inside = Set(try Presence.inside(school: school.id, on: day, at: moment, in: tx).keys)
@@ -64,16 +71,20 @@ struct Whereabouts {
     }
 
     /// Returns who is inside a building, by the gate that each has passed; nil means the whole school.
-    func inside(_ building: UUID?) -> Set<UUID> { inside.filter { isOf(building, last[$0]) } }
+    func inside(_ building: UUID?) -> Set<UUID> { inside.filter { isOf(building, gate: last[$0]?.building) } }
 
     /// Returns the entry by which somebody is inside, if it was today's or yesterday's last passage.
     func entry(of person: UUID) -> Last? { last[person].flatMap { $0.hasLeft ? nil : $0 } }
 
     /// Returns when people left a building, if that is their last known passage; nil means the whole school.
-    func leftAt(_ building: UUID?) -> [UUID: Date] { last.filter { $0.value.hasLeft && isOf(building, $0.value) }.mapValues(\.time) }
+    func leftAt(_ building: UUID?) -> [UUID: Date] {
+        last.filter { $0.value.hasLeft && isOf(building, gate: $0.value.building) }.mapValues(\.time)
+    }
 
     /// A gate still names a building that the school has removed, so the results of its roll calls stay.
-    private func isOf(_ building: UUID?, _ passage: Last?) -> Bool {
-        building == nil || passage?.building == building || school.buildingID(named: passage?.building) == building
+    ///
+    /// - Parameter gate: the building that a gate names.
+    func isOf(_ building: UUID?, gate: UUID?) -> Bool {
+        building == nil || gate == building || school.buildingID(named: gate) == building
     }
 }

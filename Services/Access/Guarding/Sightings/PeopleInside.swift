@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// Who counts as being at a school now, by its gates and by the sightings. Nobody in doubt is among them.
 struct PeopleInside: Sendable {
@@ -10,9 +11,13 @@ struct PeopleInside: Sendable {
     private(set) var since: [UUID: Date]
     /// The sighting of each whom the gates do not have inside.
     private(set) var sightings: [UUID: PresenceRecord] = [:]
+    /// Those whose entry has no known time.
+    let untimed: Set<UUID>
 
     init(at school: UUID, on day: Day, now: Date, in tx: borrowing Transaction) throws {
-        since = try Presence.inside(school: school, on: day, in: tx)
+        let entries = try Presence.entries(school: school, on: day, in: tx)
+        since = entries.reduce(into: [:]) { $0[$1.person] = $1.since }
+        untimed = Set(entries.filter(\.isTimeUnknown).map(\.person))
         guard let record = try Directory.school(school, in: tx) else { return }
         let seen: [SeenPerson] = try SeenPerson.all(at: record, on: day, onlyNews: true, in: tx)
         var gated: Set<UUID> = [school]
@@ -32,6 +37,14 @@ struct PeopleInside: Sendable {
             case .left(let end) where isEntered && end.kind == .pickup && person.classID != nil: since[person.id] = nil
             default: break
             }
+        }
+    }
+
+    /// Returns «в школе с 8:09», or what has seen the person; nil if he is not inside.
+    func state(of person: UUID, for visit: Visit) -> String? {
+        if let sighting = sightings[person] { return sighting.words(for: visit) }
+        return since[person].map {
+            untimed.contains(person) ? visit.tr("at school, time of entry unknown") : visit.tr("at school since %@", visit.format.time($0))
         }
     }
 }

@@ -126,7 +126,7 @@ struct ExportedTables {
             let last = min(first + (Self.daysAtOnce - 1), year.administrativeEnd)
             let rows = try tx.records(
                 """
-                select p.day, p.occurred_at, p.person_id, p.direction, p.is_corrected, d.place
+                select p.day, p.occurred_at, p.person_id, p.direction, p.is_corrected, p.is_time_unknown, d.place
                 from passage p join device d on d.id = p.device_id
                 where p.school_id = \(school.id) and p.day between \(first) and \(last) order by p.occurred_at, p.id
                 """
@@ -134,11 +134,12 @@ struct ExportedTables {
                 let day = try row["day", as: Day.self]
                 let person = try row["person_id", as: UUID.self]
                 let home: String? = byPupil[person]?.first { $0.includes(day) }.flatMap { classes[$0.classID] }
-                let time = school.zone.timeOfDay(of: try row["occurred_at", as: Date.self])
+                let moment: Date = try row["occurred_at"]
+                let time: String = try row["is_time_unknown", as: Bool.self] ? "" : school.zone.timeOfDay(of: moment).iso
                 let direction: String = try directions[row["direction", as: String.self]] ?? ""
                 let correction: String = try row["is_corrected", as: Bool.self] ? "да" : ""
                 return try [
-                    day.iso, time.iso, person.text, people[person]?.name.full ?? "", home ?? "", direction, row["place"], correction,
+                    day.iso, time, person.text, people[person]?.name.full ?? "", home ?? "", direction, row["place"], correction,
                 ]
             }
             for row in rows { csv.add(row) }
