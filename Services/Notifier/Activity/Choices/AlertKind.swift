@@ -50,6 +50,8 @@ enum AlertKind: String, Sendable, CaseIterable {
             self = .homework
         } else if notice.isUnpaidMeal {
             self = .money
+        } else if case .withdrawnPassage = notice.facts {
+            self = .passages
         } else if case .topUp = notice.facts {
             self = .confirmations
         } else if case .mealsCancelled = notice.facts {
@@ -70,10 +72,11 @@ enum AlertKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// When an alert of this notice is no longer worth sending. A withdrawal outlasts the quiet hours of a night.
+    /// When an alert of this notice is no longer worth sending. A withdrawal and the use of a blocked card outlast a night's quiet hours.
     func expiry(of notice: Notice) -> Date {
         let staleAt: Date? = notice.lesson?.staleAt ?? notice.lateHomework?.staleAt
-        return min(notice.at.addingTimeInterval(notice.withdrawsAlert ? 24 * 3600 : lifetime), staleAt ?? .distantFuture)
+        let outlastsNight: Bool = notice.withdrawsAlert || notice.blockedCardUse != nil
+        return min(notice.at.addingTimeInterval(outlastsNight ? 24 * 3600 : lifetime), staleAt ?? .distantFuture)
     }
 
     /// Whether it goes before other pings and wakes a sleeping telephone.

@@ -35,7 +35,7 @@ struct ConnectedModules: Sendable, Equatable {
 
     private static func module(of notice: Notice) -> Module? {
         switch notice.facts {
-        case .entered, .left: .entrance
+        case .entered, .left, .withdrawnPassage, .blockedCardUse: .entrance
         case .purchase, .refusal, .complaintAnswer, .mealsCancelled, .documentEnds, .mealChangedByPupil: .canteen
         case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library

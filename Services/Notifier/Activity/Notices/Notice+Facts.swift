@@ -5,8 +5,10 @@ import Kernel
 extension Notice {
     /// What happened. `StoredFacts` maps it to the JSON in the table.
     enum Facts: Sendable, Equatable {
-        case entered(place: String)
-        case left(place: String)
+        case entered(place: String, isTimeUnknown: Bool = false)
+        case left(place: String, isTimeUnknown: Bool = false)
+        case withdrawnPassage(WithdrawnPassage)
+        case blockedCardUse(BlockedCardUse)
         case pickup(PickupNews)
         case pickupList(PickupListNews)
 
@@ -81,7 +83,7 @@ extension Notice {
             case .pickup: .pickup
             case .mark: .mark
             case .attendance(let attendance): attendance.state == .late ? .late : .absence
-            case .discrepancy, .withdrawnAlert, .mealsCancelled: .absence
+            case .discrepancy, .withdrawnAlert, .mealsCancelled, .withdrawnPassage, .blockedCardUse: .absence
             case .remark: .remark
             case .comment: .comment
             case .lesson, .lateHomework: .lesson

@@ -77,12 +77,17 @@ struct StoredFacts: Codable, Sendable {
     private var returnedWork: AssignedWork?
     private var lateHomework: LateHomework?
     private var withdrawnAlert: WithdrawnAlert?
+    private var withdrawnPassage: WithdrawnPassage?
+    private var blockedCardUse: BlockedCardUse?
+    private var isTimeUnknown: Bool?
 
     // MARK: - Writing
 
     init(_ facts: Notice.Facts) {
         switch facts {
-        case .entered(let gate), .left(let gate): place = gate
+        case .entered(let gate, let isUnknown), .left(let gate, let isUnknown): (place, isTimeUnknown) = (gate, isUnknown ? true : nil)
+        case .withdrawnPassage(let withdrawn): withdrawnPassage = withdrawn
+        case .blockedCardUse(let use): blockedCardUse = use
         case .withdrawnAlert(let withdrawn): withdrawnAlert = withdrawn
         case .pickup(let news): pickup = news
         case .pickupList(let news): pickupList = news
@@ -195,8 +200,8 @@ struct StoredFacts: Codable, Sendable {
     /// - Parameter kind: from the column `notice.kind`.
     func facts(of kind: Notice.Kind) throws -> Notice.Facts {
         switch kind {
-        case .entered: try .entered(place: required(place))
-        case .left: try .left(place: required(place))
+        case .entered: try .entered(place: required(place), isTimeUnknown: isTimeUnknown ?? false)
+        case .left: try .left(place: required(place), isTimeUnknown: isTimeUnknown ?? false)
         case .pickup: try .pickup(required(pickup))
         case .mark:
             try .mark(
@@ -205,6 +210,8 @@ struct StoredFacts: Codable, Sendable {
                     previousValue: previousShown ?? previous, work: work, comment: text, course: course, lessonID: lesson,
                     replaced: replaced))
         case .absence where withdrawnAlert != nil: try .withdrawnAlert(required(withdrawnAlert))
+        case .absence where withdrawnPassage != nil: try .withdrawnPassage(required(withdrawnPassage))
+        case .absence where blockedCardUse != nil: try .blockedCardUse(required(blockedCardUse))
         case .absence where saved != nil: try .mealsCancelled(inTime: required(saved), tooLate: required(late))
         case .absence where lessonNumber == nil:
             try .discrepancy(state(), lessonNumbers: lessonNumbers(), passedGateAt: by.map { try required(TimeOfDay($0)) })

@@ -13,7 +13,22 @@ enum WhenSomethingHappens {
         return Notice(
             id: .derived(from: passage.passageID, "notice"), childID: person, schoolID: passage.schoolID, day: passage.day,
             at: passage.occurredAt, audience: .family, topic: .attendance,
-            facts: passage.direction == .entered ? .entered(place: passage.place) : .left(place: passage.place), version: version)
+            facts: facts(passage.direction, at: passage.place, isTimeUnknown: passage.isTimeUnknown), version: version)
+    }
+
+    /// Nil unless a blocked card has opened the gate.
+    static func notice(ofBlockedCard passage: PassageRecorded, in zone: SchoolZone) -> Notice? {
+        guard passage.personID == nil, let holder = passage.blockedCardHolderID else { return nil }
+        let time: TimeOfDay? = passage.isTimeUnknown == true ? nil : zone.timeOfDay(of: passage.occurredAt)
+        return Notice(
+            id: .derived(from: passage.passageID, "notice"), childID: holder, schoolID: passage.schoolID, day: passage.day,
+            at: passage.occurredAt, audience: .guardians, topic: .attendance,
+            facts: .blockedCardUse(BlockedCardUse(place: passage.place, direction: passage.direction, time: time)), version: 0)
+    }
+
+    private static func facts(_ direction: PassageDirection, at place: String, isTimeUnknown: Bool?) -> Notice.Facts {
+        let isUnknown: Bool = isTimeUnknown == true
+        return direction == .entered ? .entered(place: place, isTimeUnknown: isUnknown) : .left(place: place, isTimeUnknown: isUnknown)
     }
 
     /// Replaces the notice of the passage as it was recorded.
@@ -21,7 +36,7 @@ enum WhenSomethingHappens {
         Notice(
             id: .derived(from: passage.passageID, "notice"), childID: passage.personID, schoolID: passage.schoolID, day: passage.day,
             at: passage.occurredAt, audience: .family, topic: .attendance,
-            facts: passage.direction == .entered ? .entered(place: passage.place) : .left(place: passage.place), version: version,
+            facts: facts(passage.direction, at: passage.place, isTimeUnknown: passage.isTimeUnknown), version: version,
             isEnded: passage.ended || passage.direction == .unknown)
     }
 

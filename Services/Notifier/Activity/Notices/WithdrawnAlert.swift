@@ -12,7 +12,12 @@ struct WithdrawnAlert: Sendable, Equatable, Codable {
 }
 
 extension Notice {
-    var withdrawsAlert: Bool { if case .withdrawnAlert = facts { true } else { false } }
+    var withdrawsAlert: Bool {
+        switch facts {
+        case .withdrawnAlert, .withdrawnPassage: true
+        default: false
+        }
+    }
 }
 
 extension Words {

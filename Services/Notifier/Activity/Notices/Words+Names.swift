@@ -24,8 +24,13 @@ extension Words {
 
     /// «Вошла в школу в 8:09».
     func passage(_ notice: Notice, isWoman: Bool) -> String {
-        let entered: String = isWoman ? tr("She came in") : tr("He came in")
-        let left: String = isWoman ? tr("She went out") : tr("He went out")
-        return tr("%@ at %@", notice.kind == .entered ? entered : left, format.time(notice.at))
+        let way: String = way(of: notice, isWoman: isWoman)
+        return notice.isTimeUnknown ? tr("%@, time unknown", way) : tr("%@ at %@", way, format.time(notice.at))
+    }
+
+    /// «Вошла в школу».
+    func way(of passage: Notice, isWoman: Bool) -> String {
+        if passage.kind == .entered { return isWoman ? tr("She came in") : tr("He came in") }
+        return isWoman ? tr("She went out") : tr("He went out")
     }
 }

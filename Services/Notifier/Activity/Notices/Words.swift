@@ -31,8 +31,9 @@ struct Words: Sendable {
     /// - Parameter isWoman: how Russian says «came»; nil for unknown.
     func line(_ notice: Notice, isWoman: Bool, showsMoney: Bool) -> String {
         switch notice.facts {
-        case .entered(let place): return (isWoman ? tr("She came in") : tr("He came in")) + inBrackets(place)
-        case .left(let place): return (isWoman ? tr("She went out") : tr("He went out")) + inBrackets(place)
+        case .entered(let place, let isTimeUnknown), .left(let place, let isTimeUnknown):
+            let text: String = way(of: notice, isWoman: isWoman) + inBrackets(place)
+            return isTimeUnknown ? tr("%@, time unknown", text) : text
         case .pickup(let news): return line(news, isWoman: isWoman)
         case .pickupList(let news): return line(news)
         case .mark(let mark):
@@ -45,6 +46,8 @@ struct Words: Sendable {
             let why = attendance.state == .excused ? tr("excused absence") : absent
             return joined("\(attendance.subject): \(why)", attendance.lessonTopic.map { tr("topic «%@»", $0) })
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt): return discrepancy(kind, lessonNumbers, passedGateAt)
+        case .withdrawnPassage(let withdrawn): return line(withdrawn, on: notice.day)
+        case .blockedCardUse(let use): return line(use, on: notice.day)
         case .withdrawnAlert(let withdrawn): return line(withdrawn, on: notice.day)
         case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
         case .comment(let subject, let text): return tr("Comment") + ": " + joined(subject, text)
@@ -170,8 +173,11 @@ struct Words: Sendable {
         }
     }
 
-    /// When it happened, for people; nil for a meal that a tutor confirmed.
-    func time(of notice: Notice) -> String? { notice.isConfirmedMeal ? nil : format.time(notice.at) }
+    /// When it happened, for people; nil for a meal that a tutor confirmed, and for a passage whose time is unknown.
+    func time(of notice: Notice) -> String? {
+        let isUnknown: Bool = notice.isTimeUnknown || notice.blockedCardUse.map { $0.time == nil } == true
+        return notice.isConfirmedMeal || isUnknown ? nil : format.time(notice.at)
+    }
 
     /// `22 ноября, 12:47`.
     func moment(_ date: Date) -> String { "\(format.date(zone.day(of: date))), \(format.time(date))" }
@@ -189,6 +195,8 @@ struct Words: Sendable {
         let lessons = lessonNumbers.isEmpty ? nil : lessonNumbers.count > 1 ? tr("lessons %@", numbers) : tr("lesson %@", numbers)
         let time = passedGateAt?.text ?? ""
         switch kind {
+        case .markedAbsent where passedGateAt == nil: return tr("At school, but marked absent") + ": " + (lessons ?? "")
+        case .leftEarly where passedGateAt == nil: return tr("Left school early, before %@", lessons ?? "")
         case .markedAbsent: return tr("At school since %@, but marked absent: %@", time, lessons ?? "")
         case .leftEarly: return tr("Left school early at %@, before %@", time, lessons ?? "")
         case .absentWithoutReason:

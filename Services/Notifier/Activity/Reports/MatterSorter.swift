@@ -85,8 +85,8 @@ struct MatterSorter {
         case .entered, .left: return .passage
         case .mark(let mark): return mark.lessonNumber == nil ? .result : .mark
         case .attendance(let entry): return entry.state == .late ? .lateness : .excusedAbsence
-        case .discrepancy: return .mismatch
-        case .withdrawnAlert: return .other
+        case .discrepancy, .blockedCardUse: return .mismatch
+        case .withdrawnAlert, .withdrawnPassage: return .other
         case .remark: return .remark
         case .comment: return .praise
         case .lesson, .lateHomework: return .changedLesson
@@ -128,6 +128,7 @@ struct MatterSorter {
         case .unusualDay(let unusual): return words.headline(unusual)
         case .homeDays(let news): return words.headline(news)
         case .classChange(let change): return words.headline(change)
+        case .blockedCardUse: return words.subjectInSentence(words.tr("The blocked card has opened a gate"))
         case .complaintAnswer: return words.tr("the canteen has answered your complaint")
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ").last ?? "")
         case .studyCertificateReady: return words.tr("the certificate of study is ready")

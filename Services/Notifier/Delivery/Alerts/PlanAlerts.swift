@@ -103,8 +103,8 @@ enum PlanAlerts {
         if alerts.contains(where: \.isAtOnce) { tx.afterCommit(SendPings.asked) }
     }
 
-    /// A mark or an absence keeps its identifier when it is changed, or undone and given again. Unless it has been told, its alert then
-    /// waits anew, also one that was dropped.
+    /// A mark, an absence or a passage keeps its identifier when it is changed, or undone and given again. Unless it has been told, its
+    /// alert then waits anew, also one that was dropped.
     private static func save(_ unsorted: [Alert], earlierMarks: [UUID: String], at now: Date, in tx: borrowing Transaction) throws {
         // In an order that is the same in every copy, so that copies never wait in a ring.
         let alerts = unsorted.sorted { ($0.notice.id, $0.person, $0.channel.rawValue) < ($1.notice.id, $1.person, $1.channel.rawValue) }
@@ -120,7 +120,7 @@ enum PlanAlerts {
             on conflict (notice_id, person_id, channel) do update set state = 'waiting', ended_at = null, due_at = excluded.due_at,
                 happened_at = excluded.happened_at, notice_version = excluded.notice_version, held_until = excluded.held_until
             where excluded.notice_version > known.notice_version and known.state <> 'told'
-                and known.kind = any(\([AlertKind.marks.rawValue, AlertKind.absences.rawValue]))
+                and known.kind = any(\([AlertKind.marks.rawValue, AlertKind.absences.rawValue, AlertKind.passages.rawValue]))
             """)
     }
 }

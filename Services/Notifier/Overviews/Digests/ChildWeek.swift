@@ -16,8 +16,9 @@ struct ChildWeek: Sendable {
         }
 
         let day: Day
-        let entered: Date?
-        let left: Date?
+        /// His first entry, and his exit if it is the last passage.
+        let entered: Notice?
+        let left: Notice?
         let isLate: Bool
         var lessons: [Lesson]
         /// Nil for a free day, and in a week that is told by its lessons.
@@ -209,7 +210,7 @@ struct ChildWeek: Sendable {
         let meetings = Set(others.compactMap(\.lessonNumber)).count(where: LessonNumber.isOfMeeting)
         let doors = notices.filter { $0.kind == .entered || $0.kind == .left }
         return OneDay(
-            day: day, entered: doors.first { $0.kind == .entered }?.at, left: doors.last.flatMap { $0.kind == .left ? $0.at : nil },
+            day: day, entered: doors.first { $0.kind == .entered }, left: doors.last.flatMap { $0.kind == .left ? $0 : nil },
             isLate: held.first == .missed || entries.contains { $0.state == .late && $0.lessonNumber == lessons.first?.number },
             lessons: held + own + Array(repeating: .club, count: max(meetings, slots.count(where: \.isClub))))
     }

@@ -55,8 +55,8 @@ struct WeekWords {
     private var columns: [LetterWeek.Column] {
         guard week.days.contains(where: { !$0.lessons.isEmpty || $0.entered != nil || $0.presence == .noEntry }) else { return [] }
         return week.days.map { one in
-            let entered = one.entered.map(format.time)
-            let left = one.left.map(format.time)
+            let entered = one.entered.map { words.time(of: $0) ?? "?" }
+            let left = one.left.map { words.time(of: $0) ?? "?" }
             let all = one.lessons.count { $0 != .club }
             let missed = one.lessons.count { $0 == .missed }
             let caption: String? = one.hasRoutine ? one.presence?.text(words) : nil
@@ -64,7 +64,8 @@ struct WeekWords {
                 all > 0 ? words.trn(all, "%d lesson", "%d lessons") : caption ?? words.tr("no lessons"),
                 missed > 0 ? words.tr("%@ of them missed", missed) : nil,
                 one.lessons.contains(.club) ? words.tr("a club") : nil,
-                entered.map { words.tr("in at %@", $0) }, left.map { words.tr("out at %@", $0) },
+                one.entered.map { words.tr("in at %@", words.time(of: $0) ?? words.tr("at an unknown time")) },
+                one.left.map { words.tr("out at %@", words.time(of: $0) ?? words.tr("at an unknown time")) },
             ]
             return LetterWeek.Column(
                 name: words.shortDay(one.day), entered: entered, isLate: one.isLate, bars: one.lessons.map { "\($0)" }, left: left,

@@ -27,8 +27,9 @@ extension Words {
         if let trip = day.trip { return whereabouts(on: trip, day) }
         if let limited = statusUpToHorizon(of: day) { return limited }
         return switch day.presence {
+        case .inside(let since) where day.isUntimed(since): tr("at school, time of entry unknown")
         case .inside(let since): tr("at school since %@", format.time(since))
-        case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
+        case .out(let at): left(at: at, day)
         case .unknown where day.isExcused: tr("absent, the school knows")
         case .unknown where day.routine != nil: day.awaitsEntry ? tr("entry not recorded") : lessons(from: day.routine?.start)
         case .unknown where day.lessons.isEmpty: tr("no lessons today")
@@ -38,16 +39,24 @@ extension Words {
         }
     }
 
+    /// «вход в 8:09».
+    func entered(at moment: Date, _ day: ChildDay) -> String {
+        day.isUntimed(moment) ? tr("%@, time unknown", tr("the entry")) : tr("entered at %@", format.time(moment))
+    }
+
+    private func left(at moment: Date, _ day: ChildDay) -> String {
+        if day.isUntimed(moment) { return day.isWoman ? tr("she left, time unknown") : tr("he left, time unknown") }
+        return day.isWoman ? tr("she left at %@", format.time(moment)) : tr("he left at %@", format.time(moment))
+    }
+
     /// Returns the status that names where the gates' data end; nil where the usual one claims nothing beyond them.
     private func statusUpToHorizon(of day: ChildDay) -> String? {
         if let gap = day.gateGap {
             let first: Day = zone.day(of: gap)
             let missing: String = tr("no turnstile data since %@", first == day.day ? format.time(gap) : format.date(first))
-            if case .out(let at) = day.presence {
-                return "\(day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))), \(missing)"
-            }
+            if case .out(let at) = day.presence { return "\(left(at: at, day)), \(missing)" }
             guard case .inside(let since) = day.presence else { return missing }
-            return "\(tr("entered at %@", format.time(since))), \(missing)"
+            return "\(entered(at: since, day)), \(missing)"
         }
         guard let until = day.horizon?.completeUntil, zone.day(of: until) == day.day, day.awaitsEntry, !day.wasSeenAtSchool,
             !day.isExcused, day.hasSchool, !day.areLessonsOver

@@ -39,6 +39,7 @@ struct StoredNoticeSample: Sendable {
     private static let ofSchool: [Self] = [
         Self("entered", #"{"place": "Главный вход"}"#, .entered(place: "Главный вход")),
         Self("left", #"{"place": "Терминал в холле"}"#, .left(place: "Терминал в холле")),
+        Self("left", #"{"place": "Двор", "isTimeUnknown": true}"#, .left(place: "Двор", isTimeUnknown: true)),
         Self(
             "mark", #"{"text": "у доски", "work": "Опрос", "value": "4", "subject": "Музыка", "previous": "3", "lessonNumber": 5}"#,
             .mark(Notice.Mark(subject: "Музыка", lessonNumber: 5, value: "4", previousValue: "3", work: "Опрос", comment: "у доски"))),
@@ -73,6 +74,10 @@ struct StoredNoticeSample: Sendable {
         Self("comment", #"{"text": "Хороший доклад.", "subject": "Музыка"}"#, .comment(subject: "Музыка", text: "Хороший доклад.")),
         Self("loan", #"{"text": "Муму", "until": "2026-12-26", "value": "soon"}"#, .loanReminder(.soon, title: "Муму", dueOn: day)),
         Self("loan", #"{"text": "Муму", "until": "2026-12-26", "value": "overdue"}"#, .loanReminder(.overdue, title: "Муму", dueOn: day)),
+        Self("absence", #"{"withdrawnPassage": {"isEntry": true}}"#, .withdrawnPassage(WithdrawnPassage(isEntry: true))),
+        Self(
+            "absence", #"{"blockedCardUse": {"place": "Двор", "direction": "entered"}}"#,
+            .blockedCardUse(BlockedCardUse(place: "Двор", direction: .entered))),
     ]
 
     private static let ofCanteen: [Self] = [

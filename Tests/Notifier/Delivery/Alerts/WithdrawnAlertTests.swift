@@ -24,6 +24,10 @@ import Testing
         expectEqual(letters.map { $0.contains(words ?? "") }, words == nil ? [] : [true], "\(moment): \(letters)")
     }
 
+    private func home(of reader: UUID) async throws -> String {
+        try await school.withClient { [school] in try await school.get($0, "/notifier/home", reader).1 }
+    }
+
     @Test("BY-08: only an alert that was sent and is refuted is withdrawn, once and without delay; a later true one is sent again")
     func gate() async throws {
         try await school.open()
@@ -44,6 +48,45 @@ import Testing
             }
             try await expectLetter(step.letter, after: now)
         }
+    }
+
+    @Test("AX-08: a cancelled passage is withdrawn once for whoever was told, and a second touch ends in silence")
+    func passage() async throws {
+        try await school.open()
+        try await school.database.transaction { [school] in
+            try AlertChoices.choose([(school.masha, .passages, .email, true)], for: school.mother, in: $0)
+        }
+        let withdrawal: String = "было ошибочным: вход, время неизвестно"
+        let steps: [(version: Int64, ended: Bool, isRefuted: Bool, letter: String?)] = [
+            (1, false, false, ", время неизвестно"), (2, true, false, nil), (3, false, false, nil), (4, true, true, withdrawal),
+            (4, true, true, nil), (5, false, false, "Вошла в школу"),
+        ]
+        for (index, step) in steps.enumerated() {
+            let change: PassageChanged = PassageChanged(
+                passageID: id, version: step.version, personID: school.masha, schoolID: school.school, place: "вход", direction: .entered,
+                occurredAt: school.at(10), day: school.day, ended: step.ended, isTimeUnknown: true, isRefuted: step.isRefuted)
+            let now: Date = school.at(10, index * 7)
+            try await school.database.transaction { try WhenPassageChanges.react(to: [Received(change)], at: now, in: $0) }
+            try await expectLetter(step.letter, after: now)
+        }
+        let page: String = try await home(of: school.mother)
+        expect(page.contains("в школе, время входа неизвестно") && !page.contains("10:00"))
+    }
+
+    @Test("BY-09: a blocked card's entry is told to the guardians, and is not the child's") func blockedCard() async throws {
+        try await school.open()
+        let use: PassageRecorded = PassageRecorded(
+            passageID: id, schoolID: school.school, deviceID: id, place: "Главный вход", direction: .entered, occurredAt: school.at(10),
+            receivedAt: school.at(10), day: school.day, repaired: false, blockedCardHolderID: school.masha)
+        for words in ["Заблокированная карта открыла турникет 20\u{A0}ноября: вход в", nil] {
+            try await school.database.transaction { try NotifierHearings.tell(passages: [Received(use)], at: use.occurredAt, in: $0) }
+            try await expectLetter(words, after: use.occurredAt)
+        }
+        let notices: [Notice] = try await school.notices()
+        expectEqual(notices.map(\.kind), [.absence])
+        let page: String = try await home(of: school.mother)
+        expect(page.contains("Заблокированная карта открыла турникет") && !page.contains("в школе с"))
+        try await expect(!home(of: school.masha).contains("открыла турникет"))
     }
 
     @Test("an «н» that the teacher takes back is withdrawn, but not one that becomes a lateness") func register() async throws {

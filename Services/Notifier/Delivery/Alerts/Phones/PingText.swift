@@ -42,7 +42,8 @@ struct PingText: Sendable, Equatable {
         // JR-15: the pupil may hold his mother's telephone. What teachers write to her is read in the cabinet alone.
         case .remark, .comment: words.tr("A teacher has written to you: read it in your account")
         case .answer: words.tr("The canteen has answered you: read it in your account")
-        case .entered, .left: "\(words.line(notice, isWoman: isWoman, showsMoney: true)), \(words.format.time(notice.at))"
+        case .entered, .left:
+            [words.line(notice, isWoman: isWoman, showsMoney: true), words.time(of: notice)].compactMap(\.self).joined(separator: ", ")
         // No alert is sent for a lesson that a note covers, unless the teacher has entered «н/п».
         case .absence where notice.attendance?.state == .absent && notice.attendance?.isWithoutValidReason == false:
             "\(words.lineWithValue(notice, isWoman: isWoman)); \(words.tr("the school has had no note or explanation"))"

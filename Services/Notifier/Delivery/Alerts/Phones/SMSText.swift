@@ -41,6 +41,9 @@ enum SMSText {
         case .attendance(let entry): words.tr("Missed lesson: %@", entry.subject)
         case .discrepancy, .lesson, .unusualDay, .classChange: words.line(notice, isWoman: isWoman, showsMoney: false)
         case .withdrawnAlert: words.tr("The alert of an absence on %@ is withdrawn", words.format.date(notice.day))
+        case .withdrawnPassage(let withdrawn):
+            withdrawn.isEntry ? words.tr("The alert of an entry is withdrawn") : words.tr("The alert of an exit is withdrawn")
+        case .blockedCardUse: words.tr("The blocked card has opened a gate")
         case .pickup(let news): words.headline(news, isWoman: isWoman)
         case .homeDays(let news): words.headline(news)
         case .lowBalance(let available, _): words.tr("Left on the account: %@", words.format.money(available))
@@ -55,6 +58,7 @@ enum SMSText {
             switch notice.facts {
             case .discrepancy(.absentWithoutReason, _, _): words.tr("Absent, and there is no note")
             case .discrepancy(.leftEarly, _, let time?): words.tr("Left school early at %@", time.text)
+            case .discrepancy(.leftEarly, _, nil): words.tr("Left school early")
             case .discrepancy(.markedAbsent, _, _): words.tr("At school, but marked absent")
             case .attendance(let entry) where entry.state != .late: words.tr("Missed lessons, see your account")
             case .withdrawnAlert: words.tr("The alert of an absence is withdrawn")
