@@ -18,12 +18,13 @@ extension School {
     /// Tells Journal that a pupil passed a gate at 8:47, on the Friday or some days before it.
     func tellPassage(
         of pupil: UUID, through gate: UUID = .v7(), in building: UUID? = nil, _ direction: PassageDirection = .entered, daysAgo: Int = 0,
-        byHand: Bool? = nil
+        byHand: Bool? = nil, isTimeUnknown: Bool? = nil
     ) async throws {
         let at: Date = School.noon - 4 * 3600 - Double(daysAgo) * 86_400
         let passage = PassageRecorded(
             passageID: .v7(), personID: pupil, schoolID: school, deviceID: gate, place: "Вход", direction: direction, occurredAt: at,
-            receivedAt: at, day: SchoolZone.moscow.day(of: at), repaired: false, byHand: byHand, buildingID: building)
+            receivedAt: at, day: SchoolZone.moscow.day(of: at), repaired: false, byHand: byHand, buildingID: building,
+            isTimeUnknown: isTimeUnknown)
         try await database.transaction { try WhenSomebodyPasses.remember([passage], in: $0) }
     }
 }

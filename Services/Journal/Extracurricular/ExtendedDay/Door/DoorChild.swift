@@ -12,6 +12,7 @@ struct DoorChild: Sendable {
         let at: Date
         let time: TimeOfDay
         let isEntering: Bool
+        var isTimeUnknown: Bool = false
     }
 
     /// How many minutes after closing time the exit of a child who is still in the group raises an alarm.
@@ -35,6 +36,8 @@ struct DoorChild: Sendable {
     /// When his class's lessons end, if that is after the meeting begins.
     var lessonsEnd: TimeOfDay?
     var lastPassage: Passage?
+    /// Whether ``PupilDay`` has a sighting of him that no exit has followed.
+    var isSeen: Bool = false
     /// Whether the gates would have seen him if he had come.
     var isWatched: Bool = false
     /// Since when the data of his building's gates are missing; nil if they are not, or cover the whole day.
@@ -47,11 +50,11 @@ struct DoorChild: Sendable {
     /// Whether something says that he will not come. The gate outranks a note.
     var isExcused: Bool { (note != nil || isAtHome) && lastPassage?.isEntering != true }
 
-    /// Whether the gates say that he is not in the building.
-    var isOutside: Bool { lastPassage.map { !$0.isEntering } ?? (isWatched && gateDataMissingSince == nil) }
+    /// Whether the gates say that he is not in the building, and nothing else has seen him there.
+    var isOutside: Bool { !isSeen && (lastPassage.map { !$0.isEntering } ?? (isWatched && gateDataMissingSince == nil)) }
 
-    /// Whether the gates have him inside, or cannot see him at all.
-    var mayBeInside: Bool { lastPassage?.isEntering ?? !isWatched }
+    /// Whether he has been seen inside, or the gates cannot see him at all.
+    var mayBeInside: Bool { isSeen || (lastPassage?.isEntering ?? !isWatched) }
 
     func isAtLessons(at time: TimeOfDay) -> Bool { (lessonsBegin ?? time) <= time && time < (lessonsEnd ?? time) }
 

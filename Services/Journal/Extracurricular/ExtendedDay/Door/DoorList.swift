@@ -43,17 +43,21 @@ struct DoorList: Sendable {
         let school: UUID = meeting.group.schoolID
         let starts: TimeOfDay = meeting.planned?.time.starts ?? .midnight
         let zone: SchoolZone = try Directory.zone(of: school, in: tx)
-        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
+        let timetable: SchoolTimetable = snapshot.timetable()
         let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
         let attending: [ChildRecord] = try Directory.attending(school, among: ids, on: day, in: tx)
         let notes: [AbsenceNote] = try AbsenceNote.standing(of: ids, from: day, to: day, in: tx)
-        let trips: [TripPlace] = try TripPlace.of(ids, from: day, to: day, in: tx)
-        let gates: WatchingGates = try WatchingGates(of: [school], over: ids, on: day, in: tx)
-        let passages: [(UUID, UUID, Date, Bool)] = try tx.rows(
+        let source: PupilDays = PupilDays(of: attending, snapshot, on: day, zone)
+        try tx.prefetch(source.queries)
+        let days: [UUID: PupilDay] = try source.read(in: tx)
+        let time: TimeOfDay = zone.timeOfDay(of: min(now, zone.start(of: day + 1) - 1))
+        // An exit's alarm goes by the passage itself, whichever building's gate it was.
+        let passages: [(UUID, UUID, Date, Bool, Bool)] = try tx.rows(
             """
-            select distinct on (person_id) person_id, id, passed_at, is_entering from gate_passage
+            select distinct on (person_id) person_id, id, passed_at, is_entering, is_time_unknown from gate_passage
             where person_id = any(\(ids)) and day = \(day) and school_id = \(school) and not ended order by person_id, passed_at desc, id
-            """, as: UUID.self, UUID.self, Date.self, Bool.self)
+            """, as: UUID.self, UUID.self, Date.self, Bool.self, Bool.self)
         children = children.map { known in
             var child: DoorChild = known
             let id: UUID = child.record.id
@@ -64,13 +68,15 @@ struct DoorList: Sendable {
             // A note about the last lessons does not cover a group that meets before the first.
             let isBefore: Bool = child.hours != nil && child.lessonsBegin.map { starts < $0 } == true
             child.note = notes.first { $0.personID == id && $0.term.takesIn(isBefore ? -1 : ClubLessons.number, on: day) }
-            child.trip = trips.filter { $0.personID == id }.compactMap { $0.hours(on: day) }.first { starts <= $0.returns ?? starts }
+            child.trip = days[id]?.trips.first { starts <= $0.returns ?? starts }
             child.isAtHome = calendar.learningDay(day, of: home, pupil: id).areMealsOff
             child.lessonsEnd = bells.map(\.ends).filter { starts < $0 }.max()
-            child.isWatched = gates.watch(id, of: home, at: school)
-            child.gateDataMissingSince = gates.coverage(of: home, at: school)?.missingSince(at: now, upTo: zone.start(of: day + 1))
-            child.lastPassage = passages.first { $0.0 == id }.map { _, passage, moment, isEntering in
-                DoorChild.Passage(id: passage, at: moment, time: zone.timeOfDay(of: moment), isEntering: isEntering)
+            child.isSeen = days[id]?.isSeen(at: time) == true
+            child.isWatched = days[id]?.isGateInUse == true
+            child.gateDataMissingSince = days[id]?.coverage?.missingSince(at: now, upTo: zone.start(of: day + 1))
+            child.lastPassage = passages.first { $0.0 == id }.map { _, passage, moment, isEntering, isTimeUnknown in
+                DoorChild.Passage(
+                    id: passage, at: moment, time: zone.timeOfDay(of: moment), isEntering: isEntering, isTimeUnknown: isTimeUnknown)
             }
             return child
         }

@@ -88,8 +88,9 @@ struct DoorRow: Encodable, Sendable {
     }
 
     private static func standing(of child: DoorChild, isToday: Bool, _ visit: Visit) -> String {
-        if let alarm = child.alarm { return visit.tr("passed the gate at %@", alarm.time.text) }
-        if let exit = child.ownExit { return visit.tr("%@, alone, by the gate's record", exit.time.text) }
+        func time(_ passage: DoorChild.Passage) -> String { passage.isTimeUnknown ? visit.tr("an unknown time") : passage.time.text }
+        if let alarm = child.alarm { return visit.tr("passed the gate at %@", time(alarm)) }
+        if let exit = child.ownExit { return visit.tr("%@, alone, by the gate's record", time(exit)) }
         if child.attendance.isAbsent {
             return "\(visit.tr("not attending")) (\(RegisterSign.text(child.attendance.state, child.attendance.reason) ?? ""))"
         }
@@ -103,9 +104,10 @@ struct DoorRow: Encodable, Sendable {
             return GateCoverage.words(missingSince: since, visit)
         }
         if child.isOutside {
-            return child.lastPassage.map { visit.tr("passed the gate at %@", $0.time.text) } ?? visit.tr("no entry at the gate")
+            return child.lastPassage.map { visit.tr("passed the gate at %@", time($0)) } ?? visit.tr("no entry at the gate")
         }
         if child.isAtLessons(at: now), let end = child.lessonsEnd { return visit.tr("lessons until %@", end.text) }
-        return child.lastPassage.map { visit.tr("expected, at school since %@", $0.time.text) } ?? visit.tr("expected in the group")
+        let since: TimeOfDay? = child.lastPassage.flatMap { $0.isTimeUnknown ? nil : $0.time }
+        return since.map { visit.tr("expected, at school since %@", $0.text) } ?? visit.tr("expected in the group")
     }
 }

@@ -46,14 +46,15 @@ package enum WhenSomebodyPasses {
         let events = known.map(\.event)
         try transaction.execute(
             """
-            insert into gate_passage as known (id, school_id, person_id, day, is_entering, passed_at, version, ended)
+            insert into gate_passage as known (id, school_id, person_id, day, is_entering, passed_at, version, ended, is_time_unknown)
             select distinct on (id) * from unnest(\(events.map(\.passageID)), \(events.map(\.schoolID)), \(events.map(\.personID)),
                 \(events.map(\.day)), \(events.map { $0.direction == .entered }), \(events.map(\.occurredAt)), \(known.map(\.version)),
-                \(events.map { $0.ended || $0.direction == .unknown }))
+                \(events.map { $0.ended || $0.direction == .unknown }), \(events.map { $0.isTimeUnknown == true }))
                 as told (id, school_id, person_id, day, is_entering, passed_at, version, ended)
             order by id, version desc
             on conflict (id) do update set school_id = excluded.school_id, day = excluded.day, is_entering = excluded.is_entering,
-                passed_at = excluded.passed_at, version = excluded.version, ended = excluded.ended
+                passed_at = excluded.passed_at, version = excluded.version, ended = excluded.ended,
+                is_time_unknown = excluded.is_time_unknown
             where excluded.version > known.version
             """)
     }
@@ -69,10 +70,11 @@ package enum WhenSomebodyPasses {
         try transaction.execute(
             """
             insert into gate_passage as stored
-                (id, school_id, person_id, day, is_entering, passed_at, device_id, building_id, is_by_hand)
+                (id, school_id, person_id, day, is_entering, passed_at, device_id, building_id, is_by_hand, is_time_unknown)
             select distinct on (id) * from unnest(\(known.map(\.passage.passageID)), \(known.map(\.passage.schoolID)), \(known.map(\.person)),
                 \(known.map(\.passage.day)), \(known.map { $0.passage.direction == .entered }), \(known.map(\.passage.occurredAt)),
-                \(known.map(\.passage.deviceID)), \(known.map(\.passage.buildingID)), \(known.map { $0.passage.byHand == true }))
+                \(known.map(\.passage.deviceID)), \(known.map(\.passage.buildingID)), \(known.map { $0.passage.byHand == true }),
+                \(known.map { $0.passage.isTimeUnknown == true }))
                 as told (id)
             order by id
             on conflict (id) do update
