@@ -67,7 +67,7 @@ import Web
         TerminalRoutes(cabinet: cabinet).add(to: &book)
         ContractRoutes(cabinet: cabinet).add(to: &book)
         ProofRoutes(cabinet: cabinet).add(to: &book)
-        SchoolRulesRoutes(database: parts.database).add(to: &book)
+        SchoolRulesRoutes(database: parts.database, outbox: parts.outbox).add(to: &book)
         PeopleNeeds.add(to: &book, parts.database)
         SecondStepRoutes(cabinet: cabinet).add(to: &book)
         SecondFactorRoutes(cabinet: cabinet).add(to: &book)

@@ -52,6 +52,8 @@ public struct SessionToken: JWTPayload, Sendable {
     public var partlyClosed: [String]?
     /// Until when his last password or code lets him do grave acts; nil where no school of his asks again.
     public var provedUntil: Date?
+    /// When the session expires unless it is renewed.
+    public var ends: Date?
 
     public init(
         person: UUID, session: UUID, rights: Int64, name: String, kids: [Kid] = [], language: String = "ru",

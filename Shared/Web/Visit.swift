@@ -44,6 +44,8 @@ public struct Visit: Sendable {
     var partlyClosed: [String] = []
     /// As the token names it.
     var provedUntil: Date? = nil
+    /// When the user's session expires unless it is renewed; nil if the token does not say.
+    public internal(set) var sessionEnds: Date? = nil
     /// The version of the rights by which the request was allowed; nil where no permission is checked.
     var rightsVersion: Int64? = nil
     /// Why the page's form does not work yet.

@@ -351,6 +351,7 @@ public struct WebHost: Sendable {
         visit.ties = viewer.flatMap { self.schools.ties(of: $0.personID) }
         visit.partlyClosed = token?.partlyClosed ?? []
         visit.provedUntil = token?.provedUntil
+        visit.sessionEnds = token?.ends
         return visit
     }
 

@@ -25,7 +25,7 @@ import Testing
         ],
         "Identity": [
             "Records": ["Secrets", "Fields", "People", "Audit", "Classes", "Schools"],
-            "Accounts": ["SecondFactor", "Roles", "Sessions", "Passwords", "Contact", "Gosuslugi", "PageParts"],
+            "Accounts": ["SecondFactor", "Sessions", "Roles", "Passwords", "Contact", "Gosuslugi", "PageParts"],
             "Administration": ["Versions", "Modules", "Warnings"],
             "Onboarding": ["Consents", "Grants", "Invitations", "Joining", "Registration"],
             "SigningIn": ["SignIn", "Recovery", "RoleOffers", "Profile", "Kiosks"],

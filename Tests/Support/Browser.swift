@@ -88,7 +88,7 @@ public actor Browser {
         headers[.accept] = accept
         headers[.origin] = origin
         headers[.contentType] = type
-        headers[.userAgent] = "Firefox Linux"
+        headers[.userAgent] = headers[.userAgent] ?? "Firefox Linux"
         if !cookies.isEmpty { headers[.cookie] = cookies.map { "\($0)=\($1)" }.joined(separator: "; ") }
         let response = try await client.execute(uri: path, method: method, headers: headers, body: body)
         for line in response.headers[values: .setCookie] {

@@ -164,5 +164,6 @@ extension Appointment {
         try transaction.execute("update person set rights_number = rights_number + 1, version = version + 1 where id = \(personID)")
         // The first school of staff is that of a role, so the person himself is said again too.
         try TouchedPeople(people: [personID], rights: [personID]).publish(to: outbox, in: transaction)
+        try OwnPhone.review(of: [personID], in: transaction, outbox)
     }
 }

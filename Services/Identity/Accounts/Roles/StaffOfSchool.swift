@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 
 /// A role as it is shown: where, which, for what.
@@ -74,13 +75,19 @@ struct SchoolRules: Sendable, Equatable {
     var needsSecondFactor: Bool { secondStep != .free }
     /// D-03.
     var allowsPasswordSigns: Bool
+    let allowsOwnPhones: Bool
 
     /// Of those who need the second step by the rule, how many have it.
     static func read(_ school: UUID, in transaction: borrowing Transaction) throws -> SchoolRules? {
         try transaction.first(
-            "select name, second_factor, password_signs, second_factor_narrow from school where id = \(school) and not ended",
-            as: String.self, Bool.self, Bool.self, Bool.self
-        ).map { SchoolRules(id: school, name: $0, secondStep: SecondStepRule(isOn: $1, isNarrow: $3), allowsPasswordSigns: $2) }
+            """
+            select name, second_factor, password_signs, second_factor_narrow, allows_own_phones from school
+            where id = \(school) and not ended
+            """, as: String.self, Bool.self, Bool.self, Bool.self, Bool.self
+        ).map {
+            SchoolRules(
+                id: school, name: $0, secondStep: SecondStepRule(isOn: $1, isNarrow: $3), allowsPasswordSigns: $2, allowsOwnPhones: $4)
+        }
     }
 }
 
@@ -112,5 +119,23 @@ struct ChangeSchoolRules: Sendable {
                 "second step": needsSecondFactor ? "required" : "free choice",
                 "signs in passwords": allowsPasswordSigns ? "allowed" : "forbidden",
             ], at: now, in: transaction)
+    }
+}
+
+/// A school allows or forbids long sessions on its staff's own phones. Forbidding them makes ordinary ones of those that are open.
+struct ChangeOwnPhoneRule: Sendable {
+    let school: UUID
+    let isAllowed: Bool
+    let by: UUID
+    let now: Date
+
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+        let changed: Int = try transaction.execute(
+            "update school set allows_own_phones = \(isAllowed) where id = \(school) and allows_own_phones <> \(isAllowed)")
+        guard changed > 0 else { return }
+        try OwnPhone.review(at: school, now: now, in: transaction, outbox)
+        try Audit.note(
+            .schoolRulesChanged, by: by, school: school, detail: ["own phones": isAllowed ? "allowed" : "forbidden"], at: now,
+            in: transaction)
     }
 }

@@ -39,7 +39,7 @@ struct StaffDemands: Sendable {
 
     private(set) var needsSecondStep = false
     private(set) var isAskedAgain = false
-    /// Whether the person's session ends after a working day, even while in use.
+    /// Whether the person's session ends after a working day, even while in use, unless it is on her own phone.
     private(set) var signsInDaily = false
 
     init(of personID: UUID, in transaction: borrowing Transaction) throws {

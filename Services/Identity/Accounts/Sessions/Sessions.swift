@@ -79,6 +79,7 @@ struct RenewSession: Sendable {
         let personID: UUID
         let startedAt: Date
         let provedAt: Date
+        let ownPhoneUntil: Date?
         let isOver: Bool
     }
 
@@ -94,7 +95,7 @@ struct RenewSession: Sendable {
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
         let found = try transaction.record(
             """
-            select r.used_at, r.replaced_at is not null as is_replaced, s.id, s.person_id, s.expires_at,
+            select r.used_at, r.replaced_at is not null as is_replaced, s.id, s.person_id, s.expires_at, s.own_phone_until,
                 s.ended_at is not null or p.ended as is_over, s.started_at, coalesce(s.proved_at, s.started_at) as proved_at
             from renewal r join session s on s.id = r.session_id join person p on p.id = s.person_id
             where r.token_hash = \(RandomToken.hash(token))
@@ -104,10 +105,13 @@ struct RenewSession: Sendable {
             let isOver = try row["is_over", as: Bool.self] || row["expires_at", as: Date.self] <= now
             return try Found(
                 usedAt: row["used_at"], isReplaced: row["is_replaced"], sessionID: row["id"], personID: row["person_id"],
-                startedAt: row["started_at"], provedAt: row["proved_at"], isOver: isOver)
+                startedAt: row["started_at"], provedAt: row["proved_at"], ownPhoneUntil: row["own_phone_until"], isOver: isOver)
         }
         guard let found, !found.isOver else { return .over }
         let (sessionID, personID) = (found.sessionID, found.personID)
+        if found.ownPhoneUntil != nil, try OwnPhone.review(session: sessionID, now: now, in: transaction, outbox) {
+            return try run(in: transaction, outbox)
+        }
         let isLate: Bool = found.usedAt.map { now.timeIntervalSince($0) > Self.grace } ?? false
         if try found.isReplaced || isLate && !replaceSuccessors(in: sessionID, transaction) {
             try EndSessions.one(sessionID, of: personID, because: "reuse", now: now, in: transaction, outbox)
@@ -120,9 +124,10 @@ struct RenewSession: Sendable {
         }
         let next = RandomToken.new()
         let demands = try StaffDemands(of: personID, in: transaction)
-        let newExpiry = try (demands.signsInDaily ? found.startedAt : now) + SessionLife.seconds(of: personID, in: transaction)
+        let ordinary: Date = try (demands.signsInDaily ? found.startedAt : now) + SessionLife.seconds(of: personID, in: transaction)
+        let newExpiry: Date = max(ordinary, found.ownPhoneUntil ?? ordinary)
         guard newExpiry > now else {
-            try EndSessions.one(sessionID, of: personID, because: "working-day", now: now, in: transaction, outbox)
+            try transaction.execute("update session set expires_at = \(now) where id = \(sessionID)")
             return .over
         }
         // After a lost answer the grace begins anew, or the second of two tabs would replace the first one's token.

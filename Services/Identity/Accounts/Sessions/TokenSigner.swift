@@ -22,6 +22,7 @@ actor TokenSigner {
             starts: StaffSections.starts(of: person), closed: person.closed, now: now)
         token.exp = ExpirationClaim(value: min(token.exp.value, session.expiresAt))
         token.provedUntil = session.provedUntil
+        token.ends = session.expiresAt
         token.partlyClosed = person.partlyClosed.map(\.rawValue).sorted()
         if !person.leavers.isEmpty {
             token.leavers = person.leavers.map { SessionToken.Kid(id: $0.id, name: $0.name, accent: $0.accent.rawValue) }

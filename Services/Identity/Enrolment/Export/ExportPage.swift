@@ -130,7 +130,7 @@ extension Visit {
     private static let factNames: Set<String> = [
         "role", "class", "subject", "count", "purpose", "version", "left", "second step", "signs in passwords", "added", "changed", "ended",
         "lines refused", "order", "first day", "first day of the year", "first day without rights", "valid until", "name", "gender",
-        "birth date", "number",
+        "birth date", "number", "own phones",
     ]
 
     /// A kept value as a person reads it: moments and days in his words, the rest as it is.

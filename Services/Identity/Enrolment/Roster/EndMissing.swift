@@ -85,6 +85,7 @@ struct EndMissing: Sendable {
                 """,
                 as: UUID.self)
             touched.rights.formUnion(left)
+            try OwnPhone.review(of: Set(left), in: transaction, outbox)
             step.report.staff.ended = Set(left).count
         }
         try transaction.execute(

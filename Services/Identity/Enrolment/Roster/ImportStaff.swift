@@ -89,6 +89,7 @@ struct ImportStaff: Sendable {
         step.report.staff.unchanged = firsts.count - people.added.count - changed.count
         step.trace = ImportTrace(added: Array(people.added), changed: Array(changed))
         try touched.publish(to: outbox, in: transaction)
+        try OwnPhone.review(of: touched.rights, in: transaction, outbox)
         return step
     }
 

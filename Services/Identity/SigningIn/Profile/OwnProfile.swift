@@ -23,6 +23,7 @@ struct OwnProfile: Sendable, Equatable {
         let lastSeenAt: Date
         let address: String
         let agent: String
+        let ownPhoneUntil: Date?
     }
 
     let kind: InvitationKind
@@ -69,11 +70,13 @@ struct OwnProfile: Sendable, Equatable {
         }
         let sessions = try transaction.records(
             """
-            select id, started_at, last_seen_at, address, agent from session
+            select id, started_at, last_seen_at, address, agent, own_phone_until from session
             where person_id = \(id) and ended_at is null and expires_at > \(now) order by last_seen_at desc limit 50
             """
         ) { row in
-            try Session(id: row["id"], startedAt: row["started_at"], lastSeenAt: row["last_seen_at"], address: row["address"], agent: row["agent"])
+            try Session(
+                id: row["id"], startedAt: row["started_at"], lastSeenAt: row["last_seen_at"], address: row["address"], agent: row["agent"],
+                ownPhoneUntil: row["own_phone_until", as: Date?.self].flatMap { $0 > now ? $0 : nil })
         }
         return try transaction.record(
             """

@@ -25,6 +25,8 @@ struct ProfilePage: Page {
         let since: String
         let address: String?
         let isThis: Bool
+        /// Until when the session lasts, if it is a long one on the user's own phone.
+        let ownPhone: String?
     }
 
     /// The forms that are unfolded when the page opens: those that were refused, or wait for something.
@@ -152,7 +154,8 @@ struct ProfilePage: Page {
                 id: session.id, browser: browser.isEmpty ? visit.tr("A program") : browser,
                 since: visit.tr("last seen %@", visit.format.moment(session.lastSeenAt, now: visit.now)) + ", "
                     + visit.tr("begun %@", visit.format.moment(session.startedAt, now: visit.now)),
-                address: session.address.isEmpty ? nil : session.address, isThis: session.id == visit.viewer.sessionID)
+                address: session.address.isEmpty ? nil : session.address, isThis: session.id == visit.viewer.sessionID,
+                ownPhone: session.ownPhoneUntil.map { visit.tr("my phone, until %@", visit.format.date(visit.zone.day(of: $0))) })
         }
         hasOthers = sessions.contains { !$0.isThis }
         sessionCount = sessions.count

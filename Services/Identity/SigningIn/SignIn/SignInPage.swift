@@ -14,6 +14,9 @@ struct SignInPage: Page {
     let curator: String?
     /// Where the button «Войти через ГОСУСЛУГИ» leads; nil where the installation is not connected (ID-19).
     let portal: String?
+    let offersOwnPhone: Bool
+    /// Whether «This is my phone» was ticked in the form that is shown again.
+    let isOwnPhone: Bool
 }
 
 /// Whoever came with a one-time password chooses his own (D-04).

@@ -23,18 +23,26 @@ struct SignInRoutes: Sendable {
     private static let ticket = Input.raw("ticket")
     private static let reason = Input.line("why", maximumLength: 20)
     private static let again = Input.raw("again")
+    private static let session: Input<UUID> = .identifier("session")
+    private static let school: Input<UUID> = .identifier("school")
 
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         book.open(.get, "/identity/sign-in", inputs: Self.returnPath.and(Self.reason, Self.login)) { try await show($0) }
-        book.open(.post, "/identity/sign-in", inputs: Self.login.and(Self.password, Self.returnPath.conditional)) { try await signIn($0) }
+        let proof: any Inputs = Self.login.and(Self.password, Self.returnPath.conditional, OwnPhoneTick.input)
+        book.open(.post, "/identity/sign-in", inputs: proof) { try await signIn($0) }
         // Without a valid ticket any form is answered with a redirection, so no field is required.
         let choice: any Inputs = Self.ticket.and(Self.login, Self.password, Self.returnPath).conditional
         book.open(.post, "/identity/sign-in/password", inputs: choice) { try await choosePassword($0) }
         book.open(.post, "/identity/sign-out") { try await signOut($0) }
         book.open(.get, "/identity/session/renewal", inputs: Self.returnPath) { try await renew($0) }
         book.open(.post, "/identity/session/renewal", inputs: Self.returnPath.and(Self.again).inQuery) { try await renew($0) }
+        book.open(.get, "/identity/session/expiry", inputs: Self.session.and(Self.school)) { visit in
+            let (session, school): (UUID?, UUID?) = (visit.query(Self.session), visit.query(Self.school))
+            return try await .json(cabinet.database.read { try SessionExpiry(of: session, at: school, in: $0) })
+                .with(.cacheControl, "no-store")
+        }
     }
 
     /// A path of ours to go to; nothing that leads to another site.
@@ -65,21 +73,23 @@ struct SignInRoutes: Sendable {
     }
 
     private func page(
-        _ visit: Visit, to: String?, login: String, wrong: String? = nil, notice: String? = nil
+        _ visit: Visit, to: String?, login: String, wrong: String? = nil, notice: String? = nil, isOwnPhone: Bool = false
     ) async throws -> SignInPage {
         let curator = try await cabinet.database.read { try SchoolCurator.theOnlyOne(in: $0) }
         return SignInPage(
             title: visit.tr("Sign in"), to: Self.local(to) ?? "", login: String(login.prefix(80)), wrong: wrong, notice: notice,
             curator: curator.map { visit.tr("Curator: %@.", $0.initials) },
-            portal: cabinet.portal.map { _ in GosuslugiRoutes.link(to: Self.local(to)) })
+            portal: cabinet.portal.map { _ in GosuslugiRoutes.link(to: Self.local(to)) },
+            offersOwnPhone: OwnPhoneTick.isOffered(to: visit), isOwnPhone: isOwnPhone)
     }
 
     private func signIn(_ visit: Visit) async throws -> Answer {
         let form = try await visit.formReader()
         let (login, password) = (form[Self.login] ?? "", form[Self.password] ?? "")
         let to = Self.local(form[Self.returnPath])
+        let isOwnPhone: Bool = form[OwnPhoneTick.input] == true
         func again(_ text: String, _ status: HTTPResponse.Status) async throws -> Answer {
-            .page(try await page(visit, to: to, login: login, wrong: text), status)
+            .page(try await page(visit, to: to, login: login, wrong: text, isOwnPhone: isOwnPhone), status)
         }
         guard password.utf8.count <= 1000, login.utf8.count <= 400 else {
             return try await again(visit.tr("Incorrect login or password."), .unprocessableContent)
@@ -90,11 +100,13 @@ struct SignInRoutes: Sendable {
         do {
             let outcome = try await command.run(cabinet.database, cabinet.bench)
             switch outcome {
-            case .signedIn, .secondStep, .mustSetUp:
-                return try await proceed(visit, outcome, to: to)
+            case .signedIn(let session, let device):
+                return try await enter(visit, session, device: device, to: to, isOwnPhone: isOwnPhone)
+            case .secondStep, .mustSetUp:
+                return OwnPhoneTick.carry(isOwnPhone, in: try await proceed(visit, outcome, to: to), to: visit)
             case .mustChange(let ticket, let name):
-                return .page(try await newPassword(visit, ticket: ticket.text, login: name, to: to ?? "", wrong: nil))
-                    .with(.cacheControl, "no-store")
+                let answer: Answer = .page(try await newPassword(visit, ticket: ticket.text, login: name, to: to ?? "", wrong: nil))
+                return OwnPhoneTick.carry(isOwnPhone, in: answer.with(.cacheControl, "no-store"), to: visit)
             case .wrong(let left):
                 let hint = left <= 3 ? " " + visit.trn(left, "%d attempt left.", "%d attempts left.") : ""
                 return try await again(visit.tr("Incorrect login or password.") + hint, .unprocessableContent)
@@ -164,25 +176,38 @@ struct SignInRoutes: Sendable {
                 personID, device: nil, address: visit.address, agent: visit.head[.userAgent] ?? "", now: visit.now,
                 in: transaction)
         }
+        if case .signedIn(let session, let device) = outcome {
+            return try await enter(visit, session, device: device, to: nil, isOwnPhone: false)
+        }
         return try await proceed(visit, outcome, to: nil)
     }
 
     /// The three cookies and the way on.
-    func enter(_ visit: Visit, _ session: OpenedSession, device: RandomToken, to: String?) async throws -> Answer {
-        let (person, place) = try await way(session.personID, to: to, now: visit.now)
-        try await NoteBrowser(visit, person, given: device).run(cabinet.database, cabinet.letters)
-        return try await cookies(.seeOther(place), person, session, visit.now)
-            .settingCookie(Self.deviceCookie, device.text, seconds: Self.deviceLife)
+    ///
+    /// - Parameter isOwnPhone: whether «This is my phone» is ticked; nil if an earlier step of the sign-in has said so.
+    func enter(_ visit: Visit, _ session: OpenedSession, device: RandomToken, to: String?, isOwnPhone: Bool? = nil) async throws -> Answer {
+        try await admit(visit, session, device: device, to: to, isOwnPhone: isOwnPhone) { .seeOther($0) }
     }
 
     /// The three cookies with a page that has to be seen first; its maker is told where the way goes on.
     func enter<P: Page>(
         _ visit: Visit, _ session: OpenedSession, device: RandomToken, to: String?, by page: (_ next: String) -> P
     ) async throws -> Answer {
+        try await admit(visit, session, device: device, to: to, isOwnPhone: nil) { .page(page($0)) }
+    }
+
+    private func admit(
+        _ visit: Visit, _ opened: OpenedSession, device: RandomToken, to: String?, isOwnPhone: Bool?, answer: (_ next: String) -> Answer
+    ) async throws -> Answer {
+        var session: OpenedSession = opened
+        if isOwnPhone ?? OwnPhoneTick.isCarried(by: visit), OwnPhoneTick.isOffered(to: visit) {
+            session = try await cabinet.database.transaction { try OwnPhone.lengthen(opened, now: visit.now, in: $0) }
+        }
         let (person, place) = try await way(session.personID, to: to, now: visit.now)
         try await NoteBrowser(visit, person, given: device).run(cabinet.database, cabinet.letters)
-        return try await cookies(.page(page(place)), person, session, visit.now)
+        let entered: Answer = try await cookies(answer(place), person, session, visit.now)
             .settingCookie(Self.deviceCookie, device.text, seconds: Self.deviceLife)
+        return OwnPhoneTick.carry(false, in: entered, to: visit)
     }
 
     /// Who has come in, and where he goes.

@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import Messaging
 import Postgres
 import Web
 
@@ -10,11 +11,14 @@ struct SchoolRulesRoutes: Sendable {
         /// lifts it.
         let secondStep = Input.line("second_factor", maximumLength: 20)
         let signs = Input.line("password_signs", maximumLength: 20)
+        /// `yes` or `no`; anything else leaves the rule as it is.
+        let ownPhones: Input<String> = .line("own_phones", maximumLength: 20)
     }
 
     private static let done = Input.line("done", maximumLength: 20).optional
 
     let database: Database
+    let outbox: Outbox
 
     func add(to book: inout RouteBook) {
         let school = RouteSubject.school(parameter: "school")
@@ -57,8 +61,14 @@ struct SchoolRulesRoutes: Sendable {
         let command = ChangeSchoolRules(
             school: place, needsSecondFactor: chosen == "yes" || chosen == "whole", widens: chosen == "whole",
             allowsPasswordSigns: reader[fields.signs] == "yes", by: visit.viewer.personID, now: visit.now)
+        let phones: ChangeOwnPhoneRule? = ["yes": true, "no": false][reader[fields.ownPhones] ?? ""].map {
+            ChangeOwnPhoneRule(school: place, isAllowed: $0, by: command.by, now: command.now)
+        }
         if !command.needsSecondFactor, let question = try await visit.questionAboutProof(at: visit.path) { return question }
-        try await database.transaction { try command.run(in: $0) }
+        try await database.transaction { tx in
+            try command.run(in: tx)
+            try phones?.run(in: tx, outbox)
+        }
         return .seeOther("\(visit.path)?done=yes")
     }
 }

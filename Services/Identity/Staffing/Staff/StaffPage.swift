@@ -216,6 +216,7 @@ struct SchoolRulesPage: Page {
     let needsSecondFactor: Bool
     let isNarrow: Bool
     let allowsPasswordSigns: Bool
+    let allowsOwnPhones: Bool
     let without: String
     let done: String?
 
@@ -230,6 +231,7 @@ struct SchoolRulesPage: Page {
         isNarrow = rules.secondStep == .narrow
         needsSecondFactor = rules.needsSecondFactor
         allowsPasswordSigns = rules.allowsPasswordSigns
+        allowsOwnPhones = rules.allowsOwnPhones
         self.without = visit.trn(without, "%d person would have to set it up.", "%d people would have to set it up.")
         self.done = done ? visit.tr("The rules are saved.") : nil
     }

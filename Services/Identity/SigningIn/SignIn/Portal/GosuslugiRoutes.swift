@@ -23,7 +23,7 @@ struct GosuslugiRoutes: Sendable {
     let signIn: SignInRoutes
 
     func add(to book: inout RouteBook) {
-        book.open(.get, Self.path, inputs: SignInRoutes.returnPath) { try await leave($0) }
+        book.open(.get, Self.path, inputs: SignInRoutes.returnPath.and(OwnPhoneTick.input)) { try await leave($0) }
         book.open(.get, PortalSettings.callbackPath, inputs: Self.state.and(Self.code, Self.error, Self.errorDescription)) {
             try await comeBack($0)
         }
@@ -36,7 +36,8 @@ struct GosuslugiRoutes: Sendable {
         guard let portal = cabinet.portal else { throw Problem.notFound }
         let journey = PortalVisit(to: SignInRoutes.local(visit.query(SignInRoutes.returnPath)))
         do {
-            return Answer.seeOther(try await portal.authorisation(for: journey, now: visit.now))
+            let away: Answer = .seeOther(try await portal.authorisation(for: journey, now: visit.now))
+            return OwnPhoneTick.carry(visit.query(OwnPhoneTick.input) == true, in: away, to: visit)
                 .settingCookie(PortalVisit.cookie, journey.cookieValue, seconds: PortalVisit.seconds)
                 .with(.cacheControl, "no-store")
         } catch {
