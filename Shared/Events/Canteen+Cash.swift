@@ -23,12 +23,14 @@ public struct CashSaleChanged: VersionedEvent {
     /// The meals among what was sold; the rest of the amount is the buffet's.
     public let portions: [SoldPortions]?
     public let soldAt: Date
+    /// The cashier; nil from an older Canteen.
+    public let by: UUID?
     /// True when the sale was undone and the cash given back.
     public let ended: Bool
 
     public init(
         saleID: UUID, schoolID: UUID, personID: UUID? = nil, day: Day, amount: Money, what: String, portions: [SoldPortions]? = nil,
-        soldAt: Date, isUndone: Bool = false
+        soldAt: Date, by: UUID? = nil, isUndone: Bool = false
     ) {
         self.saleID = saleID
         version = isUndone ? 2 : 1
@@ -39,6 +41,7 @@ public struct CashSaleChanged: VersionedEvent {
         self.what = what
         self.portions = portions
         self.soldAt = soldAt
+        self.by = by
         ended = isUndone
     }
 
@@ -47,7 +50,7 @@ public struct CashSaleChanged: VersionedEvent {
     public static var example: CashSaleChanged {
         CashSaleChanged(
             saleID: Example.sale, schoolID: Example.school, personID: Example.child, day: Example.day, amount: Money(kopecks: 10_450),
-            what: "Обед № 2", portions: [.example], soldAt: Example.moment)
+            what: "Обед № 2", portions: [.example], soldAt: Example.moment, by: Example.cashier)
     }
 }
 

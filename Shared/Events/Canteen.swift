@@ -54,11 +54,13 @@ public struct SaleCompleted: Event {
     public let fromBudget: Money?
     /// What of the amount the child's subsidies paid.
     public let fromSubsidies: Money?
+    /// The cashier; nil for a class's meal, and for a till that sells by its key.
+    public let by: UUID?
 
     public init(
         saleID: UUID, personID: UUID, schoolID: UUID, amount: Money, kind: PurchaseKind, meal: String? = nil,
         items: [SoldItem], tillID: UUID? = nil, tillName: String, soldAt: Date, day: Day, chargeID: UUID,
-        fromBudget: Money? = nil, fromSubsidies: Money? = nil
+        fromBudget: Money? = nil, fromSubsidies: Money? = nil, by: UUID? = nil
     ) {
         self.saleID = saleID
         self.personID = personID
@@ -74,6 +76,7 @@ public struct SaleCompleted: Event {
         self.chargeID = chargeID
         self.fromBudget = fromBudget
         self.fromSubsidies = fromSubsidies
+        self.by = by
     }
 
     public var aggregate: UUID { saleID }
@@ -88,7 +91,7 @@ public struct SaleCompleted: Event {
             parts: [SoldPart(name: "Борщ с капустой и картофелем", quantity: 1)])
             ],
             tillID: Example.till, tillName: "Касса 1", soldAt: Example.moment, day: Example.day, chargeID: Example.charge,
-            fromBudget: Money(kopecks: 2_000), fromSubsidies: Money(kopecks: 1_000))
+            fromBudget: Money(kopecks: 2_000), fromSubsidies: Money(kopecks: 1_000), by: Example.cashier)
     }
 }
 

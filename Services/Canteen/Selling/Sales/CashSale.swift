@@ -34,7 +34,7 @@ struct CashSale: Sendable, Equatable {
         CashSaleChanged(
             saleID: id, schoolID: schoolID, personID: personID, day: day, amount: amount,
             what: Basket.Priced(items: items, amount: amount, meal: nil, goods: []).description,
-            portions: portions.isEmpty ? nil : portions, soldAt: soldAt, isUndone: isUndone)
+            portions: portions.isEmpty ? nil : portions, soldAt: soldAt, by: soldBy, isUndone: isUndone)
     }
 
     static func locked(_ id: UUID, in transaction: borrowing Transaction) throws -> CashSale? {

@@ -16,7 +16,7 @@ enum WhenLedgerAnswers {
         let events = answers.map(\.event)
         let charges = events.map(\.chargeID)
         try lock(events.map(\.saleID), in: transaction)
-        let sales = try Sale.found(
+        let sold: [(sale: Sale, by: UUID?)] = try transaction.records(
             """
             with said as (
                 select * from unnest(\(charges), \(events.map(\.saleID)), \(events.map(\.personID)), \(events.map(\.account.schoolID)),
@@ -38,8 +38,10 @@ enum WhenLedgerAnswers {
             )
             update sale set state = 'completed', budget_kopecks = ended.budget, subsidy_kopecks = ended.subsidy
             from ended where id = ended.sale_id and id = any(\(events.map(\.saleID)))
-            returning \(Sale.list)
-            """, in: transaction)
+            returning \(Sale.list), sold_by
+            """
+        ) { try (Sale(row: $0), $0["sold_by"]) }
+        let sales: [Sale] = sold.map(\.sale)
         try BudgetParts.remember(events, in: transaction)
         if sales.count < events.count {
             let completed = Set(sales.map(\.id))
@@ -52,13 +54,13 @@ enum WhenLedgerAnswers {
         transaction.afterCommit { AwaitedSale.hand(completed: sales) }
         let charge = Dictionary(answers.map { ($0.event.saleID, $0.event) }, uniquingKeysWith: { first, _ in first })
         try outbox.publish(
-            sales.compactMap { sale in
+            sold.compactMap { sale, seller in
                 charge[sale.id].map {
                     SaleCompleted(
                         saleID: sale.id, personID: sale.personID, schoolID: sale.schoolID, amount: sale.amount,
                         kind: sale.kind, meal: sale.meal, items: sale.items, tillID: sale.tillID, tillName: sale.tillName,
                         soldAt: sale.soldAt, day: sale.day, chargeID: $0.chargeID, fromBudget: $0.budget?.amount,
-                        fromSubsidies: $0.subsidised)
+                        fromSubsidies: $0.subsidised, by: sale.isConfirmedMeal ? nil : seller)
                 }
             }, in: transaction)
     }

@@ -24,6 +24,18 @@ import Testing
         try await expectEqual(canteen.said(id), ["ledger.charge.v1", "canteen.sale.completed.v1"])
     }
 
+    @Test("BY-09: a completed sale names its cashier, so that a roll call waits for her") func cashier() async throws {
+        try await canteen.open()
+        let id: UUID = .v7()
+        let cashier: UUID = .v7()
+        try await canteen.sell(id)
+        try await canteen.database.execute("update sale set sold_by = \(cashier)")
+        try await canteen.accept(id)
+        let named: [String?] = try await canteen.database.rows(
+            "select convert_from(body, 'UTF8')::jsonb -> 'data' ->> 'by' from outbox where type = \(SaleCompleted.name)", as: String?.self)
+        expectEqual(named, [cashier.text])
+    }
+
     @Test("The same sale with other contents is refused and changes nothing")
     func differs() async throws {
         try await canteen.open()

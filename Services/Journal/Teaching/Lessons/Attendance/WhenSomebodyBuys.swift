@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Stores when people bought something at a till, which shows that they are at school. Neither goods nor sums are stored.
+/// Stores when people bought or sold something at a till, which shows that they are at school. Neither goods nor sums are stored.
 package enum WhenSomebodyBuys {
     package static let hearing: Hearing = Hearing(
         queue: "journal.purchases", prefetch: 400, batch: 100,
@@ -14,7 +14,7 @@ package enum WhenSomebodyBuys {
                 // A class's meal is confirmed from a list, and shows nobody.
                 let sales: [SaleCompleted] = received.map(\.event).filter { $0.tillID != nil || $0.kind == .personal }
                 let sold = sales.map { Purchase(id: $0.saleID, school: $0.schoolID, buyer: $0.personID, day: $0.day, at: $0.soldAt) }
-                try store(sold, in: tx)
+                try store(sold + sales.compactMap { Purchase(cashier: $0.by, at: $0.schoolID, on: $0.day, $0.soldAt) }, in: tx)
             }.gathered(for: .seconds(1)),
             .batch(CashSaleChanged.self) { received, tx, _ in try store(cash: received.map(\.event), in: tx) }.needing(revision: 2),
             .batch(SaleUndone.self) { received, tx, _ in
@@ -39,7 +39,8 @@ package enum WhenSomebodyBuys {
                 let id: UUID = UUID.derived(from: sale.saleID, "cash")
                 return sale.personID.map { Purchase(id: id, school: sale.schoolID, buyer: $0, day: sale.day, at: sale.soldAt) }
             }
-            try store(purchases, areUndone: areUndone, now: now, in: tx)
+            let selling: [Purchase] = sales.compactMap { Purchase(cashier: $0.by, at: $0.schoolID, on: $0.day, $0.soldAt) }
+            try store(purchases + (areUndone ? [] : selling), areUndone: areUndone, now: now, in: tx)
         }
     }
 
@@ -66,6 +67,15 @@ package enum WhenSomebodyBuys {
                 where g.person_id = s.person_id and g.day = s.day and g.school_id = s.school_id and not g.ended
                 order by g.passed_at desc limit 1) is not true
             """)
+    }
+}
+
+extension WhenSomebodyBuys.Purchase {
+    /// Makes the record of a sale's cashier. Her sales of five minutes share one, so that a queue does not have the staff reported at each.
+    init?(cashier: UUID?, at school: UUID, on day: Day, _ moment: Date) {
+        guard let cashier else { return nil }
+        let id: UUID = UUID.derived(from: cashier, "selling at \(school.text) \(Int(moment.timeIntervalSince1970) / 300)")
+        self.init(id: id, school: school, buyer: cashier, day: day, at: moment)
     }
 }
 
