@@ -65,6 +65,8 @@ struct Frame: Sendable {
     /// Whether general wording may mention marks and homework.
     let mentionsMarks: Bool
     let hasVideoLessons: Bool
+    /// Whether the page asks Access for a running roll call, as the first page of a member of staff does.
+    let announcesRollCall: Bool
 
     /// Service workers store these sections for use offline, and find their files only under the service's own address.
     private static let selfContained: Set<String> = ["till", "roll-call"]
@@ -108,6 +110,7 @@ struct Frame: Sendable {
         holdNotice = visit.holdNotice
         mentionsMarks = visit.mentionsMarks
         hasVideoLessons = visit.hasVideoLessons
+        announcesRollCall = menu?.isAtStart == true && Self.mayHaveRollCall(visit, besides: section)
         sharesAssets = ProxyOffer.assets.isMade(in: visit.head) && !Self.selfContained.contains(section)
         let format = visit.format
         now = visit.tr("Data as of %@.", "\(format.date(visit.today)), \(format.time(visit.now))")
@@ -122,6 +125,13 @@ struct Frame: Sendable {
             frame.menu?.counted[place].drawnCount = counts.first { $0.section == link.unread && $0.count >= 1 }
         }
         return frame
+    }
+
+    /// Returns whether the user works at a school with roll calls. The guard's page and the roll call's own show one by themselves.
+    private static func mayHaveRollCall(_ visit: Visit, besides section: String) -> Bool {
+        let schools: [SchoolRecord] = visit.schools.filter { !$0.isPartner }
+        guard !visit.sections.isEmpty, !schools.isEmpty, !["gate", "roll-call"].contains(section) else { return false }
+        return Navigation.isConnected("entrance", at: schools)
     }
 
     private static func closing(of school: SchoolRecord, isAtWork: Bool, _ visit: Visit) -> Closing? {

@@ -39,6 +39,8 @@ struct Signposts: Sendable {
     let side: Side
     /// The URL of the first page of the current menu, family or work.
     let start: String
+    /// Whether the page belongs to the section of that first page.
+    let isAtStart: Bool
     /// The link to the other menu, for a user who has both.
     let otherSide: Link?
     let top: [Link]
@@ -129,6 +131,7 @@ struct Signposts: Sendable {
 
         self.side = side
         start = link(first)?.address ?? "/"
+        isAtStart = section == first
         otherSide = Self.hasBothSides(visit) ? Self.link(awayFrom: side, visit) : nil
         counted = filled.flatMap(\.links).filter { $0.unread != nil }
         areas = listed.map { Area(key: $0.area.key, title: visit.tr($0.area.title), icon: "icons/\($0.area.icon)", links: $0.links) }

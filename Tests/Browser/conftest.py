@@ -150,10 +150,11 @@ def states():
 class Visitor:
     """A browser of one person."""
 
-    def __init__(self, demo, chromium, size, state=None, language="ru-RU"):
+    def __init__(self, demo, chromium, size, state=None, language="ru-RU", agent=None):
         # Whether the certificate is good is tested by the day, whose client trusts the installation's authority alone.
         self.context = chromium.new_context(
-            ignore_https_errors=True, locale=language, viewport=size, storage_state=state, base_url=demo.facts["address"])
+            ignore_https_errors=True, locale=language, viewport=size, storage_state=state, base_url=demo.facts["address"],
+            user_agent=agent)
         self.context.set_default_timeout(20_000)
         self.complaints = []
         self.faults: list[Fault] = []
@@ -178,12 +179,12 @@ def visitor(demo, chromium, states, seen_faults):
     """Makes browsers: `visitor("guardian")` is somebody of demo.json, `visitor()` nobody."""
     made = []
 
-    def make(who=None, size=DESK, language="ru-RU"):
+    def make(who=None, size=DESK, language="ru-RU", agent=None):
         # A token of five minutes is renewed once: two browsers that begin with the same old one would end the session.
         person = next((p for p in demo.facts["signIns"] if p["who"] == who), None)
         if person and (who not in states or time.monotonic() - states[who][1] > 200 or states[who][2] != person["login"]):
             states[who] = (signed_in_state(demo, chromium, person), time.monotonic(), person["login"])
-        one = Visitor(demo, chromium, size, states[who][0] if who else None, language)
+        one = Visitor(demo, chromium, size, states[who][0] if who else None, language, agent)
         made.append(one)
         return one
 

@@ -8,6 +8,8 @@ from conftest import DESK, PHONE, fits, sign_in, submit, wait_for
 from playwright.sync_api import expect
 
 KEPT = "Список сохранён на этом устройстве"
+RUNNING = "Идёт перекличка"
+ANDROID = "Mozilla/5.0 (Linux; Android 14; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/130.0.0.0 Mobile Safari/537.36"
 LATIN_KEYS = str.maketrans("йцукенгшщзхъфывапролджэячсмитьбюё", "qwertyuiop[]asdfghjkl;'zxcvbnm,.`")
 
 
@@ -78,6 +80,9 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
 
     phone.context.set_offline(False)
     expect(teacher.get_by_text("Все отметки отправлены")).to_be_visible()
+    # Colleagues learn of it on their first pages, also on a device that has never opened the roll call.
+    expect(visitor("librarian").go("/").get_by_role("link", name=RUNNING)).to_be_visible()
+    expect(visitor("kitchen", PHONE).go("/").get_by_text(RUNNING)).to_be_visible()
     desk.context.set_offline(False)
     for name in (first, second, third):
         expect(box(guard, name)).to_be_checked()
@@ -95,6 +100,39 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     wait_for(lambda: not teacher.evaluate("caches.has('roll-call')"), "the list is erased", seconds=10)
     for device in (phone, desk):
         device.complaints = [text for text in device.complaints if "net::ERR" not in text]
+
+
+def test_the_list_outlives_an_expired_sign_in_and_not_an_ended_one(visitor, demo) -> None:
+    """BY-09: a teacher's phone stays signed in for 30 days, and then still opens the list, until her session is ended elsewhere."""
+    person = next(one for one in demo.facts["signIns"] if one["who"] == "subjectTeacher")
+    desk, phone = visitor(), visitor(size=PHONE, agent=ANDROID)
+    expect(desk.go("/identity/sign-in").get_by_label("Это мой телефон")).to_have_count(0)
+    page = phone.go("/identity/sign-in")
+    expect(page.get_by_label("Это мой телефон")).not_to_be_checked()
+    fits(page)
+    page.get_by_label("Это мой телефон").check()
+    page.fill("input[name=login]", person["login"])
+    page.fill("input[name=password]", person["password"])
+    submit(page, "Войти")
+    expect(phone.go("/access/roll-call").get_by_text(KEPT)).to_be_visible()
+    session, days = page.evaluate("[rollCall.list.session, Math.round((rollCall.list.sessionEnds - rollCall.list.now) / 864e5)]")
+    assert days == 30
+
+    # A browser drops the cookies of a session that has expired.
+    phone.context.clear_cookies(name=re.compile("__Host-(session|renewal)"))
+    phone.go("/identity/sign-in").get_by_role("link", name="Перекличка").click()
+    expect(page.locator("#roll-sign-in")).to_contain_text(re.compile("Срок входа истёк. Список обновлялся .* назад. Он хранится до"))
+    expect(page.get_by_role("button", name="Начать перекличку")).to_be_visible()
+    fits(page)
+
+    sign_in(desk.page, person["login"], person["password"])
+    line = desk.go("/identity/profile#sessions").locator("li", has=desk.page.locator(f"form[action*='{session}']"))
+    expect(line).to_contain_text("мой телефон, до")
+    with desk.page.expect_navigation():
+        line.locator("form").evaluate("form => form.submit()")
+    page.reload()
+    expect(page.get_by_role("button", name="Начать перекличку")).to_be_hidden()
+    wait_for(lambda: not page.evaluate("caches.has('roll-call')"), "the list is erased", seconds=10)
 
 
 def test_a_roll_call_in_another_building_leaves_a_class_teacher_in_her_own(visitor, demo):

@@ -1,4 +1,3 @@
-import Directory
 import Events
 import Foundation
 import HTTPTypes
@@ -6,6 +5,7 @@ import Kernel
 import Support
 import Testing
 
+@testable import Directory
 @testable import Web
 
 @Suite("The menu by areas, and what it keeps from page to page") struct SignpostsTests {
@@ -53,6 +53,22 @@ import Testing
         let security = try menu(opening(Self.mother), at: "security")
         expect(security.within.map(\.note) == [nil, nil, "карты"] && security.restOfArea == nil && security.isBeyondBar)
         try expect(menu(opening(Self.mother), at: "letters").isOwnCurrent)
+    }
+
+    @Test("BY-09: only the first page of a member of staff asks for a running roll call") func rollCall() throws {
+        func asks(_ viewer: Viewer, _ sections: [String], at section: String, modules: [String] = []) throws -> Bool {
+            var visit: Visit = try opening(viewer, sections: sections, starts: Array(sections.prefix(1)))
+            visit.schools = [SchoolRecord(id: .v7(), name: "Школа 1", zone: .moscow, modules: modules, contacts: [])]
+            return Frame(for: visit, title: "", section: section).announcesRollCall
+        }
+        for first in ["gradebook", "till", "portions", "school"] {
+            try expect(asks(Self.worker, [first, "timetable"], at: first), "\(first)")
+        }
+        try expect(asks(Self.mother, ["visitors"], at: "home"))
+        try expect(!asks(Self.mother, [], at: "home"))
+        try expect(!asks(Self.worker, ["gradebook", "timetable"], at: "timetable"))
+        try expect(!asks(Self.worker, ["gate"], at: "gate"))
+        try expect(!asks(Self.worker, ["till"], at: "till", modules: ["canteen"]))
     }
 
     @Test("The search stands on pages at work if the token names it, and never on a family's page or a till") func search() throws {

@@ -152,11 +152,12 @@ if (isAway) {
 const keptRollCall = remembered("roll-call") && !document.getElementById("roll-call") && JSON.parse(remembered("roll-call"));
 let wayToRollCall;
 function leadToRollCall(text) {
-  if (!voice || (!wayToRollCall && !text)) return;
+  if (!wayToRollCall && !text) return;
   if (!wayToRollCall) {
-    wayToRollCall = Object.assign(document.createElement("p"), { className: "strip noprint" });
+    wayToRollCall = Object.assign(document.createElement("p"), { className: "strip noprint way-to-roll-call" });
     wayToRollCall.append(Object.assign(document.createElement("a"), { className: "btn btn--main", href: "/access/roll-call" }));
-    voice.after(wayToRollCall);
+    if (voice) voice.after(wayToRollCall);
+    else document.getElementById("main")?.prepend(wayToRollCall);
   }
   wayToRollCall.hidden = !text;
   wayToRollCall.firstChild.textContent = text;
@@ -356,6 +357,20 @@ function fill(place) {
     .catch(() => {}).finally(() => place.removeAttribute("aria-busy"));
 }
 for (const place of document.querySelectorAll("[data-fragment]")) fill(place);
+
+// The first page of a member of staff says that a roll call is running. It asks once a minute while it is in view, and no copy is kept.
+const runningRollCall = document.querySelector(".running-roll-call");
+if (runningRollCall && !copied) {
+  let said = "";
+  const ask = async () => {
+    if (document.hidden || isSignedOut || !navigator.onLine) return;
+    const text = (await readFragment(runningRollCall.dataset.address).catch(() => null))?.trim() ?? said;
+    if (text !== said) runningRollCall.innerHTML = said = text;
+  };
+  ask();
+  setInterval(ask, 60000);
+  for (const event of ["online", "visibilitychange"]) addEventListener(event, ask);
+}
 
 // <span data-unread="messages">: how much of a section is not read, as Notifier counts it; with no name all of it. Its own pages ask
 // each time, because they change it, unless they bring the counts in [data-counted] and come fresh from the server.

@@ -1,14 +1,17 @@
 // What a telephone keeps for a roll call, and how it gets to the server (BY-09). Access's roll-call/page.js draws it. On all other pages
 // app.js loads this file alone, so that the list stays fresh and marks that wait are sent; therefore it is one classic script.
 //
-// The page and the list have names in them: they lie in the cache «roll-call», which worker.js serves and erases at sign-out. The marks
-// (starts, ends, ticks) lie in localStorage, each under a key of its own, and go only when the server has them.
+// The page and the list have names in them: they lie in the cache «roll-call», which worker.js serves and erases at sign-out. They also
+// go with an ended session or a lost role, and three days after an expired sign-in. The marks (starts, ends, ticks) lie in localStorage,
+// each under a key of its own, and go only when the server has them.
 "use strict";
 
 /**
  * @typedef {object} List Access's `RollCallList`, which explains its fields.
  * @property {string} school
  * @property {string} reader
+ * @property {string} [session]
+ * @property {number} [sessionEnds]
  * @property {number} now
  * @property {number} longest
  * @property {number} lead
@@ -23,6 +26,7 @@
  * @property {string} [buildingName]
  * @property {Building[]} [otherBuildings]
  * @property {number} [offset] How far this device's clock is behind the server's.
+ * @property {boolean} [isSignedOut] Whether the server has asked for a sign-in since the list came.
  */
 /** @typedef {Pick<List, "building" | "buildingName" | "groups" | "call" | "ended" | "isByLessons" | "taught">} Building */
 /** @typedef {{ from: number, until: number, name: string, group?: string, people?: string[] }} Taught */
@@ -30,7 +34,7 @@
 /** @typedef {{ hours?: Hours[], seen?: Hours, reason?: string }} Evidence */
 /** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean } & Evidence} Listed */
 /** @typedef {{ id: string, person: string, name?: string }} Tick */
-/** @typedef {{ start: string, beganAt: number, ticks: Tick[] }} Call */
+/** @typedef {{ start: string, beganAt: number, ticks: Tick[], isBegunHere?: boolean }} Call */
 /** @typedef {{ start: string, person: string, name?: string, by?: string, isWithdrawn?: boolean }} TickFields */
 /** @typedef {{ id: string, school: string, building?: string, heardAt: number, at: number, clock: number }} Stamp */
 /** @typedef {Stamp & ({ kind: "start" | "end" } | { kind: "tick" } & TickFields)} Mark */
@@ -42,6 +46,7 @@
  * @property {(building?: string) => void} show
  *   Chooses a building. Until then the reader's usual one is shown; a reader who has none is shown one whose roll call runs.
  * @property {"" | "away" | "signed-out" | "refused"} trouble Why the server does not answer. It is empty while the server does.
+ * @property {() => number | undefined} keptUntil Returns when the list will be erased, if its sign-in has expired.
  * @property {() => number} now Returns the time by the server's clock.
  * @property {(kind?: Mark["kind"]) => Mark[]} marks Returns the marks that wait to be sent: all, or the shown building's of a kind.
  * @property {() => Call | undefined} current Returns the roll call that runs as far as this telephone knows, with the ticks that stand.
@@ -64,6 +69,8 @@
   const prefix = "roll-call:";
   const patience = 10000;
   const mostTicksAtOnce = 2000;
+  // How long the list outlives an expired sign-in: over a weekend.
+  const grace = 3 * 24 * 3600000;
   const ignore = () => undefined;
   const opened = async () => await window.caches?.open(store);
   /** @param {string} address */
@@ -207,7 +214,7 @@
       if (mark.isWithdrawn) ticks.delete(mark.id);
       else ticks.set(mark.id, mark);
     }
-    return { start: last.start, beganAt: last.beganAt, ticks: [...ticks.values()] };
+    return { start: last.start, beganAt: last.beganAt, ticks: [...ticks.values()], isBegunHere: last !== heard };
   }
 
   const begin = () => note("start", crypto.randomUUID());
@@ -237,6 +244,13 @@
     /** @type {List | undefined} */
     const kept = await found(listAddress).then((answer) => answer?.json()).catch(ignore);
     if (kept?.school === school && kept.now >= (list?.now ?? 0)) list = kept;
+    await eraseIfOutlived();
+  }
+
+  // Nothing is put back after a sign-out in another tab.
+  async function save() {
+    const isKeeping = await window.caches?.has(store).catch(ignore);
+    if (isKeeping && list) await opened().then((cache) => cache.put(listAddress, new Response(JSON.stringify(list)))).catch(ignore);
   }
 
   async function erase() {
@@ -244,8 +258,17 @@
     await window.caches?.delete(store).catch(ignore);
   }
 
-  // A sign-in that has run out takes the list with it, but not in the middle of a roll call.
-  const eraseUnlessRunning = () => (lists().some(runningIn) ? undefined : erase());
+  /** @type {RollCall["keptUntil"]} */
+  function keptUntil() {
+    if (!list) return undefined;
+    const ends = list.sessionEnds ?? list.now;
+    return list.isSignedOut || (list.sessionEnds && ends <= now()) ? ends + grace : undefined;
+  }
+
+  // The days after an expired sign-in end also without a network, but not in the middle of a roll call.
+  async function eraseIfOutlived() {
+    if ((keptUntil() ?? Infinity) <= now() && !lists().some(runningIn)) await erase();
+  }
 
   /**
    * Keeps the page with its files. The page comes last, so that one that is kept has all it needs; files of an earlier version go after it.
@@ -283,9 +306,10 @@
   // MARK: The server
 
   /**
+   * @template [Value=List]
    * @param {string} address
    * @param {object} [body]
-   * @returns {Promise<{ status: number, value?: List }>}
+   * @returns {Promise<{ status: number, value?: Value }>}
    */
   async function ask(address, body) {
     const stop = new AbortController();
@@ -314,11 +338,23 @@
     };
   }
 
+  // A refusal does not say why. Identity tells a sign-in that has merely expired from one that was ended or has lost its role.
+  async function reviewSignIn() {
+    const asked = list;
+    if (!asked) return;
+    /** @type {{ value?: { expiresAt?: number } }} */
+    const { value } = await ask(`/identity/session/expiry?session=${asked.session ?? ""}&school=${asked.school}`);
+    if (list?.session !== asked.session) return;
+    if (value && !value.expiresAt) return erase();
+    list = { ...asked, isSignedOut: true, sessionEnds: value?.expiresAt ?? asked.sessionEnds };
+    await save();
+  }
+
   /** @param {number} status */
   async function noteFailure(status) {
     trouble = status === 404 ? "refused" : status === 401 && isSignedOut ? "signed-out" : "away";
-    if (trouble === "signed-out") await eraseUnlessRunning();
-    if (trouble !== "refused") return;
+    if (trouble === "signed-out") await reviewSignIn();
+    if (trouble !== "refused") return eraseIfOutlived();
     // Whoever does not work at this school keeps no list of it.
     remembered(store, "");
     await erase();
@@ -336,12 +372,11 @@
       if (isRenewed) answer = await once();
     }
     if (!answer.value) return noteFailure(answer.status);
+    // Whoever has lost one of two schools may be answered about the other.
+    if (answer.value.school !== school) return noteFailure(404);
     trouble = "";
     list = { ...answer.value, offset: answer.value.now - Date.now() };
-    // Nothing is put back after a sign-out in another tab.
-    const isKeeping = await window.caches?.has(store).catch(ignore);
-    const copy = new Response(JSON.stringify(list));
-    if (isKeeping) await opened().then((cache) => cache.put(listAddress, copy)).catch(ignore);
+    await save();
     // A mark that has changed meanwhile stays for the next time.
     const still = new Map(entries().map(({ key, text }) => [key, text]));
     for (const { key, text } of sent) if (still.get(key) === text) drop(key);
@@ -372,8 +407,15 @@
     const { school, title, running } = JSON.parse(remembered(store) || "{}");
     if (!school) return;
     await load(school);
-    if (!renewalAddress) return location.pathname === "/identity/sign-in" && eraseUnlessRunning();
-    if (Math.abs(now() - (list?.now ?? 0)) > 120000 || current() || marks().length) await refresh(school);
+    if (!renewalAddress) {
+      if (location.pathname !== "/identity/sign-in") return;
+      // At an alarm the link must not wait for the network.
+      leadToRollCall(list ? title : "");
+      await reviewSignIn();
+      await eraseIfOutlived();
+      return leadToRollCall(list ? title : "");
+    }
+    if (Math.abs(now() - (list?.now ?? 0)) > 120000 || list?.isSignedOut || current() || marks().length) await refresh(school);
     const call = current();
     /** @type {Intl.DateTimeFormatOptions} */
     const format = { hour: "numeric", minute: "2-digit", timeZone: document.body.dataset.zone || undefined };
@@ -405,6 +447,7 @@
       return trouble;
     },
     now,
+    keptUntil,
     buildings,
     show: (building) => void (chosen = building),
     marks,

@@ -10,13 +10,16 @@ const person = (id, more) => ({ id, name: id, isInside: false, ...more });
 const inside = person("inside", { isInside: true });
 const home = person("home");
 
+const labels = { typed: "typed", notIn: "not in", notDue: "not due", began: "began", left: () => "left" };
+
 /**
  * Returns the roster of one class, beside a guest who is inside and one who is not.
  * @param {Listed[]} people
  * @param {Partial<List>} [changes]
  * @param {Tick[]} ticks
+ * @param {boolean} isBegunHere
  */
-function roster(people, changes, ticks = []) {
+function roster(people, changes, ticks = [], isBegunHere = false) {
   const visitors = { id: "visitors", name: "Гости", people: [person("guest", { isInside: true }), person("gone")] };
   const list = {
     school: "",
@@ -27,10 +30,15 @@ function roster(people, changes, ticks = []) {
     mayEnd: false,
     groups: [{ id: "7", name: "7", people }, visitors],
   };
-  const labels = { typed: "typed", notIn: "not in", notDue: "not due", left: () => "left" };
-  const made = rosterOf({ ...list, ...changes }, { start: "", beganAt, ticks }, labels);
+  const made = rosterOf({ ...list, ...changes }, { start: "", beganAt, ticks, isBegunHere }, labels);
   return { ...made, missing: missingOf(made.groups.flatMap((group) => group.people)).map(({ id }) => id) };
 }
+
+Deno.test("a roll call that was begun offline waits for the phone's owner", () => {
+  assert.deepEqual(roster([inside, home], { reader: "home" }).missing, ["inside", "guest"]);
+  const { missing, groups } = roster([inside, home], { reader: "home" }, [], true);
+  assert.deepEqual([missing, groups[0].people[1].note], [["inside", "home", "guest"], "began"]);
+});
 
 Deno.test("the roll call waits for those who are inside, have just left, or whose place is withheld", () => {
   const left = [person("just", { leftAt: beganAt - lead }), person("earlier", { leftAt: beganAt - lead - 1 })];

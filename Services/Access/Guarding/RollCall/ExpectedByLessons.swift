@@ -220,7 +220,7 @@ extension RollCall {
             as: UUID.self, String.self, Bool.self
         ).reduce(into: [:]) { found, row in
             found[row.0] = ExpectedByLessons.Reason(rawValue: row.1).map {
-                ExpectedByLessons.Entry(reason: $0, hours: [beganAt..<beganAt + Self.longest], isWithoutTimetable: row.2)
+                ExpectedByLessons.Entry(reason: $0, hours: [hours], isWithoutTimetable: row.2)
             }
         }
     }

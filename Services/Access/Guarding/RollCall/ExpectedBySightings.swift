@@ -12,6 +12,9 @@ struct ExpectedBySightings: Sendable {
         let hours: Range<Date>
     }
 
+    /// For how many minutes a cashier is expected after a sale: until the next break.
+    private static let cashiersPause: Int = 60
+
     /// The people of each building.
     private(set) var people: [UUID: [UUID: Entry]] = [:]
 
@@ -29,8 +32,13 @@ struct ExpectedBySightings: Sendable {
         }
         let midnight: Date = school.zone.start(of: day)
         let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
+        let atTills: [UUID: TimeOfDay] = seen.filter { $0.classID == nil }.reduce(into: [:]) { found, person in
+            found[person.id] = person.lastTimeAtTill(until: school.zone.second(of: moment))
+        }
+        let cashiers: [UUID] = atTills.isEmpty ? [] : try Directory.staff(ofSchool: school.id, roles: [.cashier], in: tx).map(\.id)
         for person in seen {
-            let end: TimeOfDay? = person.classID.flatMap { calendar.learningDay(day, of: $0, pupil: person.id).unlistedHours?.upperBound }
+            var end: TimeOfDay? = person.classID.flatMap { calendar.learningDay(day, of: $0, pupil: person.id).unlistedHours?.upperBound }
+            if cashiers.contains(person.id) { end = atTills[person.id]?.adding(minutes: Self.cashiersPause) }
             // No record names a building. A pupil is in that of his class, and anybody else may be in any.
             let classes: Set<UUID>? = person.classID.map { id in moves.first { $0.pupilID == person.id }?.classIDs.union([id]) ?? [id] }
             for building in classes.map({ Set($0.map { school.buildingID(ofClass: $0) }) }) ?? buildings {
@@ -56,10 +64,10 @@ extension RollCall {
                 "select from roll_call_start where school_id = \(school.id) and id = \(call.id) for no key update",
                 "delete from roll_call_sighted where school_id = \(school.id) and start_id = \(call.id)",
                 """
-                insert into roll_call_sighted (school_id, start_id, person_id, kind, second)
+                insert into roll_call_sighted (school_id, start_id, person_id, kind, second, is_doubtful)
                 select \(school.id), \(call.id), * from unnest(
                     \(sighted.map(\.key))::uuid[], \(sighted.map(\.value.evidence.kind.rawValue))::text[],
-                    \(sighted.map(\.value.evidence.second))::integer[])
+                    \(sighted.map(\.value.evidence.second))::integer[], \(sighted.map { $0.value.evidence.isDoubtful == true })::boolean[])
                 """,
             ])
         }
@@ -69,17 +77,16 @@ extension RollCall {
     ///
     /// While the sightings are kept, a record that arrives late or is corrected changes the answer.
     func sighted(at school: SchoolRecord, now: Date, in tx: borrowing Transaction) throws -> [UUID: ExpectedBySightings.Entry] {
-        let whole: Range<Date> = beganAt..<beganAt + Self.longest
         guard beganAt <= now - Self.lessonsKnown else {
             let people = try ExpectedBySightings(at: school, beganAt, in: tx).people[school.buildingID(named: building)]
-            return (people ?? [:]).mapValues { ExpectedBySightings.Entry(evidence: $0.evidence, hours: whole) }
+            return (people ?? [:]).mapValues { ExpectedBySightings.Entry(evidence: $0.evidence, hours: hours) }
         }
         return try tx.rows(
-            "select person_id, kind, second from roll_call_sighted where school_id = \(school.id) and start_id = \(id)",
-            as: UUID.self, String.self, Int.self
+            "select person_id, kind, second, is_doubtful from roll_call_sighted where school_id = \(school.id) and start_id = \(id)",
+            as: UUID.self, String.self, Int.self, Bool.self
         ).reduce(into: [:]) { found, row in
             found[row.0] = PresenceKind(rawValue: row.1).map {
-                ExpectedBySightings.Entry(evidence: PresenceRecord(kind: $0, second: row.2), hours: whole)
+                ExpectedBySightings.Entry(evidence: PresenceRecord(kind: $0, second: row.2, isDoubtful: row.3), hours: hours)
             }
         }
     }

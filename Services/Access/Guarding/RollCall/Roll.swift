@@ -19,6 +19,11 @@ struct Roll: Sendable {
         var byLessons: ExpectedByLessons.Entry?
         /// The sighting that places the person here without an entry.
         var bySighting: ExpectedBySightings.Entry?
+        /// The hours of the roll call, if the person has begun it.
+        var begunCall: Range<Date>?
+        var doubt: RollDoubt?
+        /// Whether `leftAt` is only the latest moment at which the person can have gone out.
+        var isExitUntimed: Bool = false
         /// The passage by which the person is inside.
         var entry: Whereabouts.Last?
         /// Whether nothing says which of the school's buildings the person has entered, as with a visitor.
@@ -26,7 +31,7 @@ struct Roll: Sendable {
 
         /// Whether the roll call waits for this person.
         /// Passing the turnstile outwards does not prove reaching the others.
-        func isExpected(at call: RollCall) -> Bool { isDue(at: call) || bySighting != nil }
+        func isExpected(at call: RollCall) -> Bool { isDue(at: call) || bySighting != nil || begunCall != nil || doubt != nil }
 
         /// Whether gates or lessons place the person here. A sighting says nothing of the others, so only these show that a roll is whole.
         func isDue(at call: RollCall) -> Bool { wasInside(at: call) || byLessons != nil }
@@ -35,9 +40,14 @@ struct Roll: Sendable {
 
         /// Returns the evidence by which the person is on the roll.
         func reason(for visit: Visit, _ zone: SchoolZone) -> String? {
-            guard isInside else { return bySighting?.evidence.words(for: visit) ?? byLessons?.words(for: visit) }
+            guard isInside else {
+                let begun: String? = begunCall.map { _ in visit.tr("began the roll call") }
+                return bySighting?.evidence.words(for: visit) ?? doubt?.words(for: visit, zone) ?? byLessons?.words(for: visit) ?? begun
+                    ?? (isExitUntimed ? visit.tr("exit, time unknown") : nil)
+            }
             if isInAnyBuilding { return visit.tr("may be in another building") }
             return entry.map { entry in
+                guard !entry.isTimeUnknown else { return visit.tr("entry, time unknown") }
                 let words: String = PresenceRecord(.entry, at: entry.time, zone).words(for: visit)
                 return entry.isByHand ? visit.tr("%@, by hand", words) : words
             }
@@ -59,12 +69,14 @@ struct Roll: Sendable {
     ///   - building: nil for the whole school.
     ///   - byLessons: the people whom lessons place in the building.
     ///   - sighted: the people whom sightings place in the building.
-    ///   - past: a roll call that is over, for the roll as it was at its end; nil for the roll of now.
+    ///   - call: the roll call, if there is one. For one that is over, the roll is as it was at its end.
     ///   - ticked: people to be named, even if they have left the school since.
     init(
         of school: SchoolRecord, building: UUID?, byLessons: [UUID: ExpectedByLessons.Entry], sighted: [UUID: ExpectedBySightings.Entry],
-        past: RollCall? = nil, ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction
+        call: RollCall?, ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction
     ) throws {
+        let past: RollCall? = call?.isRunning(at: visit.now) == true ? nil : call
+        let begun: [UUID: Range<Date>] = call.map { call in call.begunBy.reduce(into: [:]) { $0[$1] = call.hours } } ?? [:]
         let moment = past?.overAt ?? visit.now
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
         // A newcomer before his first day is named only if he has come in.
@@ -72,10 +84,12 @@ struct Roll: Sendable {
         let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, pupils: pupils.map(\.id), in: tx)
         let inside: Set<UUID> = gates.inside(building)
         let leftAt: [UUID: Date] = gates.leftAt(building)
-        let named: Set<UUID> = inside.union(leftAt.keys).union(ticked).union(byLessons.keys).union(sighted.keys)
+        let doubts: [UUID: RollDoubt] = try RollDoubt.all(at: school, building: building, moment, gates: gates, in: tx)
+        let noted: Set<UUID> = Set(sighted.keys).union(doubts.keys)
+        let named: Set<UUID> = inside.union(leftAt.keys).union(ticked).union(byLessons.keys).union(noted).union(begun.keys)
         // So is a pupil who began the day at another school, and one whose order is dated back.
         let away: Set<UUID> = gates.elsewhere.union(try Attending.leftEarlier(school.id, than: days.upperBound, in: tx))
-        let seen: Set<UUID> = inside.union(leftAt.filter { school.zone.day(of: $0.value) == days.upperBound }.keys).union(sighted.keys)
+        let seen: Set<UUID> = inside.union(leftAt.filter { school.zone.day(of: $0.value) == days.upperBound }.keys).union(noted)
         pupils.removeAll { away.contains($0.id) && !seen.contains($0.id) && !ticked.contains($0.id) && byLessons[$0.id] == nil }
         let ofOtherBuildings: Set<UUID> = Set(pupils.filter { building != nil && school.buildingID(of: $0) != building }.map(\.id))
         pupils.removeAll { ofOtherBuildings.contains($0.id) && !named.contains($0.id) }
@@ -89,6 +103,7 @@ struct Roll: Sendable {
             return Somebody(
                 id: id, name: name, isInside: isInside, leftAt: isInside ? nil : leftAt[id],
                 isGuest: others.contains(id) || ofOtherBuildings.contains(id), byLessons: byLessons[id], bySighting: sighted[id],
+                begunCall: begun[id], doubt: doubts[id], isExitUntimed: leftAt[id] != nil && gates.last[id]?.isTimeUnknown == true,
                 entry: gates.entry(of: id))
         }
 

@@ -42,6 +42,9 @@ struct RollCall: Sendable, Equatable {
     /// When it was ended, or when it is over by itself.
     var overAt: Date { min(endedAt ?? .distantFuture, beganAt + Self.longest) }
 
+    /// The longest that it can run.
+    var hours: Range<Date> { beganAt..<beganAt + Self.longest }
+
     func isRunning(at now: Date) -> Bool { endedAt == nil && now < overAt }
 
     /// Whether the roll call is that of one of the school's present buildings.

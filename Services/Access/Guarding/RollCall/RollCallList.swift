@@ -18,10 +18,12 @@ struct RollCallList: Codable, Sendable {
         var isWithheld: Bool?
         /// The hours in which lessons place the person here, where no gate can tell.
         var hours: [Hours]?
-        /// The hours in which a sighting places the person here.
+        /// The hours in which a sighting or a doubt places the person here, or those of the roll call that he has begun.
         var seen: Hours?
         /// The evidence by which the person is expected.
         var reason: String?
+        /// True if `leftAt` must not be shown, because the exit's time is unknown.
+        var isExitUntimed: Bool?
     }
 
     struct Hours: Codable, Sendable {
@@ -88,6 +90,9 @@ struct RollCallList: Codable, Sendable {
 
     let school: String
     let reader: String
+    /// The viewer's session and its expiry, by which a phone decides how long it may keep the list.
+    let session: String
+    let sessionEnds: Int64?
     let now: Int64
     /// `RollCall.longest` and `RollCall.lead`, which a phone applies by itself while it is offline.
     let longest: Int64
@@ -113,6 +118,8 @@ extension RollCallList {
     init(of school: SchoolRecord, for visit: Visit, in tx: borrowing Transaction) throws {
         self.school = school.id.text
         reader = visit.viewer.personID.text
+        session = visit.viewer.sessionID.text
+        sessionEnds = visit.sessionEnds.map(Self.milliseconds)
         now = Self.milliseconds(visit.now)
         (longest, lead) = (Int64(RollCall.longest * 1000), Int64(RollCall.lead * 1000))
         mayEnd = try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(school.id)
@@ -139,7 +146,7 @@ extension RollCallList {
             let roll: Roll = try Roll(
                 of: school, building: school.buildings.isEmpty ? nil : running.map(\.building) ?? id, byLessons: byLessons,
                 sighted: running?.sighted(at: school, now: visit.now, in: tx) ?? seenToday?.people[id] ?? [:],
-                ticked: Set(ticks.filter { $0.typedName == nil }.map(\.person)), for: visit, in: tx)
+                call: running, ticked: Set(ticks.filter { $0.typedName == nil }.map(\.person)), for: visit, in: tx)
             var part: Building = Building(
                 building: id.text, buildingName: school.nameOfBuilding(id), groups: Self.groups(of: roll, sight, school.zone, for: visit))
             if unwatched[id] != nil || byLessons.values.contains(where: { $0.reason != .noCard }) { part.isByLessons = true }
@@ -186,8 +193,8 @@ extension RollCallList {
                 }
                 return Somebody(
                     id: one.id.text, name: one.name, isInside: one.isInside, leftAt: one.leftAt.map(milliseconds),
-                    hours: one.byLessons?.hours.map(hours), seen: one.bySighting.map { hours($0.hours) },
-                    reason: one.reason(for: visit, zone))
+                    hours: one.byLessons?.hours.map(hours), seen: (one.doubt?.hours ?? one.bySighting?.hours ?? one.begunCall).map(hours),
+                    reason: one.reason(for: visit, zone), isExitUntimed: one.isExitUntimed ? true : nil)
             }
             return people.isEmpty ? nil : Group(id: group.id, name: group.name, people: people)
         }

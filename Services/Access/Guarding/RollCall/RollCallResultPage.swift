@@ -75,7 +75,7 @@ extension RollCallResultPage {
         func isMissing(_ person: Roll.Somebody) -> Bool { person.isExpected(at: call) && ticked[person.id] == nil }
         missing = read.roll.groups.compactMap { one in
             let people = one.people.filter { isMissing($0) && read.sight.includes($0.id) }.map { person in
-                let exit: Date? = person.wasInside(at: call) ? person.leftAt : nil
+                let exit: Date? = person.wasInside(at: call) && !person.isExitUntimed ? person.leftAt : nil
                 let note: String? = exit.map { visit.tr("went out at %@", format.time($0)) } ?? person.reason(for: visit, read.school.zone)
                 return Somebody(id: person.id.text, name: person.name, note: note ?? "")
             }
@@ -127,7 +127,7 @@ extension RollCallResultPage {
             school: school, call: call,
             roll: try Roll(
                 of: school, building: call.building, byLessons: byLessons, sighted: call.sighted(at: school, now: visit.now, in: tx),
-                past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
+                call: call, ticked: named, for: visit, in: tx),
             sight: try RollSight(
                 of: visit.viewer, at: id, on: school.zone.day(of: visit.now), isAlarm: call.isRunning(at: visit.now), in: tx),
             ticks: ticks,

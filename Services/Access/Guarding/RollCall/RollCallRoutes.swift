@@ -15,6 +15,7 @@ struct RollCallRoutes {
         book.get("/access/roll-call/list", .callRoll, about: .anySchool, inputs: school) { visit in
             .json(try await database.read { try RollCallList(of: try RollCallSchool(for: visit, in: $0).record, for: visit, in: $0) })
         }
+        book.page("/access/roll-call/running", .seeOneself, about: .oneself) { try await RunningRollCalls(for: $0, database) }
         book.post("/access/roll-call/marks", .callRoll, about: .anySchool, inputs: school.inQuery) { try await forms.merge($0) }
         book.page("/access/roll-calls", .callRoll, about: .anySchool, inputs: school) { try await RollCallsPage(for: $0, database) }
         book.post("/access/roll-calls", .callRoll, about: .anySchool, inputs: school.and(RollCallSchool.building).inQuery) {

@@ -61,11 +61,16 @@ struct SeenPerson: Sendable {
     ///
     /// - Parameters:
     ///   - isWatched: whether the building's gates work.
-    ///   - mayStayUntil: the latest end of his day, if his class has no timetable.
+    ///   - mayStayUntil: the latest end of his day, if no timetable says it.
     func sightings(in building: UUID, of school: SchoolRecord, isWatched: Bool, mayStayUntil: TimeOfDay? = nil) -> Sightings {
         sightings(
             with: passes.filter { school.buildingID(named: $0.building) == building || !$0.isEntry && (isWatched || $0.isByHand) },
             mayStayUntil: mayStayUntil)
+    }
+
+    /// Returns when he last bought or sold something, up to a second of the day.
+    func lastTimeAtTill(until second: Int) -> TimeOfDay? {
+        records.filter { $0.kind == .purchase && $0.second <= second }.map(\.time).max()
     }
 
     /// Returns his sightings at the whole school.
@@ -82,9 +87,10 @@ extension PresenceRecord {
     /// Returns what has seen somebody, and when: «на уроке в 9:25».
     func words(for visit: Visit) -> String {
         switch kind {
+        case .lesson where isDoubtful == true: visit.tr("not marked absent in the lesson at %@", time.text)
         case .lesson: visit.tr("in a lesson at %@", time.text)
         case .classTeacher: visit.tr("noted by the class teacher at %@", time.text)
-        case .purchase: visit.tr("a purchase at %@", time.text)
+        case .purchase: visit.tr("at the canteen's till at %@", time.text)
         case .doorList: visit.tr("in the extended-day group, noted at %@", time.text)
         case .awaitedAtDoor: visit.tr("extended-day group: no leaving is recorded")
         case .sentToLessons: visit.tr("went from the extended-day group to lessons at %@", time.text)

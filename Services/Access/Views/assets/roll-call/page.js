@@ -3,7 +3,7 @@
 import { make, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { drawGroups, drawPaper, drawPeople, sortPeople } from "./lists.js";
 import { readersGroup, rosterOf } from "./roster.js";
-import { startSyncing, sync, syncStatus } from "./syncing.js";
+import { expiryStatus, startSyncing, sync, syncStatus } from "./syncing.js";
 import { filled, labels, nameField, part, summary, timeOf, words } from "./template.js";
 
 /** @import { Call, List } from "../../../../../Shared/Web/Assets/roll-call-keeping.js" */
@@ -25,7 +25,10 @@ function draw({ sortsAtOnce = false } = {}) {
   const call = rollCall.current();
   part("call").hidden = false;
   write(part("state"), syncStatus(Boolean(call)));
-  part("sign-in").hidden = trouble !== "signed-out";
+  const expiry = expiryStatus();
+  part("sign-in").hidden = trouble !== "signed-out" && !expiry;
+  write(part("sign-in span"), expiry);
+  write(part("sign-in a"), rollCall.marks().length ? words.signInToSend : words.signIn);
   part("idle").hidden = !list || Boolean(call);
   part("running").hidden = !call;
   write(part("since"), call ? filled(words.since, timeOf(call.beganAt)) : "");

@@ -14,7 +14,7 @@
  * @property {boolean} [isTyped]
  */
 /** @typedef {{ id: string, name: string, people: Person[] }} Group */
-/** @typedef {{ typed: string, notIn: string, notDue: string, left: (at: number) => string }} Labels */
+/** @typedef {{ typed: string, notIn: string, notDue: string, began: string, left: (at: number) => string }} Labels */
 
 // A list that is older than this at the alarm does not know who has come.
 const freshness = 30 * 60000;
@@ -35,7 +35,9 @@ export function rosterOf(list, call, labels) {
   /** @param {Listed} one */
   const isDue = (one) => wasInside(one) || Boolean(one.hours?.some(holds));
   /** @param {Listed} one */
-  const isAwaited = (one) => isDue(one) || Boolean(one.seen && holds(one.seen));
+  const hasBegun = (one) => Boolean(call.isBegunHere) && one.id === list.reader;
+  /** @param {Listed} one */
+  const isAwaited = (one) => isDue(one) || hasBegun(one) || Boolean(one.seen && holds(one.seen));
   // A sighting says nothing of the others, nor does one who comes in after a start with nobody inside.
   const isSure = !list.call?.expectsEverybody && call.beganAt - list.now < freshness &&
     list.groups.some((group) => group.id !== "visitors" && group.people.some(isDue));
@@ -43,8 +45,8 @@ export function rosterOf(list, call, labels) {
   /** @param {Listed} one */
   function noteOn(one) {
     if (one.isWithheld) return "";
-    if (!one.isInside && one.leftAt && wasInside(one)) return labels.left(one.leftAt);
-    if (isAwaited(one)) return one.reason ?? "";
+    if (!one.isInside && one.leftAt && !one.isExitUntimed && wasInside(one)) return labels.left(one.leftAt);
+    if (isAwaited(one)) return one.reason ?? (hasBegun(one) ? labels.began : "");
     if (!isSure) return "";
     return list.isByLessons ? labels.notDue : labels.notIn;
   }

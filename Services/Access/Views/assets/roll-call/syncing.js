@@ -47,14 +47,24 @@ export async function startSyncing(draw) {
   // Another tab has ticked, or has sent what waited.
   addEventListener("storage", () => rollCall.load(words.school).then(draw));
   // The kept list is drawn first: nobody waits for a network that may never answer.
-  await rollCall.open();
   await rollCall.load(words.school);
+  await rollCall.open();
   if (rollCall.list) draw();
   sync();
 }
 
 /** @param {number} at */
 const asOf = (at) => filled(words.asOf, dayOf(at) === dayOf(rollCall.now()) ? timeOf(at) : `${dayOf(at)}, ${timeOf(at)}`);
+
+/** Returns the sentences that give the age of a list whose sign-in has expired, and its last day. They are empty for any other. */
+export function expiryStatus() {
+  const until = rollCall.keptUntil();
+  if (!rollCall.list || !until) return "";
+  const minutes = Math.max(1, Math.floor((rollCall.now() - rollCall.list.now) / 60000));
+  const relative = new Intl.RelativeTimeFormat(document.documentElement.lang);
+  const age = minutes < 60 ? relative.format(-minutes, "minute") : relative.format(-Math.floor(minutes / 60), "hour");
+  return `${filled(words.expired, age)} ${filled(words.keptUntil, `${dayOf(until)}, ${timeOf(until)}`)}`;
+}
 
 /**
  * Returns the sentences that say how old the list is, what waits, and whether the page is kept.

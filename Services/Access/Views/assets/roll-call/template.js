@@ -25,7 +25,13 @@ export const dayOf = format({ day: "numeric", month: "long" });
 export const timeOf = format({ hour: "numeric", minute: "2-digit" });
 
 /** @type {Labels} */
-export const labels = { typed: words.typed, notIn: words.notIn, notDue: words.notDue, left: (at) => filled(words.left, timeOf(at)) };
+export const labels = {
+  typed: words.typed,
+  notIn: words.notIn,
+  notDue: words.notDue,
+  began: words.began,
+  left: (at) => filled(words.left, timeOf(at)),
+};
 
 /** @param {Person[]} people */
 export function summary(people) {
