@@ -7,7 +7,8 @@ public enum PresenceKind: String, DescribedEnum {
     case entry
     /// He has gone out through a gate.
     case exit
-    /// A teacher has recorded him as present in a lesson or a group's meeting. The record has the time of its start.
+    /// A teacher has recorded him as present in a lesson or a group's meeting. The record has the time of its start,
+    /// or the time at which she said that he is there. For a teacher, she has written in the lesson while it ran.
     case lesson
     /// His class teacher has said that he is at school.
     case classTeacher
@@ -34,10 +35,16 @@ public struct PresenceRecord: Codable, Sendable, Equatable {
     public let kind: PresenceKind
     /// Seconds since midnight by the school's clock.
     public let second: Int
+    /// True if only his empty cell in a lesson's register says so. Such a record never overrules an exit.
+    public let isFromEmptyCell: Bool?
+    /// True if it only makes a roll call expect him, and does not show that he was at school.
+    public let isDoubtful: Bool?
 
-    public init(kind: PresenceKind, second: Int) {
+    public init(kind: PresenceKind, second: Int, isFromEmptyCell: Bool = false, isDoubtful: Bool = false) {
         self.kind = kind
         self.second = second
+        self.isFromEmptyCell = isFromEmptyCell ? true : nil
+        self.isDoubtful = isDoubtful ? true : nil
     }
 }
 
@@ -56,7 +63,7 @@ public struct PersonPresence: Codable, Sendable, Equatable {
     }
 }
 
-/// Whom teachers, door lists and tills have seen at a school on a day, for the roll call and the guard.
+/// Whom teachers, door lists and tills have seen at a school on a day, for the roll call, the guard and the family.
 ///
 /// A report replaces the earlier one of its class and day. It carries no marks, reasons or goods.
 public struct PresenceReported: Event {
@@ -82,7 +89,7 @@ public struct PresenceReported: Event {
     public var aggregate: UUID { classID ?? schoolID }
 
     public static var example: PresenceReported {
-        let record = PresenceRecord(kind: .lesson, second: Example.lessonStart.minutes * 60)
+        let record = PresenceRecord(kind: .lesson, second: Example.lessonStart.minutes * 60, isFromEmptyCell: true, isDoubtful: true)
         return PresenceReported(
             schoolID: Example.school, classID: Example.schoolClass, day: Example.day, reportedAt: Example.moment,
             people: [PersonPresence(personID: Example.child, records: [record], dayEndsAt: Example.lessonEnd)])

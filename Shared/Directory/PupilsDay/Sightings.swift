@@ -30,7 +30,7 @@ public struct Sightings: Sendable, Equatable {
     public static let margin: Int = 15 * 60
     private static let night: Int = 86_400
 
-    /// The records in the order of time.
+    /// The records in the order of time, without the empty cells of lessons that began while he had gone out.
     public let records: [PresenceRecord]
     /// When his own lessons and groups end.
     public let dayEndsAt: TimeOfDay?
@@ -39,7 +39,14 @@ public struct Sightings: Sendable, Equatable {
 
     /// - Parameter records: of two records of one second, the later in this list happened later.
     public init(_ records: [PresenceRecord], dayEndsAt: TimeOfDay?, mayStayUntil: TimeOfDay? = nil) {
-        self.records = records.enumerated().sorted { ($0.element.second, $0.offset) < ($1.element.second, $1.offset) }.map(\.element)
+        var isOut: Bool = false
+        let ordered: [PresenceRecord] = records.enumerated().sorted { ($0.element.second, $0.offset) < ($1.element.second, $1.offset) }
+            .map(\.element)
+        self.records = ordered.filter { record in
+            if record.isFromEmptyCell == true { return !isOut }
+            isOut = record.kind == .exit || isOut && !record.isSighting
+            return true
+        }
         self.dayEndsAt = dayEndsAt
         self.mayStayUntil = mayStayUntil
     }
@@ -57,6 +64,19 @@ public struct Sightings: Sendable, Equatable {
 
     private func judge(at second: Int) -> (state: State, until: Int) {
         let past: ArraySlice<PresenceRecord> = records.prefix { $0.second <= second }
+        guard past.contains(where: { $0.isDoubtful == true }) else { return judge(past, at: second) }
+        // A doubtful record can only add him to a roll call, or keep him on it for longer.
+        let known: (state: State, until: Int) = judge(past.filter { $0.isDoubtful != true }[...], at: second)
+        let assumed: (state: State, until: Int) = judge(past, at: second)
+        switch (known.state, assumed.state) {
+        case (.inside, _), (.inDoubt, _): return (known.state, max(known.until, assumed.until))
+        case (_, .inside(let record)), (_, .inDoubt(let record)): return (.inDoubt(record), assumed.until)
+        default: return known
+        }
+    }
+
+    /// Judges the records up to a second, taking each of them as certain.
+    private func judge(_ past: ArraySlice<PresenceRecord>, at second: Int) -> (state: State, until: Int) {
         let end: Int? = past.lastIndex { $0.kind == .exit || $0.kind == .pickup }
         let open: ArraySlice<PresenceRecord> = past.dropFirst(end.map { $0 + 1 } ?? 0)
         // A gate or a door list will record his leaving, so neither an absence nor the end of lessons ends these.
@@ -94,6 +114,9 @@ extension PresenceKind {
 }
 
 extension PresenceRecord {
+    /// Whether it shows that he was at school.
+    public var isSighting: Bool { kind.isSighting && isDoubtful != true }
+
     public init(_ kind: PresenceKind, at time: TimeOfDay) { self.init(kind: kind, second: time.minutes * 60) }
 
     public init(_ kind: PresenceKind, at moment: Date, _ zone: SchoolZone) { self.init(kind: kind, second: zone.second(of: moment)) }
