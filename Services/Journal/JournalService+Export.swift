@@ -63,7 +63,7 @@ extension JournalService {
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file listed_phone
             cleared_attendance cleared_owed_mark assignment_mark published_submission submission_check
-            mark_sum stale_mark_sum school_letterhead till_purchase presence_report stale_presence
+            mark_sum stale_mark_sum school_letterhead till_purchase teacher_sighting presence_report stale_presence
             gate_card gate_silence gate_coverage attendance_check sighting exit_alarm home_reason meeting_number school_attendance
             """,
         ])

@@ -62,7 +62,14 @@ enum WhatIsKept {
         // Written by parents for the class teacher. Meals are another topic, and Canteen exports them.
         KeptTable(
             "absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"],
-            hides: ["meals_cancelled_on", "meals_cooked_on", "meals_free_on", "meals_version"], isForGuardians: true, .deleted),
+            hides: ["meals_cancelled_on", "meals_cooked_on", "meals_free_on", "meals_version"], isForGuardians: true,
+            shown: { reading, _ in
+                """
+                select t.* from absence_note t where t.person_id = \(reading.person) and (t.leaves_at is null
+                    or \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.person_id", on: "\(reading.day)::date"))
+                    and \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.person_id", on: "t.from_on")))
+                """
+            }, .deleted),
         KeptTable("trip_place", about: ["person_id"], .deleted),
         KeptTable("lesson_release", about: ["person_id"], merely: ["given_by"], .kept(classJournal)),
         // Certificates on notes: they go with the note, too.
@@ -76,6 +83,7 @@ enum WhatIsKept {
         KeptTable("homework_done", about: ["person_id"], .deleted),
         KeptTable("gate_passage", about: ["person_id"], .deleted),
         KeptTable("sighting", about: ["person_id"], .deleted),
+        KeptTable("teacher_sighting", about: ["person_id"], .deleted),
         KeptTable("till_purchase", about: ["person_id"], .deleted),
         KeptTable("gate_card", about: ["person_id"], .deleted),
         KeptTable("listed_phone", about: ["person_id", "account_id"], owner: "person_id", .deleted),

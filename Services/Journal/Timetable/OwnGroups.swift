@@ -14,10 +14,13 @@ package struct OwnGroups: Sendable {
     package static func of(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> OwnGroups {
         // The statement that his clubs need too.
         if pupils.count == 1 { return try OwnStays(of: pupils[0], in: transaction).groups }
-        let stays = try transaction.records(
-            "select group_id, person_id, from_on, until_on from study_group_member where person_id = any(\(pupils))"
-        ) { try GroupPeople.Learner(groupID: $0["group_id"], personID: $0["person_id"], from: $0["from_on"], until: $0["until_on"]) }
-        return OwnGroups(stays)
+        return OwnGroups(try transaction.records(query(of: pupils), as: GroupPeople.Learner.self))
+    }
+
+    static func query(of pupils: [UUID]) -> SQL {
+        pupils.count == 1
+            ? OwnStays.query(of: pupils[0])
+            : "select group_id, person_id, from_on, until_on from study_group_member where person_id = any(\(pupils))"
     }
 
     func stays(of pupil: UUID) -> [GroupPeople.Learner] { stays[pupil] ?? [] }

@@ -92,6 +92,7 @@ extension AbsenceRulesTests {
 
     @Test("BY-08: the table of what gate, register and parents say together") func discrepancies() {
         let today = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"))
+        let first: AbsenceTerm = AbsenceTerm(from: today.from, until: today.until, firstLesson: 1, lastLesson: 1)
         var moved: PupilDay = pupilDay("..", gate: ["+8:50", "-9:50"])
         moved.otherBells = [SchoolTimetable.Bell(starts: time("9:00"), ends: time("9:45"))]
         let cases: [(PupilDay, String, Discrepancy?)] = [
@@ -105,7 +106,10 @@ extension AbsenceRulesTests {
             // He went out after the roll was called; he went home with the class in which he began the day.
             (pupilDay("+.", gate: ["+8:50", "-9:20"]), "9:55", Discrepancy(kind: .leftEarly, lessons: [2], passedAt: time("9:20"))),
             (moved, "9:55", nil),
-            (pupilDay("н."), "9:20", Discrepancy(kind: .absentWithoutReason, lessons: [1])), (pupilDay("н.", note: today), "9:20", nil),
+            // One «н» does not shrink a day on which nothing has seen him, and a note covers only its own lessons.
+            (pupilDay("н."), "9:20", Discrepancy(kind: .absentWithoutReason, lessons: [])), (pupilDay("н.", note: today), "9:20", nil),
+            (pupilDay("+н"), "10:20", Discrepancy(kind: .absentWithoutReason, lessons: [2])), (pupilDay("..", note: first), "10:05", nil),
+            (pupilDay("б.", note: first), "10:15", Discrepancy(kind: .absentWithoutReason, lessons: [])),
             (pupilDay("н.", isGateInUse: false), "9:20", Discrepancy(kind: .absentWithoutReason, lessons: [1])),
             (pupilDay(".."), "9:05", nil), (pupilDay(".."), "9:15", Discrepancy(kind: .absentWithoutReason, lessons: [])),
             (pupilDay("..", isGateInUse: false), "9:15", nil), (pupilDay("+."), "9:30", nil), (pupilDay("..", note: today), "9:15", nil),

@@ -190,8 +190,7 @@ struct MissedPart: Sendable, Equatable {
                 union all
                 select other.id from \(absences)
                 join lesson other on other.class_id = lesson.class_id and other.day = lesson.day and other.group_id is null
-                where (other.all_present_at is not null or other.day < \(today) and exists (
-                        select from attendance theirs where theirs.lesson_id = other.id and theirs.state = 'absent' offset 0))
+                where (other.all_present_at is not null or other.day < \(today) and other.register_called_at is not null)
                     and not exists (
                         select from lesson_release freed where freed.person_id = \(child) and freed.subject = other.subject
                             and other.day between freed.from_on and freed.until_on)
@@ -215,9 +214,9 @@ struct MissedPart: Sendable, Equatable {
             from \(PupilEntries.absences(of: [child], from: day, to: day)) where attendance.state in ('absent', 'excused')
             union all
             select 'held', id, class_id, number, subject, greatest(
-                all_present_at,
-                (select max(noted_at) from attendance where lesson_id = lesson.id
-                    and (state in ('absent', 'excused') or state = 'late' and person_id = \(child))),
+                all_present_at, register_called_at,
+                (select case when state = 'late' then noted_at else seen_at end from attendance
+                    where lesson_id = lesson.id and person_id = \(child)),
                 (select max(given_at) from mark where lesson_id = lesson.id and person_id = \(child) and not ended))
             from lesson where id = any(\(lessons)) and (
                 called_at is not null or exists (select from attendance where lesson_id = lesson.id offset 0)

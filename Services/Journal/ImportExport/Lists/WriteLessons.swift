@@ -259,6 +259,14 @@ struct WriteLessons {
                     select from home_reason given where given.attendance_id = known.id and given.version = known.version))
                 and not \(onlyAdds)
             """, in: transaction)
+        // A list's absences were entered by a teacher, in the journal from which it comes.
+        try transaction.executeLater(
+            """
+            update lesson set register_called_at = absent.at from (
+                select lesson_id, max(noted_at) as at from attendance
+                where id = any(\(told.map(\.id))) and state in ('absent', 'excused') group by lesson_id) absent
+            where id = absent.lesson_id and register_called_at is null and called_at is not null
+            """)
         let events: [(day: Day, event: AttendanceChanged)] = try HomeReasons.explain(told, in: transaction).compactMap { noted in
             guard let facts = lessonOf[noted.id].flatMap({ saved.facts[$0] }) else { return nil }
             return (facts.key.day, facts.changed(noted))

@@ -51,13 +51,16 @@ package enum GroupPeople {
         if let wider = known.answers.first(where: { asked.isSubset(of: $0.groups) }) {
             return wider.learners.filter { asked.contains($0.groupID) }
         }
-        let found: [Learner] = try transaction.records(
-            """
-            select group_id, person_id, from_on, until_on from study_group_member
-            where group_id = any(\(groups)) order by from_on nulls first, person_id
-            """, as: Learner.self)
+        let found: [Learner] = try transaction.records(learnersQuery(of: groups), as: Learner.self)
         known.answers.append((groups: asked, learners: found))
         return found
+    }
+
+    static func learnersQuery(of groups: [UUID]) -> SQL {
+        """
+        select group_id, person_id, from_on, until_on from study_group_member
+        where group_id = any(\(groups)) order by from_on nulls first, person_id
+        """
     }
 
     /// Returns the memberships of groups that meet apart from the classes, each with the last day that the orders leave it.

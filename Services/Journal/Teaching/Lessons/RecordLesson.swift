@@ -151,7 +151,8 @@ package struct RecordLesson {
                 \(cells.map(\.value.attendance.rawValue)), \(cells.map(\.value.lateMinutes)), \(cells.map { $0.value.reason?.rawValue }))
                 as typed (id, person, state, minutes, reason)
             on conflict (id) do update set state = excluded.state, late_minutes = excluded.late_minutes, reason = excluded.reason,
-                noted_at = excluded.noted_at, version = known.version + 1
+                noted_at = excluded.noted_at, version = known.version + 1,
+                seen_at = case when excluded.state in ('present', 'late') then known.seen_at end
             """, in: transaction)
     }
 }

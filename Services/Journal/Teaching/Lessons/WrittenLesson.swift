@@ -105,11 +105,7 @@ package struct WrittenLesson: Sendable, Equatable {
         for (schoolClass, timetable) in timetables {
             for part in timetable.partIDs(of: schoolClass) { classesOfParts[part, default: []].append(schoolClass) }
         }
-        let lessons = try found(
-            """
-            \(columns) where day between \(from) and \(to)
-                and (class_id = any(\(Array(timetables.keys) + others)) or group_id = any(\(Array(classesOfParts.keys))))
-            """, in: transaction)
+        let lessons = try found(query(of: timetables, and: others, from: from, to: to), in: transaction)
         var written: [UUID: [UUID: WrittenLesson]] = [:]
         for lesson in lessons {
             if timetables[lesson.classID] != nil || others.contains(lesson.classID) {
@@ -118,6 +114,14 @@ package struct WrittenLesson: Sendable, Equatable {
             for schoolClass in lesson.groupID.flatMap({ classesOfParts[$0] }) ?? [] { written[schoolClass, default: [:]][lesson.id] = lesson }
         }
         return written
+    }
+
+    static func query(of timetables: [UUID: SchoolTimetable], and others: [UUID] = [], from: Day, to: Day) -> SQL {
+        let parts: [UUID] = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) }).sorted()
+        return """
+            \(columns) where day between \(from) and \(to)
+                and (class_id = any(\(timetables.keys.sorted() + others)) or group_id = any(\(parts)))
+            """
     }
 
     /// The last lessons of several clubs up to a day, the latest first, by club.

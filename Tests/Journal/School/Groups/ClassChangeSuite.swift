@@ -57,7 +57,12 @@ extension ClassChangeSuite {
             slot: LessonKey(classID: home ?? school.schoolClass, day: try day(date), number: number, groupID: group),
             school: home == theirClass ? lyceum : school.school, subject: subject, topic: nil, homework: homework,
             works: [LessonWork.first: .init(cells: try cells.mapValues { try CellEntry($0) })], teacher: nil, teacherName: "А. П. Ветрова")
-        _ = try await school.database.transaction { [school] in try lesson.run(at: School.noon, in: $0, outbox: school.outbox) }
+        let call: RegisterCall = RegisterCall(key: lesson.slot, school: lesson.school, bell: nil, zone: .moscow)
+        let hasAbsence: Bool = RegisterCall.hasNewAbsence(lesson.works[LessonWork.first]?.cells ?? [:], over: [:], offered: [:])
+        try await school.database.transaction { [school] tx in
+            try lesson.run(at: School.noon, in: tx, outbox: school.outbox)
+            if hasAbsence { try call.call(at: School.noon, in: tx) }
+        }
     }
 
     /// Publishes a pupil of 7 «Б» who has moved to a class on a date, or has left then, or for whom a move is ordered.

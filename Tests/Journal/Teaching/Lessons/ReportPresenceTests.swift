@@ -53,7 +53,8 @@ import Testing
         }
         let people: [UUID: Sightings] = try await reported(at: "10:51")
         let seen = Sightings([PresenceRecord(kind: .lesson, second: (10 * 60 + 30) * 60)], dayEndsAt: TimeOfDay("13:05"))
-        expectEqual(people, isRemote ? [:] : [school.masha: seen])
+        expectEqual(people.filter { $0.key != school.biologist }, isRemote ? [:] : [school.masha: seen])
+        expectEqual(["11:00", "12:00"].map { expected(people, at: $0)[school.biologist] }, [isRemote ? nil : .lesson, nil])
         try await expectEqual(reported(at: "10:52"), [:], "nothing has changed")
     }
 
@@ -81,6 +82,19 @@ import Testing
             try await school.database.transaction { try WhenSomebodyBuys.store(cash: sales, now: moment, in: $0) }
             try await expectEqual(expected(reported(at: "10:22"), at: "11:00"), isSeen ? [school.masha: .purchase] : [:])
         }
+    }
+
+    @Test("BY-09: whoever sells at a till is reported, once for the sales of five minutes") func cashier() async throws {
+        try await school.open()
+        for time in ["10:20", "10:21", "10:24"] {
+            let moment: Date = CareGroup.moment(time)
+            let sale: CashSaleChanged = CashSaleChanged(
+                saleID: .v7(), schoolID: school.school, day: School.today, amount: Money(kopecks: 500), what: "Чай", soldAt: moment,
+                by: school.stranger)
+            try await school.database.transaction { try WhenSomebodyBuys.store(cash: [sale], now: moment, in: $0) }
+        }
+        let records: [PresenceRecord]? = try await reported(at: "10:25")[school.stranger]?.records
+        expectEqual(records, [PresenceRecord(kind: .purchase, second: (10 * 60 + 20) * 60)])
     }
 
     @Test("the class's page names the exit of a pupil who was seen after it") func seenAfterExit() async throws {

@@ -15,6 +15,8 @@ package struct ClassToday: Sendable {
     package let waiting: [AbsenceNote]
     /// The notes for today or later that excuse nothing, because their writers may not take the child from school.
     package var restricted: [AbsenceNote] = []
+    /// The members' notes that hold on recent and coming days.
+    package var notes: [AbsenceNote] = []
     package let timetable: SchoolTimetable
 
     /// How far notes of coming days are shown, in days.
@@ -76,7 +78,7 @@ package struct ClassToday: Sendable {
     }
 
     /// What register, gate and parents say about the pupils of some classes on a day.
-    private struct Facts {
+    fileprivate struct Facts {
         static let night: TimeOfDay = .midnight.adding(minutes: 24 * 60)
 
         let day: Day
@@ -117,20 +119,16 @@ package struct ClassToday: Sendable {
             } else {
                 children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)
             }
-            let ids = children.values.joined().map(\.id)
+            let ids: [UUID] = children.values.joined().map(\.id).sorted()
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
             let sent: [AbsenceNote] = try AbsenceNote.standingOrRestricted(
                 of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
             notes = sent.compactMap(\.held).filter { $0.term.until >= day - ClassToday.back }
             restricted = sent.filter { $0.mealsUntil.map { day <= $0 } ?? false }
             deferred = ClassToday.forNextSchool(among: notes, of: Array(children.values.joined()), today: day)
-            let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
-            var held: [UUID: [ClubTimetable.Meeting]] = [:]
-            for timetable in timetables.values where held[timetable.school] == nil {
-                held[timetable.school] = GroupRecords.meetings(timetable, on: day)
-            }
+            let held: [UUID: [ClubTimetable.Meeting]] = Self.meetings(timetables, on: day)
             meetings = held
-            groups = OwnGroups(try GroupPeople.learners(of: parts.union(held.values.joined().map(\.group.id)).sorted(), in: transaction))
+            groups = OwnGroups(try GroupPeople.learners(of: Self.groupIDs(timetables, held), in: transaction))
             let away = try ReleasesAndTrips(of: ids, from: day, to: day, in: transaction)
             releases = away.releases
             trips = Dictionary(grouping: away.trips, by: \.personID)
@@ -140,7 +138,7 @@ package struct ClassToday: Sendable {
             let arrived: [DayPlaces] = moved.values.filter { ids.contains($0.pupilID) }
             let finishing: [UUID: FinishedClass] = try FinishedClass.all(arrived, on: day, timetables, written: written, in: transaction)
             let formerIDs: [UUID] = finishing.values.flatMap { $0.lessonIDs(on: day) }
-            let lessons: [UUID] = written.values.flatMap(\.keys) + formerIDs + held.values.joined().map(\.id)
+            let lessons: [UUID] = Self.lessonIDs(timetables, held, on: day).union(written.values.flatMap(\.keys) + formerIDs).sorted()
             let others: [UUID] = Set(moved.keys).subtracting(ids).sorted()
             finished = finishing
             register = try DayRegister(of: lessons, at: schools, buyers: ids + others, on: day, zone, in: transaction)
@@ -156,6 +154,39 @@ package struct ClassToday: Sendable {
             }
         }
 
+        /// Returns the queries that the initialiser sends on a day when nobody moves.
+        static func queries(_ timetables: [UUID: SchoolTimetable], on day: Day, members: [UUID: [ChildRecord]]) -> [SQL] {
+            let ids: [UUID] = members.values.joined().map(\.id).sorted()
+            let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
+            let held: [UUID: [ClubTimetable.Meeting]] = meetings(timetables, on: day)
+            let groups: [UUID] = groupIDs(timetables, held)
+            return [
+                WrittenLesson.query(of: timetables, from: day, to: day),
+                AbsenceNote.standingOrRestrictedQuery(of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead),
+                ReleasesAndTrips.query(of: ids, from: day, to: day), WatchingGates.query(of: schools, over: ids, on: day),
+                passagesQuery(of: ids, in: timetables.keys.sorted(), at: schools, on: day),
+                DayRegister.query(of: lessonIDs(timetables, held, on: day).sorted(), at: schools, buyers: ids, on: day),
+            ] + (groups.isEmpty ? [] : [GroupPeople.learnersQuery(of: groups)])
+        }
+
+        private static func meetings(_ timetables: [UUID: SchoolTimetable], on day: Day) -> [UUID: [ClubTimetable.Meeting]] {
+            timetables.values.reduce(into: [:]) { if $0[$1.school] == nil { $0[$1.school] = GroupRecords.meetings($1, on: day) } }
+        }
+
+        private static func groupIDs(_ timetables: [UUID: SchoolTimetable], _ held: [UUID: [ClubTimetable.Meeting]]) -> [UUID] {
+            Set(timetables.flatMap { $0.value.partIDs(of: $0.key) } + held.values.joined().map(\.group.id)).sorted()
+        }
+
+        /// Returns the IDs of the lessons and meetings that the timetables have on a day.
+        private static func lessonIDs(_ timetables: [UUID: SchoolTimetable], _ held: [UUID: [ClubTimetable.Meeting]], on day: Day)
+            -> Set<UUID>
+        {
+            let planned: [UUID] = timetables.flatMap { id, timetable in
+                timetable.slots(of: id, on: day).map { $0.key(in: id, on: day).lessonID }
+            }
+            return Set(planned + held.values.joined().map(\.id))
+        }
+
         /// Reads the passages and the moves of some pupils, and of those who began the day in their classes.
         ///
         /// One statement answers both questions, because every class teacher's page asks them.
@@ -164,30 +195,35 @@ package struct ClassToday: Sendable {
         ) throws -> (passages: [UUID: [UUID: [PupilDay.Passage]]], moves: [UUID: DayPlaces]) {
             var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
             var moves: [UUID: DayPlaces] = [:]
-            _ = try tx.records(
-                """
-                with moved as materialized (
-                    select person_id from \(Directory.places(of: "any(\(pupils))", on: "\(day)")) p where is_finishing
-                    union
-                    select person_id from \(Directory.places(at: "any(\(schools))", on: "\(day)")) p
-                    where is_finishing and class_id = any(\(classes)))
-                select person_id, is_entering, passed_at, id, school_id, building_id, is_by_hand, null::jsonb as places from gate_passage
-                where person_id = any(\(pupils)::uuid[] || array(select person_id from moved)) and day = \(day) and not ended
-                union all
-                select person_id, null, null, null, null, null, null, \(Directory.dayPlaces(of: "moved.person_id", on: "\(day)")) from moved
-                order by passed_at, id
-                """
-            ) { row in
+            _ = try tx.records(passagesQuery(of: pupils, in: classes, at: schools, on: day)) { row in
                 let person: UUID = try row["person_id"]
                 if let at = try row["passed_at", as: Date?.self] {
                     let passage = try PupilDay.Passage(
-                        at: at, zone, isEntering: row["is_entering"], building: row["building_id"], isByHand: row["is_by_hand"])
+                        at: at, zone, isEntering: row["is_entering"], building: row["building_id"], isByHand: row["is_by_hand"],
+                        isTimeUnknown: row["is_time_unknown"])
                     try passages[person, default: [:]][row["school_id", as: UUID.self], default: []].append(passage)
                 } else {
                     moves[person] = try row["places", as: JSON<DayPlaces>.self].value
                 }
             }
             return (passages, moves)
+        }
+
+        private static func passagesQuery(of pupils: [UUID], in classes: [UUID], at schools: [UUID], on day: Day) -> SQL {
+            """
+            with moved as materialized (
+                select person_id from \(Directory.places(of: "any(\(pupils))", on: "\(day)")) p where is_finishing
+                union
+                select person_id from \(Directory.places(at: "any(\(schools))", on: "\(day)")) p
+                where is_finishing and class_id = any(\(classes)))
+            select person_id, is_entering, passed_at, id, school_id, building_id, is_by_hand, is_time_unknown, null::jsonb as places
+            from gate_passage
+            where person_id = any(\(pupils)::uuid[] || array(select person_id from moved)) and day = \(day) and not ended
+            union all
+            select person_id, null, null, null, null, null, null, null, \(Directory.dayPlaces(of: "moved.person_id", on: "\(day)"))
+            from moved
+            order by passed_at, id
+            """
         }
 
         func today(of schoolClass: UUID, _ timetable: SchoolTimetable) -> ClassToday {
@@ -218,7 +254,6 @@ package struct ClassToday: Sendable {
                 let telling: [PupilDay.Passage] = gates.telling(passed, of: home, at: timetable.school)
                 let isGateInUse: Bool = gates.watch(child.id, of: home, at: timetable.school)
                 let coverage: GateCoverage? = gates.coverage(of: home, at: timetable.school)
-                let isWatched: Bool = isGateInUse || coverage != nil && gates.hasCard(child.id)
                 var lessons: [PupilDay.Lesson] = timed.compactMap { slot, bell, id -> PupilDay.Lesson? in
                     guard isHere else { return nil }
                     guard groups.learns(child.id, in: slot.part, slot.subject, of: schoolClass, on: day, by: timetable) else { return nil }
@@ -226,7 +261,7 @@ package struct ClassToday: Sendable {
                     guard releases.release(of: child.id, from: slot.subject, on: day) == nil else { return nil }
                     guard register.cells[id]?[child.id] != nil || former.allSatisfy({ $0.schoolID == timetable.school }) else { return nil }
                     let key: LessonKey = slot.key(in: schoolClass, on: day)
-                    return register.lesson(key, bell, of: child.id, id: id, former.isEmpty ? telling : nil, isWatched: isWatched)
+                    return register.lesson(key, bell, of: child.id, id: id, isListed: former.isEmpty)
                 }
                 let going: [TripPlace] = (trips[child.id] ?? []).filter { $0.schoolID == timetable.school }
                 var excuses: [AbsenceNote] = going.flatMap { trip in
@@ -234,7 +269,7 @@ package struct ClassToday: Sendable {
                 }
                 var otherBells: [SchoolTimetable.Bell] = former.flatMap { formerBells[$0.classID] ?? [] }
                 if let left {
-                    let earlier: [PupilDay.Lesson] = formerLessons(of: child.id, in: left, besides: lessons, telling, isWatched: isWatched)
+                    let earlier: [PupilDay.Lesson] = formerLessons(of: child.id, in: left, besides: lessons)
                     for trip in going {
                         excuses += earlier.compactMap { trip.note(forLesson: $0.number, of: left.id, on: day, left.timetable) }
                     }
@@ -269,7 +304,8 @@ package struct ClassToday: Sendable {
             }
             return ClassToday(
                 classID: schoolClass, pupils: pupils + finishing, members: children, waiting: waiting,
-                restricted: restricted.filter { ids.contains($0.personID) }, timetable: timetable)
+                restricted: restricted.filter { ids.contains($0.personID) },
+                notes: notes.map { $0.schoolID == timetable.school ? $0.timed(by: timetable) : $0 }, timetable: timetable)
         }
 
         /// Returns the day of a pupil whom an order has taken from the school. What has seen him counts, but no lesson waits for him.
@@ -282,13 +318,13 @@ package struct ClassToday: Sendable {
             let own = groups.day(move.limited(to: school), seenAt: [school], [schoolClass: timetable], written: written, cells: [:])
             let lessons: [PupilDay.Lesson] = (own.former?.lessons ?? []).compactMap { lesson in
                 timetable.bell(lesson.slot.number, of: schoolClass, on: day).map {
-                    register.lesson(lesson.key, $0, of: pupil, id: lesson.key.lessonID, isListed ? passed : nil, isWatched: true)
+                    register.lesson(lesson.key, $0, of: pupil, id: lesson.key.lessonID, isListed: isListed)
                 }
             }
             let seen: PersonPresence = PupilDay(
                 passages: passed, lessons: lessons, notes: [], day: day, isGateInUse: true, learning: own.former?.learning,
                 seenAt: register.sightings[school]?[pupil]
-            ).presence(of: pupil)
+            ).readingEmptyCells().presence(of: pupil)
             return PupilDay(
                 passages: passed, lessons: [], notes: [], day: day, isGateInUse: true, otherRecords: seen.records,
                 groupsEndAt: seen.dayEndsAt)
@@ -297,9 +333,7 @@ package struct ClassToday: Sendable {
         /// Returns a pupil's lessons in the class that he leaves on this day.
         ///
         /// - Parameter next: his lessons in the new class. A lesson of both classes is not repeated.
-        private func formerLessons(
-            of pupil: UUID, in left: FinishedClass, besides next: [PupilDay.Lesson], _ passages: [PupilDay.Passage], isWatched: Bool
-        ) -> [PupilDay.Lesson] {
+        private func formerLessons(of pupil: UUID, in left: FinishedClass, besides next: [PupilDay.Lesson]) -> [PupilDay.Lesson] {
             left.slots.compactMap { slot -> PupilDay.Lesson? in
                 let key: LessonKey = slot.key(in: left.id, on: day)
                 let id: UUID = key.lessonID
@@ -308,10 +342,38 @@ package struct ClassToday: Sendable {
                 else { return nil }
                 // Once the new class's lessons have begun, he may be in either room.
                 let isAlone: Bool = next.allSatisfy { bell.ends <= $0.starts }
-                var lesson: PupilDay.Lesson = register.lesson(key, bell, of: pupil, id: id, isAlone ? passages : nil, isWatched: isWatched)
+                var lesson: PupilDay.Lesson = register.lesson(key, bell, of: pupil, id: id, isListed: isAlone)
                 lesson.formerClass = left.id
                 return lesson
             }
         }
+    }
+}
+
+/// Reads the days of some pupils of one school, whatever their classes are. A pupil of another school has none.
+struct PupilDays {
+    private let members: [UUID: [ChildRecord]]
+    private let timetables: [UUID: SchoolTimetable]
+    private let day: Day
+    private let zone: SchoolZone
+
+    init(of pupils: [ChildRecord], _ snapshot: TimetableSnapshot, on day: Day, _ zone: SchoolZone) {
+        let school: UUID = snapshot.timetable().school
+        members = pupils.reduce(into: [:]) { found, pupil in
+            if let home = pupil.classID, pupil.schoolID == school, !pupil.hasLeft { found[home, default: []].append(pupil) }
+        }
+        timetables = members.keys.reduce(into: [:]) { $0[$1] = snapshot.timetable(only: $1) }
+        self.day = day
+        self.zone = zone
+    }
+
+    /// For a page to send with its other small queries.
+    var queries: [SQL] { members.isEmpty ? [] : ClassToday.Facts.queries(timetables, on: day, members: members) }
+
+    /// Returns the days by pupil ID.
+    func read(in tx: borrowing Transaction) throws -> [UUID: PupilDay] {
+        guard !members.isEmpty else { return [:] }
+        let facts: ClassToday.Facts = try ClassToday.Facts(timetables, on: day, zone, members: members, in: tx)
+        return Dictionary(timetables.flatMap { facts.today(of: $0.key, $0.value).pupils }.map { ($0.child.id, $0.day) }) { $1 }
     }
 }

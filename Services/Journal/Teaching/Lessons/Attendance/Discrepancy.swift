@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -22,10 +23,16 @@ extension PupilDay {
             self.found = Discrepancy(kind: kind, lessons: Set(lessons.map(\.number)).sorted(), passedAt: passedAt)
             self.lessons = lessons
         }
+
+        /// He has not come at all, whichever lessons hold an «н».
+        init(notCome lessons: [PupilDay.Lesson]) {
+            self.found = Discrepancy(kind: .absentWithoutReason, lessons: [])
+            self.lessons = lessons
+        }
     }
 
     /// How long one may be on the way between the gate and a lesson, in minutes.
-    private static let onTheWay = 10
+    static let onTheWay: Int = 10
     /// How long before a trip its pupils may go out, and after it come in, in minutes.
     private static let aroundTrip = 15
 
@@ -35,8 +42,8 @@ extension PupilDay {
     /// |---|---|---|
     /// | inside during a lesson | absent from it, no confirmed note for that part of the day | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
+    /// | nobody came in with his card | nothing has seen him, a lesson without a note has begun | `absentWithoutReason`, no lessons |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
-    /// | nobody came in with his card | nothing else has seen him, no note, his day has begun | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? { finding(at: time)?.found }
 
     /// Returns the lessons that his discrepancy at a time concerns, in time order. On the day of a move its numbers do not identify them.
@@ -47,7 +54,7 @@ extension PupilDay {
         let passages = passages.filter { $0.time <= time }
         let begun = lessons.filter { $0.starts <= time }
         let denied: [Lesson] = deniedLessons(at: time)
-        if !denied.isEmpty { return Finding(.markedAbsent, denied, passedAt: passages.first(where: \.isEntering)?.time) }
+        if !denied.isEmpty { return Finding(.markedAbsent, denied, passedAt: passages.first(where: \.isEntering)?.knownTime) }
         if let last = passages.last, !last.isEntering {
             let trip: TripPlace.Hours? = trips.last { $0.takeIn(last.time, margin: Self.aroundTrip) }
             // Who has left with a trip is expected only when it is back.
@@ -56,23 +63,29 @@ extension PupilDay {
             if let end = otherBells.map(\.ends).max(), end <= out.adding(minutes: Self.onTheWay) { return nil }
             let left = lessons.filter { out.adding(minutes: Self.onTheWay) < $0.ends }
             // He was seen later: he came back with somebody else.
-            guard !left.contains(where: { $0.isMissed == false && out <= $0.starts }),
-                !isSeenOutsideLessons(from: out.adding(minutes: 1), to: time)
-            else { return nil }
+            if isSeen(at: time), sightings.records.contains(where: { $0.isSighting && out <= $0.time && $0.time <= time }) { return nil }
             let open = left.filter { $0.isMissed != false && !isExplained($0) }
-            return open.isEmpty ? nil : Finding(.leftEarly, open, passedAt: last.time)
+            return open.isEmpty ? nil : Finding(.leftEarly, open, passedAt: last.knownTime)
         }
         let open = begun.filter { $0.isMissed == true && !isExplained($0) }
-        if !open.isEmpty { return Finding(.absentWithoutReason, open) }
+        if passages.isEmpty, hasNotCome(to: begun, isMarked: !open.isEmpty, at: time) { return Finding(notCome: open) }
+        return open.isEmpty ? nil : Finding(.absentWithoutReason, open)
+    }
+
+    /// Whether the gates show that he has not come, and neither a note nor a teacher has said why.
+    ///
+    /// - Parameter isMarked: whether he has an «н», after which he is given no time to be on his way.
+    private func hasNotCome(to begun: [Lesson], isMarked: Bool, at time: TimeOfDay) -> Bool {
+        guard isGateInUse, seenAt == nil, !hasCome(by: time), !begun.contains(where: { $0.hasMark || note(for: $0)?.trip != nil }) else {
+            return false
+        }
         if let usualStart {
             let hasTripBegun: Bool = trips.contains { ($0.leaves ?? .midnight) <= time }
-            if hasTripBegun || isExcusedFromUnlistedLesson(at: usualStart) || isExcusedFromUnlistedLesson(at: time) { return nil }
+            if hasTripBegun || isExcusedFromUnlistedLesson(at: usualStart) || isExcusedFromUnlistedLesson(at: time) { return false }
         }
-        guard passages.isEmpty, seenAt == nil, !isSeenOutsideLessons(from: .midnight, to: time),
-            let due = begun.first?.starts ?? usualStart, gatesWouldTell(dueAt: due.adding(minutes: Self.onTheWay), at: time),
-            begun.allSatisfy({ $0.state == nil && !isExplained($0) })
-        else { return nil }
-        return Finding(.absentWithoutReason, [])
+        let owed: [Lesson] = begun.filter { note(for: $0) == nil }
+        guard let due = owed.first?.starts ?? usualStart, !owed.contains(where: isExplained) else { return false }
+        return gatesWouldTell(dueAt: isMarked ? due : due.adding(minutes: Self.onTheWay), at: time)
     }
 
     /// Returns the lessons so far from which he is marked absent, though the gate has him inside.

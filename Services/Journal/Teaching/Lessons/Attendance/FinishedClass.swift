@@ -33,6 +33,9 @@ struct FinishedClass {
         let snapshots: [UUID: TimetableSnapshot] = try TimetableSnapshot.of(schools: Set(formers.map(\.schoolID)), in: tx)
         var left: [UUID: SchoolTimetable] = [:]
         for former in formers { left[former.classID] = snapshots[former.schoolID]?.timetable(only: former.classID) }
+        if formerWritten == nil {
+            try tx.prefetch([WrittenLesson.query(of: left, from: day, to: day), OwnGroups.query(of: changes.map(\.pupilID))])
+        }
         let recorded: [UUID: [UUID: WrittenLesson]] = try (formerWritten ?? WrittenLesson.of(left, from: day, to: day, in: tx))
             .merging(written) { $1 }
         let groups: OwnGroups = try OwnGroups.of(changes.map(\.pupilID), in: tx)

@@ -24,7 +24,7 @@ struct GroupRecords: Sendable {
         return own.isEmpty ? [] : meetings.filter { meeting in own.contains { $0.groupID == meeting.group.id } }
     }
 
-    /// Adds what groups, door lists and tills have recorded to a pupil's day.
+    /// Adds what groups, door lists and tills have recorded to a pupil's day, which is then whole, and reads its empty cells.
     func add(to known: PupilDay, of pupil: UUID, _ move: DayPlaces?) -> PupilDay {
         var own: PupilDay = known
         own.otherRecords += register.purchases[school]?[pupil] ?? []
@@ -32,7 +32,7 @@ struct GroupRecords: Sendable {
             own.otherRecords += doorRecords(of: pupil, lesson)
         }
         // His meetings are held at home or remotely as his lessons are. A door list sees only those who have come.
-        guard own.learning.map({ $0.lessons != .remote && $0.lessons != .atHome }) ?? true else { return own }
+        guard own.learning?.areMeetingsAtSchool != false else { return own.readingEmptyCells() }
         for meeting in meetings(of: pupil, move) {
             let isInDoubt: Bool = register.cells[meeting.id]?[pupil]?.state == .absent && register.hasMark(pupil, in: meeting.id)
             guard isInDoubt || !isAbsent(pupil, from: meeting.id) else { continue }
@@ -45,15 +45,19 @@ struct GroupRecords: Sendable {
                 let isAway: Bool = hasNote || own.staysHome || own.trip(at: starts) != nil
                 guard !isAway, !presses.contains(where: { $0.child == pupil }) else { continue }
                 own.otherRecords.append(PresenceRecord(.awaitedAtDoor, at: starts))
-            } else if register.cells[meeting.id]?[pupil] != nil || register.isCalled(meeting.id, starting: starts) {
-                own.otherRecords.append(PresenceRecord(.lesson, at: starts))
+            } else if register.cells[meeting.id]?[pupil] != nil {
+                let seconds: [Int?] = [starts.minutes * 60, register.seenSecond(of: pupil, in: meeting.id)]
+                own.otherRecords += seconds.compactMap(\.self).map { PresenceRecord(kind: .lesson, second: $0) }
+            } else {
+                let bell: SchoolTimetable.Bell = SchoolTimetable.Bell(starts: starts, ends: meeting.time.ends)
+                own.openMeetings.append(PupilDay.MeetingCell(bell: bell, register: register.state(of: meeting.id, starting: starts)))
             }
         }
-        return own
+        return own.readingEmptyCells()
     }
 
     private func isAbsent(_ pupil: UUID, from lesson: UUID) -> Bool {
-        register.cells[lesson]?[pupil].map { $0.state == .absent || $0.state == .excused } ?? false
+        register.cells[lesson]?[pupil]?.state.isAbsence == true
     }
 
     /// Returns a child's presses since the last that said that he does not attend.

@@ -34,13 +34,18 @@ struct PresenceOfOthers {
                 records[teacher, default: []] += Self.doorRecords(of: teacher, presses, children.compactMap { pupils[$0] })
             }
         }
+        let taught: [(UUID, Date, Date)] = try tx.rows(
+            "select person_id, seen_at, lesson_ends_at from teacher_sighting where school_id = \(school) and day = \(day) order by seen_at",
+            as: UUID.self, Date.self, Date.self)
+        for (teacher, seenAt, _) in taught { records[teacher, default: []].append(PresenceRecord(.lesson, at: seenAt, zone)) }
         guard !records.isEmpty else { return }
         let held: [SchoolTimetable.Meeting] = timetable.meetings(on: day, order: classes.map(\.classID) + meetings.map(\.group.id))
         for (person, own) in records {
             let ends: [TimeOfDay] = held.filter { $0.slot.isHeld && $0.slot.teachers.contains(person) }.compactMap { lesson in
                 lesson.classes.first.flatMap { timetable.bell(lesson.slot.number, of: $0, on: day)?.ends }
             }
-            people.append(PersonPresence(personID: person, records: own, dayEndsAt: ends.max()))
+            let written: [TimeOfDay] = taught.filter { $0.0 == person }.map { zone.timeOfDay(of: $0.2) }
+            people.append(PersonPresence(personID: person, records: own, dayEndsAt: (ends + written).max()))
         }
     }
 

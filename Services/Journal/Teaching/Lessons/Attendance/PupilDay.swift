@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Web
 
 /// A pupil's day at school, as the gate, the register and the parents tell it.
 package struct PupilDay: Sendable {
@@ -14,6 +15,10 @@ package struct PupilDay: Sendable {
         var isByHand: Bool = false
         /// The seconds beyond the minute, which order it among other sightings.
         var seconds: Int = 0
+        /// Whether `time` is only the latest that is possible, because the gate's clock was lost.
+        var isTimeUnknown: Bool = false
+
+        var knownTime: TimeOfDay? { isTimeUnknown ? nil : time }
     }
 
     package struct Lesson: Sendable, Equatable {
@@ -21,7 +26,7 @@ package struct PupilDay: Sendable {
         let starts: TimeOfDay
         let ends: TimeOfDay
         /// What the register says; nil as long as nobody has written the lesson down.
-        let state: AttendanceState?
+        var state: AttendanceState?
         package let reason: AbsenceReason?
         /// Where the lesson stands. On the day of a move, two classes may have the same number.
         var key: LessonKey?
@@ -30,6 +35,10 @@ package struct PupilDay: Sendable {
         var hasMark: Bool = false
         /// Whether he counts as present only because the lesson was held while the gate had him inside.
         var isByGateAlone: Bool = false
+        /// What is written about the class, if his own cell is empty. `state` then says what follows from that.
+        var register: Register?
+        /// The second of the day at which the teacher said that he is in the lesson.
+        var seenSecond: Int?
 
         /// Whether the pupil was absent; nil until the lesson is recorded.
         package var isMissed: Bool? { state.map { $0 == .absent || $0 == .excused } }
@@ -56,7 +65,7 @@ package struct PupilDay: Sendable {
     /// The pupil's entries and exits at the gate, in time order.
     let passages: [Passage]
     /// The pupil's lessons of the day, in order.
-    package let lessons: [Lesson]
+    package var lessons: [Lesson]
     /// The notes for this day that are not withdrawn, and those that trips stand for.
     package let notes: [AbsenceNote]
     let day: Day
@@ -74,6 +83,8 @@ package struct PupilDay: Sendable {
     var otherBells: [SchoolTimetable.Bell] = []
     /// What groups, door lists and tills have recorded of him.
     var otherRecords: [PresenceRecord] = []
+    /// The meetings of his groups in which his cell is empty.
+    var openMeetings: [MeetingCell] = []
     /// When the last of his groups' meetings ends.
     var groupsEndAt: TimeOfDay?
     /// The bells of his class by lesson number; filled only while it has no timetable.
@@ -89,6 +100,12 @@ package struct PupilDay: Sendable {
 
     /// Returns when he went out, if his last passage by a time is an exit. A teacher may have recorded him as present after it.
     package func lastExit(by time: TimeOfDay) -> TimeOfDay? { passages.last { $0.time <= time }.flatMap { $0.isEntering ? nil : $0.time } }
+
+    /// Returns the time of one of his passages; nil if it is unknown.
+    package func known(_ time: TimeOfDay) -> TimeOfDay? { passages.contains { $0.isTimeUnknown && $0.time == time } ? nil : time }
+
+    /// Returns the time of an exit for a sentence such as «Выход в …».
+    package func words(forExitAt time: TimeOfDay, _ visit: Visit) -> String { known(time)?.text ?? visit.tr("an unknown time") }
 
     /// Returns the title of the trip that is on at a time.
     package func trip(at time: TimeOfDay) -> String? { trips.first { $0.takeIn(time) }?.title }
@@ -112,7 +129,7 @@ package struct PupilDay: Sendable {
         notes.contains { $0.state == .confirmed && $0.trip == nil && !$0.term.isWholeDays && covers($0, lesson) }
     }
 
-    private func covers(_ note: AbsenceNote, _ lesson: Lesson) -> Bool {
+    func covers(_ note: AbsenceNote, _ lesson: Lesson) -> Bool {
         let bell: SchoolTimetable.Bell = SchoolTimetable.Bell(starts: lesson.starts, ends: lesson.ends)
         return note.term.takesIn(lesson.number, on: day, at: bell, during: note.hoursOfMove)
     }

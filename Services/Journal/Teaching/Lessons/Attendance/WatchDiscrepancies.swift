@@ -94,9 +94,9 @@ package struct DiscrepancyRound: ScheduledJob {
         return try await Round.shareSchools(schools, id: \.id, in: database) { school in
             let day = school.zone.day(of: now)
             try await database.transaction { tx in
-                try tx.execute("delete from sighting where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
-                try tx.execute("delete from gate_passage where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
-                try tx.execute("delete from till_purchase where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
+                let tables: [SQL] = ["sighting", "teacher_sighting", "gate_passage", "till_purchase"]
+                let first: Day = day - WhenSomebodyPasses.kept
+                try tx.pipeline(tables.map { "delete from \($0) where school_id = \(school.id) and day < \(first)" })
                 try ReportPresence.review(school.id, on: day, in: tx)
             }
             // Nobody waits for a child that has no lessons, or at night.
