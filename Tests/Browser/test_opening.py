@@ -38,7 +38,7 @@ def test_one_button_records_who_is_missing_and_a_waiting_mark_is_kept(visitor: A
     page.locator(f"[name='{name}']").click()
     page.keyboard.type("5\n")
     expect(page.locator("main .cell-waits")).to_have_count(1)
-    submit(page, page.locator(".lesson-opening--asks button").inner_text())
+    submit(page, page.locator(".lesson-opening--asks [value=absent]").inner_text())
     expect(missing).not_to_have_value("")
     expect(page.locator(f"[name='{name}']")).to_have_value("5")
     expect(page.locator(".lesson-opening--asks")).to_have_count(0)

@@ -61,3 +61,17 @@ Deno.test("what was not saved is listed by the pupils' names, with the last text
   const entries = entriesOf([...afterKey([five], "absent", form, "second"), ...topics], names);
   assert.deepEqual(entries.map(({ title, text }) => `${title} ${text}`), ["Аня 5", "Борис н", "Вера н", "Тема Корень"]);
 });
+
+Deno.test("a press carries exactly the pupils that the page named for it, and a sighting the page's time", () => {
+  const named = new FormData();
+  const sent = "shown=7&pupil=anna&away=boris&away=vera&unseen=vera&came=gleb";
+  for (const [name, value] of new URLSearchParams(sent)) named.append(name, value);
+  const bodies = ["absent", "present", "here", "back", "late"].map((key) => afterKey([], key, named, "t")[0].body.split("press=t&")[1]);
+  assert.deepEqual(bodies, [
+    "away=boris&away=vera",
+    "shown=7&away=boris&away=vera",
+    "shown=7&unseen=vera",
+    "shown=7&pupil=anna&alone=1",
+    "came=gleb",
+  ]);
+});

@@ -100,6 +100,7 @@ package struct GradebookForm: Sendable {
         let pupils = listed.pupils
         var typed = LessonEntries(whole: reader, on: day, by: try AssessmentRules.of(school: learners.school, in: tx))
         typed.check(by: try LessonMarking(listed, slot.subject, on: day, in: tx), known: known, visit)
+        typed.checkLateness(known: known, visit)
         guard typed.errors.messages.isEmpty else { return .refused(typed.errors) }
         if let errors = lock.refusal(form, visit) { return .refused(errors) }
         let begins = visit.zone.date(day, timetable.bell(number, of: learners.classID, on: day)?.starts ?? .midnight)
@@ -131,7 +132,8 @@ package struct GradebookForm: Sendable {
             }
         }
         guard merge.undecided.isEmpty else { return .undecided(merge.undecided) }
-        cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, pupils, timetable, in: tx).explain($0) }
+        let notes: NotesOfLesson? = try cells[LessonWork.first].map { _ in try NotesOfLesson(key, pupils, timetable, in: tx) }
+        cells[LessonWork.first] = notes?.explain(cells[LessonWork.first] ?? [:])
         if let errors = Self.nameless(works, cells, known, visit) { return .refused(errors) }
         let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
         try RecordLesson(
@@ -143,8 +145,10 @@ package struct GradebookForm: Sendable {
         try PointsColumn.save(reader, of: key.lessonID, in: tx)
         try LessonTaskForm(key: key, subject: slot.subject, learners: listed, reader: reader, uploads: uploads)
             .save(after: written, in: tx, outbox: outbox)
-        if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
-        if begins <= visit.now, reader[inputs.allPresent] == true { try RollCall.confirm(key, at: visit.now, in: tx) }
+        if begins <= visit.now {
+            let hasAbsence: Bool = RegisterCall.hasNewAbsence(cells[LessonWork.first] ?? [:], over: known, offered: notes?.byPupil ?? [:])
+            try noteWhoIsThere(key, slot, listed, hasAbsence: hasAbsence, reader, in: tx)
+        }
         if reader[inputs.fromKeypad] == true {
             let query: TeacherAddress.Query = NamedLesson(key, subject: slot.subject).keypadQuery(isSaved: true)
             return .saved(learners.keypadAddress(day, number, query: query, fragment: "plan"))
@@ -153,6 +157,26 @@ package struct GradebookForm: Sendable {
             learners.only == nil
                 ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.addressedGroup, isSaved: true)
                 : learners.address(day, number, isSaved: true))
+    }
+
+    /// Stores what the form of a lesson that has begun says about the class and its teacher.
+    ///
+    /// - Parameter hasAbsence: whether the teacher has typed an absence.
+    private func noteWhoIsThere(
+        _ key: LessonKey, _ slot: SchoolTimetable.Slot, _ learners: Learners, hasAbsence: Bool, _ reader: FormReader,
+        in tx: borrowing Transaction
+    ) throws {
+        let visit: Visit = reader.visit
+        let call: RegisterCall = RegisterCall(key, learners, visit)
+        try RollCall.record(key, at: visit.now, in: tx, outbox: outbox)
+        if hasAbsence { try call.call(at: visit.now, in: tx) }
+        if reader[Self.inputs.allPresent] == true {
+            let named: [UUID] = try DaysAtLesson.notGoneOut(reader[Self.inputs.away] ?? [], key, learners, visit, in: tx)
+            try call.confirmAll(at: visit.now, in: tx)
+            try call.see(named, shown: KeypadInputs.shown(in: reader), at: visit.now, in: tx)
+        }
+        let home: LessonAtHome = try LessonAtHome(key, slot, learners.pupils, learners.timetable, in: tx)
+        try call.see(teacher: visit.viewer.personID, with: home.days.values, at: visit.now, in: tx)
     }
 
     /// Returns an error for each additional work that has marks but no title; nil if there is none.

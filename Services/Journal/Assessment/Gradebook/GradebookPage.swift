@@ -207,7 +207,7 @@ extension GradebookPage {
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
                 learners: learners, slot: slot, key: key, term: term, open: open, notes: notes, home: home, cells: cells,
                 opening: try LessonOpening(
-                    key, slot, learners, cells: cells[key.lessonID] ?? [:], notes, home, releases, standing.planning, visit, in: tx),
+                    key, slot, learners, cells: cells[key.lessonID] ?? [:], notes, releases, standing.planning, visit, in: tx),
                 isRollDue: RollCall.hasBegun(key, timetable, visit) && !standing.planning.classes.source.isCalled,
                 writers: undecided.isEmpty || reader?[inputs.isCarried] == true ? nil : try LastWriters.of(key.lessonID, in: tx),
                 standing: standing, releases: releases,

@@ -92,6 +92,9 @@ package struct LessonInputs: Inputs {
     let early = EarlyMarks.inputs
     /// «Все были»: the teacher says that every pupil without an absence is in the lesson.
     let allPresent = Input.yesWhenSent("all-present", value: "1")
+    /// With «Все были»: the pupils whom the page named as absent, and when it was read.
+    let away: Input<[UUID]> = KeypadInputs.away
+    let shown: Input<Int?> = KeypadInputs.shown
     /// Leads back to the lesson's keypad instead of the gradebook.
     let fromKeypad = Input.yesWhenSent("keypad", value: "1")
     /// The teacher's choice in an edit conflict: his own value or the other person's. `{row}` is the field's name.

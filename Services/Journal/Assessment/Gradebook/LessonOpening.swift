@@ -12,20 +12,31 @@ struct LessonOpening: Sendable {
         let names: String
     }
 
-    /// The form that records the absences, as the keypad's key `absent`.
+    /// The button that says that one pupil who has gone out is back.
+    struct Return: Encodable, Sendable, Equatable {
+        let pupil: UUID
+        let title: String
+    }
+
+    /// The forms that send the keypad's keys from the gradebook's table.
     struct Recording: Encodable, Sendable, Equatable {
         let address: String
         let button: String
+        let hereButton: String?
+        let returns: [Return]
         let fields: [KeypadPage.Hidden]
     }
 
     struct Shown: Encodable, Sendable, Equatable {
         let homework: String?
         let missing: [Missing]
+        let late: [Missing]
         /// What the gates say where nobody is missing.
         let gates: String?
-        /// Nil if nobody is missing or the lesson is closed.
+        /// Nil if nobody is named or the lesson is closed.
         let recording: Recording?
+        /// The fields that tell «Все были» whom the page has named.
+        let rollFields: [KeypadPage.Hidden]
     }
 
     let hints: AwayHints
@@ -38,28 +49,37 @@ struct LessonOpening: Sendable {
     /// Its queries have been sent with those of `planning`.
     init(
         _ key: LessonKey, _ slot: SchoolTimetable.Slot, _ learners: Learners, cells: [UUID: LessonCells], _ notes: NotesOfLesson,
-        _ home: LessonAtHome,
         _ releases: Releases, _ planning: LessonPlanning, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
         let open: [ChildRecord] = learners.pupils.filter { pupil in
             let isEmpty: Bool = cells[pupil.id].map { own in LessonWork.places.allSatisfy { own.entry(of: $0) == .empty } } ?? true
             return isEmpty && releases.release(of: pupil.id, from: slot.subject, on: key.day) == nil
         }
-        hints = try AwayHints(key, learners, open: planning.classes.source.areAllPresent ? [] : open, notes, home, visit, in: tx)
+        hints = AwayHints(
+            try DaysAtLesson(key, learners, visit, in: tx), pupils: learners.pupils, open: open, cells: cells, notes,
+            areAllPresent: planning.classes.source.areAllPresent)
         homework = planning.due.map { $0.isEmpty ? visit.tr("nothing was set") : $0.joined(separator: " · ") }
         self.learners = learners
         self.key = key
         named = NamedLesson(key, subject: slot.subject)
     }
 
-    /// - Parameter most: how many pupils are named for one cause.
+    /// - Parameter most: how many pupils are named for one cause. Those who have gone out or have no entry are all named.
     func missing(naming most: Int = .max, _ visit: Visit) -> [Missing] {
         Dictionary(grouping: hints.all, by: \.cause).sorted { $0.key < $1.key }.map { cause, own in
-            let names: String = own.prefix(most).map { name(of: $0.pupil) }.joined(separator: ", ")
+            let shown: Int = cause <= .noEntry ? own.count : most
+            let names: String = own.prefix(shown).map { name(of: $0.pupil, at: $0.exit) }.joined(separator: ", ")
             return Missing(
                 cause: Self.words(cause, isOne: own.count == 1, visit),
-                names: own.count > most ? visit.tr("%@ and %@ more", names, own.count - most) : names)
+                names: own.count > shown ? visit.tr("%@ and %@ more", names, own.count - shown) : names)
         }
+    }
+
+    /// Returns the pupils with «н» who have come in since the bell; empty if there are none.
+    func late(_ visit: Visit) -> [Missing] {
+        guard !hints.latecomers.isEmpty else { return [] }
+        let names: [String] = hints.latecomers.map { name(of: $0.pupil, at: $0.entered) }
+        return [Missing(cause: visit.tr("An entry after the bell:"), names: names.joined(separator: ", "))]
     }
 
     /// Whether the table may offer the absence from a pupil's note: not once he is known to be at school.
@@ -71,38 +91,67 @@ struct LessonOpening: Sendable {
         return hints.cameDespiteNote.contains(pupil) ? visit.tr("%@, but seen at school today", reason) : reason
     }
 
+    /// Returns the title of the button that records the absences of all who are named.
     func button(_ visit: Visit) -> String {
         let isOne: Bool = hints.all.count == 1
+        if !hints.unseen.isEmpty {
+            guard isOne, let gender = hints.unseen.first?.gender else { return visit.tr("They are not here") }
+            return gender == .female ? visit.tr("She is not here") : visit.tr("He is not here")
+        }
         if hints.all.allSatisfy({ $0.cause == .note }) { return isOne ? visit.tr("Mark by the note") : visit.tr("Mark by the notes") }
         guard hints.all.allSatisfy({ $0.sign == "н" }) else { return visit.tr("Mark as absent") }
         return isOne ? visit.tr("Mark «н»") : visit.tr("Mark them «н»")
     }
 
+    /// Returns the title of «Они здесь»; nil if nobody lacks an entry. Where others are named too, it says whom it means.
+    func hereButton(_ visit: Visit) -> String? {
+        let unseen: [ChildRecord] = hints.unseen
+        guard let first = unseen.first else { return nil }
+        if unseen.count < hints.all.count {
+            return unseen.count == 1 ? visit.tr("%@ is here", name(of: first)) : visit.tr("Those without an entry are here")
+        }
+        guard unseen.count == 1, let gender = first.gender else { return visit.tr("They are here") }
+        return gender == .female ? visit.tr("She is here") : visit.tr("He is here")
+    }
+
     /// Returns the lines for the gradebook's table.
     func shown(isShut: Bool, _ visit: Visit) -> Shown {
         let inputs: KeypadInputs = PressKey.inputs
-        let sent: [(name: String, value: String)] =
-            [
-                (inputs.key.name, "absent"), (inputs.token.name, UUID.v7(at: visit.now).text),
-                (inputs.teacher.name, visit.viewer.personID.text), (inputs.isFromTable.name, "1"),
-            ] + hints.all.map { (inputs.away.name, $0.pupil.id.text) }
+        func fields(_ name: String, _ values: [String]) -> [KeypadPage.Hidden] { values.map { KeypadPage.Hidden(name: name, value: $0) } }
+        let away: [KeypadPage.Hidden] =
+            fields(inputs.away.name, hints.all.map(\.pupil.id.text)) + fields(inputs.shown.name, ["\(Self.moment(of: visit))"])
+        let sent: [[KeypadPage.Hidden]] = [
+            fields(inputs.token.name, [UUID.v7(at: visit.now).text]), fields(inputs.teacher.name, [visit.viewer.personID.text]),
+            fields(inputs.isFromTable.name, ["1"]), away, fields(inputs.unseen.name, hints.unseen.map(\.id.text)),
+            fields(inputs.came.name, hints.latecomers.map(\.pupil.id.text)), named.hiddenFields,
+        ]
+        let returns: [Return] = hints.all.filter { $0.cause == .goneOut }.map {
+            Return(pupil: $0.pupil.id, title: visit.tr("%@ is here", name(of: $0.pupil)))
+        }
         let recording: Recording = Recording(
-            address: learners.keypadAddress(key.day, key.number), button: button(visit),
-            fields: sent.map { KeypadPage.Hidden(name: $0.name, value: $0.value) } + named.hiddenFields)
+            address: learners.keypadAddress(key.day, key.number), button: button(visit), hereButton: hereButton(visit), returns: returns,
+            fields: Array(sent.joined()))
         let gap: String? = hints.dataMissingSince.map { GateCoverage.words(missingSince: $0, visit) }
         return Shown(
-            homework: homework, missing: missing(visit), gates: hints.all.isEmpty ? gap : nil,
-            recording: hints.all.isEmpty || isShut ? nil : recording)
+            homework: homework, missing: missing(visit), late: late(visit), gates: hints.all.isEmpty ? gap : nil,
+            recording: hints.all.isEmpty && hints.latecomers.isEmpty || isShut ? nil : recording,
+            rollFields: hints.all.isEmpty ? [] : away)
     }
 
-    private func name(of pupil: ChildRecord) -> String {
-        guard let surname = pupil.name?.surname else { return pupil.pupilCode }
-        return learners.pupils.count { $0.name?.surname == surname } > 1 ? pupil.listedName : surname
+    /// Returns the value of the field `shown`.
+    static func moment(of visit: Visit) -> Int { Int(visit.now.timeIntervalSince1970) }
+
+    private func name(of pupil: ChildRecord, at time: TimeOfDay? = nil) -> String {
+        let surname: String? = pupil.name?.surname
+        let hasNamesake: Bool = learners.pupils.count { $0.name?.surname == surname } > 1
+        let name: String = surname.map { hasNamesake ? pupil.listedName : $0 } ?? pupil.pupilCode
+        return time.map { "\(name) (\($0.text))" } ?? name
     }
 
     /// The words for one pupil have no verb, which in Russian would need a gender.
-    private static func words(_ cause: AwayHints.Cause, isOne: Bool, _ visit: Visit) -> String {
+    private static func words(_ cause: PupilDay.Doubt, isOne: Bool, _ visit: Visit) -> String {
         switch cause {
+        case .goneOut: isOne ? visit.tr("An exit from the school:") : visit.tr("Have gone out of the school:")
         case .noEntry: isOne ? visit.tr("No entry into the school:") : visit.tr("Have not entered the school:")
         case .missedLesson(let number): isOne ? visit.tr("An absence from lesson %@:", number) : visit.tr("Missed lesson %@:", number)
         case .note: visit.tr("Away by their parents' note:")

@@ -28,7 +28,7 @@ struct LessonPlanning: Sendable {
             CarriedHomework.query(for: key, subject, learners), homework.query,
             LessonTask.query(around: key.lessonID, and: targets.flatMap(\.lessons).map(\.lessonID), at: learners.school),
         ]
-        try tx.prefetch(own.compactMap(\.self) + AwayHints.queries(key, learners, visit) + others)
+        try tx.prefetch(own.compactMap(\.self) + DaysAtLesson.queries(key, learners, visit) + others)
         try load.read(key, learners, in: tx)
         self.load = load
         offer = try PlanOffer(key, subject, learners, today: visit.today, in: tx)

@@ -43,11 +43,6 @@ package struct RollCall {
         if wasPlanned == true { try LessonFiles.announce(key.lessonID, in: tx, outbox: outbox) }
     }
 
-    /// Notes the teacher's word that everybody is in a held lesson, whatever the gates say.
-    static func confirm(_ key: LessonKey, at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute("update lesson set all_present_at = \(now) where id = \(key.lessonID)")
-    }
-
     static func hasBegun(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
         visit.zone.date(key.day, timetable.bell(key.number, of: key.classID, on: key.day)?.starts ?? .midnight) <= visit.now
     }
@@ -83,9 +78,19 @@ package struct RollCall {
                 ).run(at: visit.now, in: tx, outbox: outbox)
             }
             try Self.record(key, at: visit.now, in: tx, outbox: outbox)
-            try Self.confirm(key, at: visit.now, in: tx)
+            let call: RegisterCall = RegisterCall(key, learners, visit)
+            try call.confirmAll(at: visit.now, in: tx)
+            let home: LessonAtHome = try LessonAtHome(key, slot, learners.pupils, timetable, in: tx)
+            try call.see(teacher: visit.viewer.personID, with: home.days.values, at: visit.now, in: tx)
             return Routes.address("/journal/gradebook", query: ["saved": 1])
         }
         return .seeOther(address)
+    }
+}
+
+extension RegisterCall {
+    init(_ key: LessonKey, _ learners: Learners, _ visit: Visit) {
+        let bell: SchoolTimetable.Bell? = learners.timetable.bell(key.number, of: key.classID, on: key.day)
+        self.init(key: key, school: learners.school, bell: bell, zone: visit.zone)
     }
 }

@@ -56,23 +56,33 @@ package struct PupilAtLessons: Page {
     }
 
     private static func state(of day: PupilDay, at time: TimeOfDay, withReason: Bool, _ visit: Visit) -> String? {
+        if let exit = day.standingExit(at: time), day.trip(at: time) == nil, let note = day.note(forExitAt: exit), note.trip == nil {
+            let left: String = visit.tr("Exit at %@, with a note", day.words(forExitAt: exit, visit))
+            return withReason ? "\(left): \(words(of: note, visit))" : left
+        }
         switch day.place(at: time) {
         case .here(let since): return since.map { visit.tr("At school since %@", $0.text) } ?? visit.tr("At school now")
-        case .left(let at): return visit.tr("Exit at %@", at.text)
+        case .left(let at): return visit.tr("Exit at %@", day.words(forExitAt: at, visit))
         case .finished: return visit.tr("Seen at school today")
-        case .missing: return visit.tr("Not at school, nobody knows why")
+        case .missing:
+            return day.standingExit(at: time).map { visit.tr("Exit at %@, nobody knows why", day.words(forExitAt: $0, visit)) }
+                ?? visit.tr("Not at school, nobody knows why")
         case .atHome: return visit.tr("At home")
         case .unknown: return day.isTaught ? visit.tr("Attendance is not noted yet") : nil
         case .excused:
             let note: AbsenceNote? = day.notes.first
-            let written: String? = note.map { "\(AbsenceWords.reason($0.reason, visit)), \(AbsenceWords.term(of: $0, visit))" }
+            let written: String? = note.map { words(of: $0, visit) }
             let ill: String? = day.lessons.contains { $0.reason == .illness } ? visit.tr("ill") : nil
             guard withReason, let reason = day.trip(at: time) ?? note?.trip ?? written ?? ill else {
                 return visit.tr("Not at school, the reason is known")
             }
-            let words: String = visit.tr("Not at school: %@", reason)
-            return note?.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
+            return visit.tr("Not at school: %@", reason)
         }
+    }
+
+    private static func words(of note: AbsenceNote, _ visit: Visit) -> String {
+        let words: String = "\(AbsenceWords.reason(note.reason, visit)), \(AbsenceWords.term(of: note, visit))"
+        return note.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
     }
 
     private static func lesson(

@@ -70,7 +70,7 @@ import Testing
                 let page: String = try await school.reader(reader, client).get(path).body
                 expect(page.contains("Нет данных турникетов с 10:26"), "\(path)")
                 expectEqual(page.contains("Проверьте, пожалуйста, кто в школе"), reader == school.classTeacher)
-                for claim in ["отсутствует 1", "Поставить им", "Поставить «н»", "Нужно уточнить", "tag--alarm"] {
+                for claim in ["отсутствует 1", "Поставить им", "Поставить «н»", "Нет входа", "Нужно уточнить", "tag--alarm"] {
                     expect(!page.contains(claim), "\(path) \(claim)")
                 }
             }
@@ -102,7 +102,7 @@ import Testing
         try await expectEqual(told(after: 91), [])
     }
 
-    @Test("BY-08: a topic that was entered ahead silences neither the check nor the alert; «Все были» ends it")
+    @Test("BY-08: a topic that was entered ahead silences neither the check nor the alert; «Они здесь» ends it")
     func topicAhead() async throws {
         try await school.open()
         try await school.serve(at: at(-60)) { client in
@@ -115,7 +115,8 @@ import Testing
         try await confirm(1, until: 75)
         try await expectEqual(told(), ["Masha absentWithoutReason", "check ended"])
         try await school.serve(at: at(76)) { client in
-            _ = try await school.reader(school.biologist, client).post(school.lesson + "/roll", [:])
+            _ = try await school.reader(school.biologist, client)
+                .post(school.lesson + "/keypad", ["key": "here", "unseen": school.masha.text])
         }
         try await expectEqual(told(after: 77), ["Masha absentWithoutReason ended"])
         let held: [String] = try await school.database.rows(
@@ -124,7 +125,7 @@ import Testing
         expectEqual(held, ["false", "true"])
     }
 
-    @Test("BY-08: a classmate's mark, a topic and an undone «н» silence no alert; a teacher's word on attendance ends it", arguments: 0..<4)
+    @Test("BY-08: a classmate's mark, a topic and an undone «н» silence no alert; a teacher's word on the pupil ends it", arguments: 0..<4)
     func classmatesMark(way: Int) async throws {
         try await school.open()
         try await pass(school.egor, at: -20, heard: -20)
@@ -141,8 +142,8 @@ import Testing
         try await confirm(1, until: 75)
         try await expectEqual(told(), ["Masha absentWithoutReason", "check ended"])
         let words: [(path: String, form: [String: String])] = [
-            ("/keypad", ["key": "present"]), ("", ["all-present": "1"]), ("", ["cell-\(school.masha.text)": "4"]),
-            ("", ["cell-\(school.egor.text)": "н", "was-cell-\(school.egor.text)": "5"]),
+            ("/keypad", ["key": "present", "away": school.masha.text]), ("", ["all-present": "1", "away": school.masha.text]),
+            ("", ["cell-\(school.masha.text)": "4"]), ("/keypad", ["key": "back", "pupil": school.masha.text]),
         ]
         try await school.serve(at: at(76)) { client in
             let teacher: Browser = try await school.reader(school.biologist, client)
@@ -256,7 +257,7 @@ import Testing
         try await expectEqual(told(after: 15, 75), ["Masha markedAbsent"])
         try await school.database.transaction { tx in
             let record: ClassRecord = try #require(try Directory.schoolClass(other.classID, in: tx))
-            try SettleDiscrepancy(child: school.masha, schoolClass: record, zone: .moscow, by: school.director)
+            try SettleDiscrepancy(child: school.masha, schoolClass: record, zone: .moscow)
                 .run(at: at(80), in: tx, outbox: school.outbox)
         }
         try await expectEqual(told(), ["Masha markedAbsent ended"])

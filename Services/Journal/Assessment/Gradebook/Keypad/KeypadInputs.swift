@@ -10,6 +10,12 @@ struct KeypadInputs: Inputs {
         case absent
         /// «Все были»: records that everybody was present.
         case present
+        /// «Они здесь»: the pupils in `unseen` are in the lesson, although they have passed no gate.
+        case here
+        /// «Здесь»: the chosen pupil is in the lesson, even if he has gone out through a gate.
+        case back
+        /// Turns the «н» of the pupils in `came` into a lateness.
+        case late
         case undo
         /// Leads to the pupil's remarks.
         case remark
@@ -33,10 +39,18 @@ struct KeypadInputs: Inputs {
     private static let keys: [(text: String, value: Key, title: Phrase?)] =
         CellKey.all.map { ($0.text, .cell($0.key), nil) } + [
             ("absent", .absent, nil), ("present", .present, nil), ("undo", .undo, nil), ("remark", .remark, nil),
-            ("typed", .typed, nil), ("field", .field, nil), ("move", .move, nil),
+            ("typed", .typed, nil), ("field", .field, nil), ("move", .move, nil), ("here", .here, nil),
+            ("back", .back, nil), ("late", .late, nil),
         ]
     private static let works: [(text: String, value: Work, title: Phrase?)] =
         LessonWork.places.map { ("\($0)", .place($0), nil) } + Work.kinds.map { ($0.rawValue, .kind($0), nil) }
+
+    /// The pupils whom the page named as absent.
+    static let away: Input<[UUID]> = Input.identifier("away").many
+    /// When the page was read, in seconds since 1970.
+    static let shown: Input<Int?> = Input.whole("shown", in: 0...9_999_999_999).optional
+
+    static func shown(in reader: FormReader) -> Date? { reader[shown].map { Date(timeIntervalSince1970: TimeInterval($0)) } }
 
     let key = Input.choice("key", among: keys)
     let lesson: NamedLesson.Fields = NamedLesson.inputs
@@ -44,7 +58,10 @@ struct KeypadInputs: Inputs {
     let pupil = Input.identifier("pupil").optional
     let work = Input.choice("work", among: works).or(.place(LessonWork.first))
     let comment = Input.line("comment", .tr("Comment on the mark"), maximumLength: CellEntry.longestComment).optional
-    let away = Input.identifier("away").many
+    let away: Input<[UUID]> = KeypadInputs.away
+    let unseen: Input<[UUID]> = Input.identifier("unseen").many
+    let came: Input<[UUID]> = Input.identifier("came").many
+    let shown: Input<Int?> = KeypadInputs.shown
     /// Whether the press comes from the gradebook's table, to which a browser then returns.
     let isFromTable: Input<Bool> = Input.yesWhenSent("table", value: "1")
     /// The idempotency token of the press, by which it counts once and can be undone.
@@ -66,6 +83,8 @@ struct KeypadInputs: Inputs {
     let isAlone: Input<Bool> = Input.yesWhenSent("alone", value: "1")
     /// Whether a typed cell goes on with the teacher's last press, as «-» does after «5».
     let completes = Input.yesWhenSent("completes", value: "1")
+    /// Whether a typed cell's text is the teacher's own typing, and not a stored cell's text, in which «оп 5» has a mark.
+    let isLiteral: Input<Bool> = Input.yesWhenSent("literal", value: "1")
     let isCarried: Input<Bool> = GradebookForm.inputs.isCarried
     let ahead = EarlyMarks.inputs.ahead
     /// The hidden fields with each cell's text as the teacher last saw it.

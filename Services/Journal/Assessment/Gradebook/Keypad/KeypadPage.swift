@@ -31,6 +31,10 @@ struct KeypadPage: Page {
         let signs: [Sign]
         /// Whether the pupil seems to be absent, though no absence is recorded yet.
         let isAway: Bool
+        /// Whether that is because he has no entry at the gates, and nothing else has seen him.
+        let isUnseen: Bool
+        /// Whether he has an «н», and has come in since the bell.
+        let isLate: Bool
         /// The pupil's recent marks and average: `оценки 4, 5, 3; средний 4,00`.
         let standing: String
         /// The comment on the pupil's first mark.
@@ -47,12 +51,14 @@ struct KeypadPage: Page {
         let isChosen: Bool
     }
 
-    /// The line above the class, with its one button.
+    /// A line above the class, with its button.
     struct Strip: Encodable, Sendable, Equatable {
         let text: String
         var names: String?
         var key: String?
         var button: String?
+        /// The title of a second button, which sends the key `here`.
+        var hereButton: String?
     }
 
     /// The teacher's last press.
@@ -98,6 +104,10 @@ struct KeypadPage: Page {
     /// The homework that is due in this lesson.
     let homework: String?
     let strip: Strip
+    /// The line of those whose «н» can become a lateness.
+    let lateStrip: Strip?
+    /// When the page was read, for the field `shown`.
+    let shown: Int
     let pupils: [Pupil]
     let works: [Work]
     /// The marks of the first row of keys: 5 to 2, or «зач» and «незач» where those are not given; empty without marks.
@@ -163,6 +173,8 @@ extension KeypadPage {
         (teacher, token) = (visit.viewer.personID, UUID.v7(at: visit.now))
         homework = read.opening.homework
         strip = read.strip(visit)
+        lateStrip = read.lateStrip(visit)
+        shown = LessonOpening.moment(of: visit)
         pupils = lesson.learners.pupils.map { read.pupil($0, isChosen: $0.id == asked[inputs.pupil], visit) }
         works = Self.works(of: lesson, chosen: asked[inputs.work], visit)
         func key(_ mark: String) -> Key { Key(value: mark, isBad: MarkValue.hasFailing(mark)) }
@@ -267,8 +279,7 @@ extension KeypadPage {
                 lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, visit, prefetching: queries, in: tx)
             releases = try Releases(of: counted, from: day, to: day, in: tx)
             opening = try LessonOpening(
-                lesson.key, lesson.slot, learners, cells: lesson.cells, lesson.notes, lesson.home, releases, planning, visit, in: tx
-            )
+                lesson.key, lesson.slot, learners, cells: lesson.cells, lesson.notes, releases, planning, visit, in: tx)
             isRollDue = lesson.begins <= visit.now && !planning.classes.source.isCalled
             let asksAll: Bool = visit.isAsked(KeypadPage.query.cells)
             let redrawn: [UUID] = learners.pupils.map(\.id).filter { asksAll || $0 == chosen }
@@ -292,7 +303,9 @@ extension KeypadPage {
             let missing: [LessonOpening.Missing] = opening.missing(naming: shownNames, visit)
             if let first = missing.first, lesson.lock.mayWrite {
                 let names: [String] = [first.names] + missing.dropFirst().map { "\($0.cause) \($0.names)" }
-                return Strip(text: first.cause, names: names.joined(separator: ". "), key: "absent", button: opening.button(visit))
+                return Strip(
+                    text: first.cause, names: names.joined(separator: ". "), key: "absent", button: opening.button(visit),
+                    hereButton: opening.hereButton(visit))
             }
             if lesson.begins > visit.now { return Strip(text: visit.tr("This lesson has not begun yet")) }
             let gap: String = hints.dataMissingSince.map { GateCoverage.words(missingSince: $0, visit) + ". " } ?? ""
@@ -305,6 +318,11 @@ extension KeypadPage {
             return Strip(text: isRollDue ? visit.tr("Who is absent?") : visit.tr("In the lesson: %@ of %@", all.count - absent, all.count))
         }
 
+        func lateStrip(_ visit: Visit) -> Strip? {
+            guard lesson.lock.mayWrite else { return nil }
+            return opening.late(visit).first.map { Strip(text: $0.cause, names: $0.names, key: "late", button: visit.tr("Mark «оп»")) }
+        }
+
         func pupil(_ child: ChildRecord, isChosen: Bool, _ visit: Visit) -> Pupil {
             let cells = PressKey.inputs.cells
             let filled = lesson.filledPlaces(of: child.id).map { (place: $0, entry: lesson.cell(of: child.id, place: $0)) }
@@ -313,7 +331,7 @@ extension KeypadPage {
                 id: child.id, surname: child.name?.surname ?? child.pupilCode,
                 given: [child.name?.given, child.distinction].compactMap(\.self).joined(separator: " "),
                 signs: filled.isEmpty ? unwritten(child.id, hint, visit) : filled.flatMap { Self.signs($0.entry) },
-                isAway: hint != nil,
+                isAway: hint != nil, isUnseen: hint?.cause == .noEntry, isLate: hints.latecomers.contains { $0.pupil.id == child.id },
                 standing: standing(of: child, visit), comment: filled.first { $0.entry.mark != nil }?.entry.comment,
                 seen: filled.map { Hidden(name: cells.was(cells.cell(child.id, place: $0.place).name).name, value: $0.entry.text) },
                 remarks: lesson.hasRemarks(for: child.id, visit) ? lesson.remarks(of: child.id) : nil, isChosen: isChosen)
@@ -335,7 +353,10 @@ extension KeypadPage {
             guard let hint else {
                 return lesson.home.words(about: pupil, visit).map { [Sign(text: visit.tr("at home"), isWord: true, meaning: $0)] } ?? []
             }
-            let unexplained: String = hint.cause == .noEntry ? visit.tr("no entry at the turnstile") : visit.tr("missed an earlier lesson")
+            let unexplained: String =
+                hint.cause == .goneOut
+                ? visit.tr("passed the gate at %@", hint.exit?.text ?? visit.tr("an unknown time"))
+                : hint.cause == .noEntry ? visit.tr("no entry at the turnstile") : visit.tr("missed an earlier lesson")
             let meaning: String = lesson.notes.byPupil[pupil].map { AbsenceWords.reason(of: $0, visit) } ?? unexplained
             return [Sign(text: hint.sign + "?", isWord: true, meaning: meaning)]
         }

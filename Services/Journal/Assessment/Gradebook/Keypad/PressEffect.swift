@@ -23,6 +23,11 @@ struct PressEffect {
     var undoneStep: Int?
     /// Whether it is «Все были».
     var confirmsPresence: Bool = false
+    /// Whether its absences come from the gradebook's table, which sends those of parents' notes by itself.
+    var isTyped: Bool = false
+    /// The pupils of whom it says that they are in the lesson, and when the page that it answers was read.
+    var seen: [UUID] = []
+    var shown: Date?
     var field: TypedField?
 
     /// Whether one ``RecordLesson`` can write both effects, provided that their cells differ.
@@ -49,11 +54,27 @@ extension KeypadLesson {
                 hasBegun: !fields.isEmpty && begins <= visit.now
             ).run(at: now, in: tx, outbox: outbox)
             for field in fields { try field.finish(in: self, tx) }
-            if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
-            if changing.contains(where: \.confirmsPresence) { try RollCall.confirm(key, at: visit.now, in: tx) }
+            if begins <= visit.now {
+                try RollCall.record(key, at: visit.now, in: tx, outbox: outbox)
+                try noteWhoIsThere(by: changing, visit, at: now, in: tx)
+            }
         }
         try LessonPress.add(effects, in: self, by: teacher, at: now, in: tx)
         try LessonPress.markUndone(steps: effects.compactMap(\.undoneStep), of: key.lessonID, in: tx)
+    }
+
+    private func noteWhoIsThere(by effects: [PressEffect], _ visit: Visit, at now: Date, in tx: borrowing Transaction) throws {
+        let call: RegisterCall = RegisterCall(key, learners, visit)
+        for undone in effects.compactMap({ effect in presses.first { $0.step == effect.undoneStep } }) {
+            try call.takeBack(madeAt: undone.at, in: tx)
+        }
+        let hasAbsence: Bool = effects.contains { effect in
+            effect.undoneStep == nil && RegisterCall.hasNewAbsence(effect.cells, over: cells, offered: effect.isTyped ? notes.byPupil : [:])
+        }
+        if hasAbsence { try call.call(at: now, in: tx) }
+        if effects.contains(where: \.confirmsPresence) { try call.confirmAll(at: now, in: tx) }
+        for effect in effects { try call.see(effect.seen, shown: effect.shown, at: now, in: tx) }
+        try call.see(teacher: visit.viewer.personID, with: home.days.values, at: now, in: tx)
     }
 
     private func recordedWorks(after effects: [PressEffect]) -> [Int: RecordLesson.Work] {

@@ -71,9 +71,13 @@ struct PressKey {
             effect = PressEffect(place: place, cells: [pupil: entry], work: work, name: name)
         case .absent:
             effect = PressEffect(place: LessonWork.first, cells: try absences(in: tx), name: name)
-        case .present:
+        case .present, .here, .back:
             guard lesson.begins <= visit.now else { throw Refusal(text: visit.tr("This lesson has not begun yet")) }
-            effect = PressEffect(place: LessonWork.first, cells: [:], confirmsPresence: true)
+            effect = PressEffect(
+                place: LessonWork.first, cells: [:], confirmsPresence: key == .present, seen: try seen(by: key, in: tx),
+                shown: KeypadInputs.shown(in: reader))
+        case .late:
+            effect = PressEffect(place: LessonWork.first, cells: try latenesses(in: tx), name: name)
         case .undo:
             guard let restoring = try undoing() else { return nil }
             effect = restoring
@@ -168,8 +172,32 @@ struct PressKey {
     private func absences(in tx: borrowing Transaction) throws -> [UUID: CellEntry] {
         let away = Set(reader[inputs.away] ?? [])
         let pupils = lesson.learners.pupils.map(\.id).filter { away.contains($0) && lesson.filledPlaces(of: $0).isEmpty }
-        let earlier: [UUID: EarlierAbsence] = try AwayHints.earlierAbsences(lesson.key, lesson.learners, visit, in: tx)
-        return Dictionary(uniqueKeysWithValues: pupils.map { ($0, AwayHints.entry(lesson.notes.byPupil[$0], earlier[$0])) })
+        let days: DaysAtLesson = try DaysAtLesson(lesson.key, lesson.learners, visit, in: tx)
+        return Dictionary(uniqueKeysWithValues: pupils.map { ($0, days.absence(of: $0, note: lesson.notes.byPupil[$0])) })
+    }
+
+    /// Returns the latenesses to record for the pupils in `came` who still have an «н».
+    private func latenesses(in tx: borrowing Transaction) throws -> [UUID: CellEntry] {
+        let came: Set<UUID> = Set(reader[inputs.came] ?? [])
+        let days: DaysAtLesson = try DaysAtLesson(lesson.key, lesson.learners, visit, in: tx)
+        return lesson.learners.pupils.map(\.id).filter(came.contains).reduce(into: [:]) { cells, pupil in
+            let cell: CellEntry = lesson.cell(of: pupil, place: LessonWork.first)
+            if cell.isPlainAbsence { cells[pupil] = days.lateness(of: pupil, in: cell) }
+        }
+    }
+
+    /// Returns the pupils of whom a key says that they are in the lesson.
+    private func seen(by key: KeypadInputs.Key, in tx: borrowing Transaction) throws -> [UUID] {
+        guard key == .back else {
+            let named: [UUID] = reader[key == .here ? inputs.unseen : inputs.away] ?? []
+            return try DaysAtLesson.notGoneOut(named, lesson.key, lesson.learners, visit, in: tx)
+        }
+        guard let pupil = reader[inputs.pupil] else { throw Refusal(text: visit.tr("Choose a pupil first.")) }
+        guard lesson.learners.pupils.contains(where: { $0.id == pupil }) else { throw Problem.notFound }
+        guard !lesson.cell(of: pupil, place: LessonWork.first).attendance.isAbsence else {
+            throw Refusal(text: visit.tr("%@ is marked absent. Press «оп», or erase the absence.", lesson.name(of: pupil)))
+        }
+        return [pupil]
     }
 
     /// Returns the effect that restores the cells of a press, except those that were changed again since.
@@ -192,7 +220,8 @@ struct PressKey {
         try cell.checkSeen(in: tx)
         if entry.mark != nil, entry.mark != cell.stored.mark { try checkBegun() }
         let work: LessonWork? = entry.mark != nil || entry.owed != nil ? lesson.works[cell.place] : nil
-        return PressEffect(place: cell.place, cells: [cell.pupil: entry], work: work, isCompletion: cell.isCompletion, name: name)
+        return PressEffect(
+            place: cell.place, cells: [cell.pupil: entry], work: work, isCompletion: cell.isCompletion, name: name, isTyped: true)
     }
 
     /// Throws a refusal that asks why marks of a closed period are corrected.

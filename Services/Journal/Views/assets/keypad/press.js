@@ -16,10 +16,18 @@
  */
 
 /** @type {Record<string, string | undefined>} */
-const signs = { absent: "н", erase: "×", undo: "↶", comment: "…" };
+const signs = { absent: "н", here: "✓", back: "✓", late: "оп", erase: "×", undo: "↶", comment: "…" };
+
+/**
+ * The field in which a key names the pupils that it changes.
+ * @type {Record<string, string | undefined>}
+ */
+const lists = { absent: "away", here: "unseen", late: "came" };
+/** The keys that say that pupils are in the lesson. They cannot be undone, and an absence corrects them. */
+const sightings = ["present", "here", "back"];
 
 /** @param {string} key */
-export const needsPupil = (key) => !["absent", "present", "undo"].includes(key);
+export const needsPupil = (key) => !lists[key] && !["present", "undo"].includes(key);
 
 /**
  * Returns whether a field of the form is sent with a key.
@@ -29,7 +37,8 @@ export const needsPupil = (key) => !["absent", "present", "undo"].includes(key);
  */
 function isSent(name, key, pupil) {
   if (name.startsWith("was-")) return needsPupil(key) && name.endsWith(pupil);
-  return { comment: key === "comment", away: key === "absent", pupil: needsPupil(key), press: false }[name] ?? true;
+  if (Object.values(lists).includes(name)) return name === lists[key === "present" ? "absent" : key];
+  return { comment: key === "comment", shown: sightings.includes(key), pupil: needsPupil(key), press: false }[name] ?? true;
 }
 
 /**
@@ -55,8 +64,8 @@ export function afterKey(waiting, key, form, token) {
   const same = [key, body.get("pupil"), body.get("work"), body.get("comment")].join();
   // The same press again comes from a finger that bounced.
   if (newest?.same === same) return waiting;
-  const pupils = key === "undo" ? newest?.pupils ?? [] : body.getAll(key === "absent" ? "away" : "pupil");
-  return [...waiting, { token, body: String(body), same, pupils, sign: signs[key] ?? key, isFinal: ["undo", "present"].includes(key) }];
+  const pupils = key === "undo" ? newest?.pupils ?? [] : body.getAll(lists[key] ?? "pupil");
+  return [...waiting, { token, body: String(body), same, pupils, sign: signs[key] ?? key, isFinal: ["undo", ...sightings].includes(key) }];
 }
 
 /**

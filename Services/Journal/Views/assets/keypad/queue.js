@@ -4,7 +4,9 @@
 
 /** @typedef {{ name: string, value: string }} Field */
 /** @typedef {{ text: string, meaning?: string, isBad: boolean, isWord: boolean, hasComment: boolean }} Sign */
-/** @typedef {{ id: string, standing: string, comment?: string, isAway: boolean, signs: Sign[], seen: Field[] }} Pupil */
+/** @typedef {{ isAway: boolean, isUnseen?: boolean, isLate?: boolean }} Named Whether the lines above the class name a pupil. */
+/** @typedef {Named & { id: string, standing: string, comment?: string, signs: Sign[], seen: Field[] }} Pupil */
+/** @typedef {{ text: string, names?: string, key?: string, button?: string, hereButton?: string }} Strip */
 /** @typedef {{ button: string, fields: Field[] }} Both The answer that keeps the stored entry beside the new one. */
 /** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[], both?: Both }} Question */
 /** @typedef {{ shown: string, note?: string, isBad: boolean, isAbsence: boolean, hasComment: boolean }} Look */
@@ -23,7 +25,9 @@
  * @typedef {object} Lesson The lesson as the school has it now, with what other teachers have written.
  * @property {string} title
  * @property {Pupil[]} pupils
- * @property {{ text: string, names?: string, key?: string, button?: string }} strip
+ * @property {Strip} strip
+ * @property {Strip} [lateStrip]
+ * @property {number} [shown] When the school read the lesson.
  * @property {{ text: string, token?: string }} [last]
  * @property {boolean} offersRoll
  * @property {RecordedCell} [cell] The cell that the press names.

@@ -47,24 +47,35 @@ function showPupil(pupil) {
   if (!seat) return;
   Object.assign(seat.dataset, { standing: pupil.standing, comment: pupil.comment ?? "" });
   find(seat, ".keypad-pupil").classList.toggle("keypad-pupil--away", pupil.isAway);
-  const fields = [...pupil.seen, ...(pupil.isAway ? [{ name: "away", value: pupil.id }] : [])];
+  const lists = Object.entries({ away: pupil.isAway, unseen: pupil.isUnseen, came: pupil.isLate }).filter(([, isListed]) => isListed);
+  const fields = [...pupil.seen, ...lists.map(([name]) => ({ name, value: pupil.id }))];
   const inputs = fields.map((field) => make("input", { type: "hidden", ...field }));
   find(seat, ".keypad-signs").replaceChildren(...pupil.signs.map(makeSign), ...inputs);
 }
 
-/** @param {Lesson["strip"]} strip */
-function showStrip({ text, names, key, button }) {
-  const strip = find(place, ".keypad-strip");
+/**
+ * @param {HTMLElement} strip
+ * @param {Lesson["strip"]} content
+ */
+function showStrip(strip, { text, names, key, button, hereButton }) {
   strip.classList.toggle("keypad-strip--asks", Boolean(key));
   write(find(strip, "span span"), text);
   write(find(strip, "b"), names ?? "");
   Object.assign(find(strip, "button"), { value: key ?? "", textContent: button ?? "", hidden: !key });
+  const here = strip.querySelector("[value=here]");
+  if (!hereButton) here?.remove();
+  else if (here) write(here, hereButton);
+  else strip.append(make("button", { className: "keypad-link", name: "key", value: "here" }, hereButton));
 }
 
 /** @param {Lesson} lesson */
 export function showRecorded(lesson) {
   lesson.pupils.forEach(showPupil);
-  showStrip(lesson.strip);
+  showStrip(find(place, ".keypad-strip"), lesson.strip);
+  const late = find(place, ".keypad-late");
+  late.hidden = !lesson.lateStrip;
+  if (lesson.lateStrip) showStrip(late, lesson.lateStrip);
+  find(form, "[name=shown]", HTMLInputElement).value = String(lesson.shown ?? "");
   undone.value = lesson.last?.token ?? "";
   lastRecorded = lesson.last?.text ?? lastRecorded;
   place.querySelector(".keypad-sheet [value=present]")?.toggleAttribute("hidden", !lesson.offersRoll);
