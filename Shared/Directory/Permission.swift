@@ -235,8 +235,10 @@ extension Permission {
     public static let seeClassToday = Permission("seeClassToday", ownClass: [.classTeacher], wholeSchool: heads)
     /// The head's first page: a school's day in totals. Of meals and money it shows counts and sums, never a child (AC-06, D-05).
     public static let seeSchoolToday = Permission("seeSchoolToday", wholeSchool: heads)
-    /// JR-18, AB-1: agree with a parent's note, say why somebody was away.
-    public static let giveReasons = Permission("giveReasons", ownClass: [.classTeacher])
+    /// JR-18, AB-1: agree with a parent's note; enter, shorten and withdraw an absence.
+    public static let giveReasons = Permission("giveReasons", ownClass: [.classTeacher], wholeSchool: heads)
+    /// Let a pupil go before his lessons end, and take that back.
+    public static let letPupilsGo: Permission = Permission("letPupilsGo", ownClass: [.classTeacher], wholeSchool: heads + [.nurse])
     /// Of a class's day only who is here and who is missing: no marks, and notes only with `seeAbsenceNotes`.
     public static let seeClassPresence = Permission(
         "seeClassPresence", ownClass: [.classTeacher], wholeSchool: heads + [.socialPedagogue, .psychologist])
@@ -285,7 +287,7 @@ extension Permission {
     public static let switchFireMode = Permission("switchFireMode", wholeSchool: heads + [.gateGuard])
     /// Up to which grade pupils need a permission to leave before their lessons end.
     public static let setEarlyLeaveRule = Permission("setEarlyLeaveRule", wholeSchool: heads + [.curator])
-    /// Give and withdraw such a permission; never the pupil, nor an adult whom the family let in (ID-30).
+    /// A parent gives such a permission, and he or the class teacher withdraws it; no adult whom the family let in (ID-30).
     public static let permitEarlyLeave = Permission("permitEarlyLeave", topic: .attendance, ownClass: [.classTeacher], guardians: .legalOnly)
     /// The rule, and who of a class or a school may leave early.
     public static let seeEarlyLeave = Permission("seeEarlyLeave", ownClass: [.classTeacher], wholeSchool: heads + [.curator, .gateGuard])
@@ -404,7 +406,7 @@ extension Permission {
         seeDiet, setDiet, confirmDiets, orderMeals, readMessages, writeAnnouncements, publishNews, seeCorrespondence,
         seeLoans, searchLibrary, keepLibrary, seeClassBooks, searchSchool,
         seeCards, blockCards, seeAbsenceFiles,
-        switchFireMode, setEarlyLeaveRule, permitEarlyLeave, seeEarlyLeave,
+        switchFireMode, setEarlyLeaveRule, permitEarlyLeave, seeEarlyLeave, letPupilsGo,
         callRoll, endRollCall, seeWhoIsInside, seeClassPresence,
         seePortfolio, addAchievements,
         takeTests,

@@ -44,7 +44,7 @@ public enum AbsenceNoteStep: String, DescribedEnum {
     case withdrawn
 }
 
-/// An adult of the family has sent, corrected or withdrawn a note of absence. `AbsenceNoteChanged` carries the note's state.
+/// A parent has sent, corrected or withdrawn a note of absence, or staff have ended it. `AbsenceNoteChanged` carries the note's state.
 public struct AdultChangedAbsenceNote: Event {
     public static let name: String = "journal.absence-note.changed-by-adult.v1"
 
@@ -59,9 +59,14 @@ public struct AdultChangedAbsenceNote: Event {
     public let until: Day
     /// Whether the child misses only some lessons of one day.
     public let isPartOfDay: Bool
+    /// Set where staff have ended the note because the child has come to school on this day.
+    public let cameOn: Day?
     public let at: Date
 
-    public init(noteID: UUID, personID: UUID, changedBy: UUID, step: AbsenceNoteStep, from: Day, until: Day, isPartOfDay: Bool, at: Date) {
+    public init(
+        noteID: UUID, personID: UUID, changedBy: UUID, step: AbsenceNoteStep, from: Day, until: Day, isPartOfDay: Bool, cameOn: Day? = nil,
+        at: Date
+    ) {
         self.noteID = noteID
         self.personID = personID
         self.changedBy = changedBy
@@ -69,6 +74,7 @@ public struct AdultChangedAbsenceNote: Event {
         self.from = from
         self.until = until
         self.isPartOfDay = isPartOfDay
+        self.cameOn = cameOn
         self.at = at
     }
 
@@ -77,6 +83,6 @@ public struct AdultChangedAbsenceNote: Event {
     public static var example: AdultChangedAbsenceNote {
         AdultChangedAbsenceNote(
             noteID: Example.absenceNote, personID: Example.child, changedBy: Example.guardian, step: .corrected, from: Example.day,
-            until: Example.day + 2, isPartOfDay: false, at: Example.moment)
+            until: Example.day + 2, isPartOfDay: false, cameOn: Example.day + 3, at: Example.moment)
     }
 }

@@ -17,7 +17,7 @@ public enum AbsenceNoteState: String, DescribedEnum {
     case sent
     /// The class teacher has read it and agrees (JR-18).
     case confirmed
-    /// Taken back by a parent, at the latest on its first school day.
+    /// Taken back by a parent, at the latest on its first school day, or by staff.
     case withdrawn
 }
 
@@ -50,13 +50,19 @@ public struct AbsenceNoteChanged: VersionedEvent {
     /// Set where the writer may not take the child from school: the note cancels meals until this day, even if it has ``ended``.
     /// The other fields say which days it excuses.
     public let mealsUntil: Day?
+    /// Set where staff have let the child go: the time from which he may leave, by the school's clock.
+    public let leavesAt: TimeOfDay?
+    /// Who has written the note, and so permits the child to leave for a part of a day.
+    public let writtenBy: UUID?
+    /// Whether that is a member of staff.
+    public let isByStaff: Bool?
     /// True when it was taken back; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         noteID: UUID, version: Int64, personID: UUID, schoolID: UUID, classID: UUID, from: Day, until: Day, firstLesson: Int? = nil,
         lastLesson: Int? = nil, awayFrom: TimeOfDay? = nil, awayUntil: TimeOfDay? = nil, reason: AbsenceNoteReason, state: AbsenceNoteState,
-        at: Date, mealsUntil: Day? = nil, ended: Bool = false
+        at: Date, mealsUntil: Day? = nil, leavesAt: TimeOfDay? = nil, writtenBy: UUID? = nil, isByStaff: Bool? = nil, ended: Bool = false
     ) {
         self.noteID = noteID
         self.version = version
@@ -73,6 +79,9 @@ public struct AbsenceNoteChanged: VersionedEvent {
         self.state = state
         self.at = at
         self.mealsUntil = mealsUntil
+        self.leavesAt = leavesAt
+        self.writtenBy = writtenBy
+        self.isByStaff = isByStaff
         self.ended = ended
     }
 
@@ -85,7 +94,8 @@ public struct AbsenceNoteChanged: VersionedEvent {
         AbsenceNoteChanged(
             noteID: Example.absenceNote, version: 2, personID: Example.child, schoolID: Example.school, classID: Example.schoolClass,
             from: Example.day, until: Example.day, firstLesson: 3, lastLesson: 3, awayFrom: Example.lessonStart,
-            awayUntil: Example.lessonEnd, reason: .doctor, state: .confirmed, at: Example.moment, mealsUntil: Example.day, ended: false)
+            awayUntil: Example.lessonEnd, reason: .doctor, state: .confirmed, at: Example.moment, mealsUntil: Example.day,
+            leavesAt: Example.lessonStart, writtenBy: Example.guardian, isByStaff: false, ended: false)
     }
 }
 
