@@ -67,7 +67,14 @@ enum WhatIsKept {
                 """
             }, .deleted),
         KeptTable("trip_place", about: ["person_id"], .deleted),
-        KeptTable("noted_absence", about: ["person_id"], isForGuardians: true, .deleted),
+        KeptTable(
+            "noted_absence", about: ["person_id"], merely: ["written_by"], isForGuardians: true,
+            shown: { reading, _ in
+                """
+                select t.* from noted_absence t where t.person_id = \(reading.person) and (t.leaves_at is null
+                    or \(mayRelease(reading, on: "\(reading.day)::date")) and \(mayRelease(reading, on: "t.from_on")))
+                """
+            }, .deleted),
         KeptTable("noted_attendance", about: ["person_id"], .deleted),
         KeptTable(
             "noted_pickup", about: ["person_id"],

@@ -86,7 +86,7 @@ enum JournalStates {
                 ).changed(noted)
             }
         },
-        .of(AbsenceNoteChanged.self) { page, tx in
+        .of(AbsenceNoteChanged.self, revision: 2) { page, tx in
             var timetables: [UUID: SchoolTimetable] = [:]
             return try AbsenceNote.rows(page.rows(by: "id"), in: tx).map { note in
                 let timetable = try timetables[note.classID] ?? SchoolTimetable.of(school: note.schoolID, only: note.classID, in: tx)

@@ -53,6 +53,7 @@ import Testing
         ],
         "access": [
             "leave_permission": .reported([.earlyLeavePermitted]),
+            "noted_absence": .heard(AbsenceNoteChanged.self),
             "alone_permission": .heard(PickupPermissionChanged.self),
             "visitor visit": .untold("A visit gives no right to a child."),
             "library_loan fire_mode passage_correction roll_call_start roll_call_tick": .untold("Only staff enter them."),

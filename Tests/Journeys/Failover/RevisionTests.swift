@@ -23,7 +23,7 @@ import Testing
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "files", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacherIDs", CardChanged.name: "changedAt",
-        ConsentChanged.name: "isGiven", MealCategoryChanged.name: "titledBy",
+        ConsentChanged.name: "isGiven", MealCategoryChanged.name: "titledBy", AbsenceNoteChanged.name: "writtenBy",
     ]
 
     /// Their revision adds no field. It keeps them from asking an older owner, whose catalogue does not let them hear the state.

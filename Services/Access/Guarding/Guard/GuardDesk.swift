@@ -30,6 +30,8 @@ struct GuardDesk: Encodable, Sendable {
     /// The last refusal, shown apart for a few minutes because in the morning its line scrolls away in seconds.
     let refused: GateLog.Line?
     let lines: [GateLog.Line]
+    /// Who may leave today before his lessons end.
+    let permissions: [PermissionRow]
     let log: String
     /// The search results, people who are inside first.
     let found: [Found]
@@ -67,11 +69,9 @@ extension GuardDesk {
             try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: visit.today, in: tx) == .allowed
         list = try InsideList(of: read.record, keepsCards: keepsCards, for: visit, in: tx)
         fire = read.fire
+        permissions = try PermissionRow.today(at: school, for: visit, in: tx)
         cardTasks = try CardTasksNotice.of(school, keepsCards: keepsCards, for: visit, in: tx)
-        rollCall = read.call.map { call in
-            let since: String = visit.tr("A roll call has been running since %@", visit.format.time(call.beganAt))
-            return read.record?.nameOfBuilding(call.building).map { "\(since): \($0)" } ?? since
-        }
+        rollCall = read.record.flatMap { read.call?.running(at: $0, for: visit) }
         rollCallAddress = Routes.address("/access/roll-call", query: ["school": school, "building": read.call?.building])
         (refused, lines) = (read.refused, read.lines)
         self.log = Routes.address("/access/schools/{school}/log", school)
@@ -96,7 +96,7 @@ extension GuardDesk {
                 id: person.id.text, name: person.listedName ?? visit.tr("Name not known"),
                 group: visit.group(of: person),
                 isInside: inside[person.id] != nil,
-                state: present.sightings[person.id]?.words(for: visit) ?? state(inside[person.id]),
+                state: present.state(of: person.id, for: visit) ?? state(nil),
                 address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]),
                 restriction: restricted[person.id].map { RestrictedPickups.warning(against: $0, visit) },
                 pupilPage: person.isPupil && !person.hasLeft && !person.isFinishingDay

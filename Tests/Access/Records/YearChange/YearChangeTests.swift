@@ -90,9 +90,10 @@ import Testing
         let school = school
         try await school.database.transaction { tx in
             guard let record = try Directory.schoolClass(school.schoolClass, in: tx) else { return }
-            try PermitEarlyLeave(
-                pupils: school.pupils, schoolClass: record, day: school.today + 3, from: .midnight, isByTeacher: true, giver: school.teacher
-            ).run(at: school.now, in: tx)
+            for pupil in school.pupils {
+                try PermitEarlyLeave(pupil: pupil, schoolClass: record, day: school.today + 3, from: .midnight, giver: school.mother)
+                    .run(at: school.now, in: tx)
+            }
         }
         var dice = SeededGenerator(seed: seed)
         let last = Int64(4 + seed % 2)

@@ -33,6 +33,66 @@ import Testing
         String(try #require(body.firstMatch(of: /name="permission" value="([^"]+)"/)).1)
     }
 
+    private func storeTeachersPermission(for pupils: [UUID]) async throws {
+        try await site.database.execute(
+            """
+            insert into leave_permission (id, person_id, school_id, class_id, day, from_time, is_by_teacher, given_by, given_at)
+            select \(UUID.v7()), pupil, \(school.school), \(school.schoolClass), \(school.today), '10:00', true, \(school.teacher), now()
+            from unnest(\(pupils)) as pupil
+            """)
+    }
+
+    @Test("Who is let go shows at the guard's without the rule, with the time and the giver; a restricted parent's note does not")
+    func guardsList() async throws {
+        try await school.story { [self] client in
+            try await useRule()
+            try await site.setRule(lastGrade: nil)
+            let nurse: UUID = .v7()
+            let named: PersonChanged = PersonChanged(
+                personID: nurse, version: 1, name: PersonName(surname: "Зайцева", given: "Вера"), gender: .female, accent: .sea,
+                isPupil: false)
+            let mother: PersonChanged = PersonChanged(
+                personID: school.mother, version: 9, name: PersonName(surname: "Белова", given: "Ольга"), gender: .female, accent: .sea,
+                isPupil: false)
+            try await site.database.transaction { try Directory.apply([Told(named), Told(mother)], in: $0) }
+            let id: UUID = .v7()
+            func hear(_ version: Int64, by writer: UUID, leavesAt: String?) async throws -> String {
+                let note: AbsenceNoteChanged = AbsenceNoteChanged(
+                    noteID: id, version: version, personID: school.masha, schoolID: school.school, classID: school.schoolClass,
+                    from: school.today, until: school.today, firstLesson: 3, reason: .doctor, state: .confirmed, at: school.now,
+                    leavesAt: leavesAt.map(Site.time), writtenBy: writer, isByStaff: leavesAt != nil)
+                try await site.database.transaction { try WhenHoursChange.store([Received(note)], in: $0) }
+                return try await school.browser(client, school.gateGuard).get("/access/schools/\(school.school.text)/inside").body
+            }
+            let desk: String = try await hear(1, by: nurse, leavesAt: "11:20")
+            for text in ["Белова Маша", "сегодня с 11:20", "разрешила школа: В.\u{a0}Зайцева"] { expect(desk.contains(text), "\(text)") }
+            expect(!desk.contains("врач"))
+            try await expect(!isHeld(at: "11:00"))
+            try await site.setRule(lastGrade: 7)
+            try await expectEqual([isHeld(at: "11:19"), isHeld(at: "11:20")], [true, false])
+
+            try await expect(hear(2, by: school.mother, leavesAt: nil).contains("(11:00)"))
+            let restricted: RightsChanged = RightsChanged(
+                personID: school.mother, version: 9, roles: [],
+                children: [Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true, until: nil)],
+                pickupRestrictions: [PickupRestriction(childID: school.masha, from: school.today)])
+            try await site.database.transaction { try Directory.apply([Told(restricted)], in: $0) }
+            try await expect(!hear(3, by: school.mother, leavesAt: nil).contains("id=\"leaving\""))
+            try await expect(isHeld(at: "11:20"))
+            try await expect(hear(4, by: nurse, leavesAt: "11:20").contains("Кому нельзя отдавать ребёнка"))
+
+            let others: [AbsenceNoteChanged] = school.pupils.filter { $0 != school.masha }.map { pupil in
+                AbsenceNoteChanged(
+                    noteID: .v7(), version: 1, personID: pupil, schoolID: school.school, classID: school.schoolClass, from: school.today,
+                    until: school.today, firstLesson: 3, reason: .other, state: .confirmed, at: school.now, leavesAt: Site.time("11:20"),
+                    writtenBy: nurse, isByStaff: true)
+            }
+            try await site.database.transaction { try WhenHoursChange.store(others.map { Received($0) }, in: $0) }
+            let together: String = try await hear(5, by: nurse, leavesAt: "11:20")
+            expect(together.contains("4 ученика, 7\u{a0}«Б»") && together.contains("Кому нельзя отдавать ребёнка"))
+        }
+    }
+
     @Test("Only known lessons of his own hold a pupil, and only in the grades that the school has chosen") func hours() async throws {
         try await school.open()
         try await site.equip()
@@ -167,7 +227,7 @@ import Testing
         }
     }
 
-    @Test("The head chooses the grades; the pages name the gates that do not check, and are silent where the rule is off")
+    @Test("The head chooses the grades; the pages name the gates that do not check, and list permissions without the rule too")
     func rule() async throws {
         try await school.story { [self] client in
             try await site.equip()
@@ -178,8 +238,9 @@ import Testing
             let keeper = try await school.browser(client, school.gateGuard)
             let form = ["day": school.today.iso, "from": "11:00"]
             try await expect(!mother.get("/access/attendance").body.contains(childPath))
-            try await expect(mother.get(childPath).body.contains("Разрешение не требуется"))
-            try await expectEqual(mother.post(childPath, form).status, .unprocessableContent)
+            try await expect(mother.get(childPath).body.contains("турникеты не задерживают"))
+            try await expectEqual(mother.post(childPath, form).status, .seeOther)
+            try await expect(keeper.get(schoolPath).body.contains("сегодня с 11:00"))
             try await expectEqual(keeper.post(schoolPath, ["grade": "7"]).status, .notFound)
             try await expectEqual(head.post(schoolPath, ["grade": "12"]).status, .unprocessableContent)
 
@@ -239,19 +300,17 @@ import Testing
         }
     }
 
-    @Test("SC-01: the class teacher permits a pupil or her whole class; a pupil who moves takes no permission along") func teacher()
+    @Test("SC-01: a class teacher's stored permission holds until it is withdrawn; a pupil who moves takes none along") func teacher()
         async throws
     {
         try await school.story { [self] client in
             try await useRule()
             let teacher = try await school.browser(client, school.teacher)
             let mother = try await school.browser(client, school.mother)
-            func form(_ who: UUID, _ from: String) -> [String: String] { ["pupil": who.text, "day": school.today.iso, "from": from] }
-            try await expect(teacher.visit("/access/early-leave").body.contains("Весь класс"))
-            try await expectEqual(teacher.post(classPath, form(school.mother, "9:00")).status, .unprocessableContent)
-            _ = try await teacher.post(classPath, form(school.pupils[1], "9:00"))
+            try await expect(teacher.visit("/access/early-leave").body.contains("/journal/classes/\(school.schoolClass.text)/release"))
+            try await expectEqual(teacher.post(childPath, ["day": school.today.iso, "from": "9:00"]).status, .notFound)
             try await expect(isHeld(at: "10:00"))
-            _ = try await teacher.post(classPath, form(school.schoolClass, "10:00"))
+            try await storeTeachersPermission(for: school.pupils)
             let page = try await teacher.get(classPath).body
             #expect(page.contains("5 учеников, 7\u{a0}«Б»") && !page.contains("с 9:00"))
             try await expect(!isHeld(at: "10:00"))
@@ -270,7 +329,7 @@ import Testing
             try await expect(mother.get(childPath).body.contains(overruled))
             try await expectEqual(site.count("leave_permission where withdrawn_at is null"), 0)
 
-            _ = try await teacher.post(classPath, form(school.masha, "10:00"))
+            try await storeTeachersPermission(for: [school.masha])
             _ = try await mother.post(childPath, ["day": school.today.iso, "from": "11:00"])
             try await expect(!isHeld(at: "10:00"), "the earlier of the two counts")
             try await expect(!mother.get(childPath).body.contains(overruled), "the teacher has given another")

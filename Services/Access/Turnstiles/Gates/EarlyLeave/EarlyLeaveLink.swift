@@ -10,7 +10,7 @@ struct EarlyLeaveLink: Encodable, Sendable, Equatable {
     /// The day and time of the child's next permission, in words.
     let next: String?
 
-    /// The links of those children to whom the rule applies.
+    /// The links of those children whom the gates hold back. For the others, a note of absence is all that a parent needs.
     static func of(_ children: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [UUID: EarlyLeaveLink] {
         let rules = try EarlyLeaveRule.lastGrades(at: Array(Set(children.map(\.schoolID))), in: tx)
         let covered = children.filter { !$0.hasLeft && EarlyLeaveRule.covers($0, lastGrade: rules[$0.schoolID]) }.map(\.id)

@@ -47,11 +47,6 @@ struct EarlyLeaveRoutes {
             try await page($0, FieldErrors())
         }
         book.form(
-            "/access/classes/{class}/early-leave", .permitEarlyLeave, about: schoolClass,
-            inputs: EarlyLeaveForms.when.and(EarlyLeaveForms.who),
-            again: page
-        ) { try await forms.permitInClass($0) }
-        book.form(
             "/access/classes/{class}/early-leave/withdrawal", .permitEarlyLeave, about: schoolClass, inputs: EarlyLeaveForms.permission,
             again: page
         ) { try await forms.withdrawInClass($0) }

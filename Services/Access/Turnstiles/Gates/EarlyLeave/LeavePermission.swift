@@ -3,9 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A parent's or the class teacher's permission for a pupil to leave school on a day, from some time on.
+/// A parent's permission for a pupil to leave school on a day, from some time on. The class teacher may withdraw it.
 ///
-/// Family and teacher have one each for a day, and the earlier time counts. Either may withdraw the other's.
+/// A stored permission of a class teacher holds too. Of two for one day the earlier time counts, and the family may withdraw either.
 struct LeavePermission: Sendable, Equatable {
     /// The ID, shared by all pupils who were given the permission together.
     let id: UUID
@@ -122,25 +122,23 @@ extension LeavePermission: Record {
     }
 }
 
-/// Gives pupils of one class a permission, in place of the one that the same side gave them for that day.
+/// Gives a pupil a parent's permission, in place of the one that his family gave him for that day.
 struct PermitEarlyLeave {
-    var pupils: [UUID]
+    let pupil: UUID
     let schoolClass: ClassRecord
     let day: Day
     let from: TimeOfDay
-    let isByTeacher: Bool
     let giver: UUID
 
-    /// Returns those of the pupils for whom the permission would hold on its day.
-    func covered(in tx: borrowing Transaction) throws -> [UUID] {
-        try tx.rows(
+    /// Returns whether the permission would hold on its day.
+    func wouldHold(in tx: borrowing Transaction) throws -> Bool {
+        try tx.first(
             """
-            select l.person_id from (
-                select pupil as person_id, \(schoolClass.schoolID)::uuid as school_id, \(schoolClass.id)::uuid as class_id,
-                    \(day)::date as day, \(giver)::uuid as given_by
-                from unnest(\(pupils)) as pupil) l
+            select true from (
+                select \(pupil)::uuid as person_id, \(schoolClass.schoolID)::uuid as school_id, \(schoolClass.id)::uuid as class_id,
+                    \(day)::date as day, \(giver)::uuid as given_by offset 0) l
             where \(LeavePermission.holds)
-            """, as: UUID.self)
+            """, as: Bool.self) ?? false
     }
 
     func run(at now: Date, in tx: borrowing Transaction) throws {
@@ -149,13 +147,12 @@ struct PermitEarlyLeave {
         try tx.execute(
             """
             update leave_permission set withdrawn_by = \(giver), withdrawn_at = \(now)
-            where person_id = any(\(pupils)) and day = \(day) and is_by_teacher = \(isByTeacher) and withdrawn_at is null
+            where person_id = \(pupil) and day = \(day) and not is_by_teacher and withdrawn_at is null
             """)
         try tx.execute(
             """
             insert into leave_permission (id, person_id, school_id, class_id, day, from_time, is_by_teacher, given_by, given_at)
-            select \(UUID.v7(at: now)), pupil, \(schoolClass.schoolID), \(schoolClass.id), \(day), \(from), \(isByTeacher), \(giver), \(now)
-            from unnest(\(pupils)) as pupil
+            values (\(UUID.v7(at: now)), \(pupil), \(schoolClass.schoolID), \(schoolClass.id), \(day), \(from), false, \(giver), \(now))
             """)
     }
 }

@@ -20,6 +20,8 @@ struct PermissionRow: Encodable, Sendable, Equatable {
     var withdrawal: Withdrawal?
     /// Why the permission does not hold; nil for one that does.
     var lapse: String?
+    /// The parents to whom the pupil must not be handed over; only in the guard's list.
+    var restriction: String?
     /// The pupil whom the row names; nil for a row about several.
     var pupil: UUID?
     /// The address of the pupil's page; nil where the reader may not open it.
@@ -88,32 +90,6 @@ extension PermissionRow {
         }
     }
 
-    /// A row for each of these pupils whose parents' note takes him out of today's lessons after he has come.
-    static func notes(at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
-        let places: SQL = Directory.dayPlaces(of: "n.person_id", on: "\(visit.today)", unlessIn: "n.class_id")
-        let notes: [(UUID, Int, JSON<ExcusedHours.Note>, JSON<DayPlaces>?)] = try tx.rows(
-            """
-            select person_id, first_lesson, \(PupilsDay.noteJSON), \(places) from noted_absence n
-            where school_id = \(school) and until_on >= \(visit.today) and from_on <= \(visit.today) and first_lesson is not null and not ended
-            order by first_lesson, id
-            """, as: UUID.self, Int.self, JSON<ExcusedHours.Note>.self, JSON<DayPlaces>?.self)
-        return notes.compactMap { person, first, note, places -> PermissionRow? in
-            guard let pupil = pupils.first(where: { $0.id == person }) else { return nil }
-            // Russian has another preposition before «второго».
-            var when: String = first == 2 ? visit.tr("today from lesson 2 on") : visit.tr("today from lesson %@ on", first)
-            let absence = ExcusedHours(note.value, on: places?.value.limited(to: school))
-            // Where two classes are concerned, a lesson's number does not say whose it is.
-            if let hours = absence.hours, let from = hours.from {
-                when = visit.tr("today from %@", from.text)
-                if let until = hours.until { when = visit.tr("today from %@ to %@", from.text, until.text) }
-            } else if let last = absence.last {
-                when = last == first ? visit.tr("today for lesson %@", first) : visit.tr("today for lessons %@ to %@", first, last)
-            }
-            return PermissionRow(
-                who: withClass(name(pupil), of: pupil), when: when, source: visit.tr("by a parent's note of absence"), pupil: person)
-        }
-    }
-
     /// A row for each of today's trips and each class of these pupils that goes on it.
     static func trips(_ places: [TripPlace], of pupils: [ChildRecord], for visit: Visit) -> [PermissionRow] {
         var shown: Set<UUID> = []
@@ -151,7 +127,7 @@ extension PermissionRow {
 
     static func name(_ pupil: ChildRecord) -> String { pupil.listedName }
 
-    private static func withClass(_ who: String, of pupil: ChildRecord) -> String { pupil.className.map { "\(who), \($0)" } ?? who }
+    static func withClass(_ who: String, of pupil: ChildRecord) -> String { pupil.className.map { "\(who), \($0)" } ?? who }
 }
 
 extension LeavePermission {

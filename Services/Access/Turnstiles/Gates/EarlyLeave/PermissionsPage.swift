@@ -9,8 +9,6 @@ import Web
 struct PermissionsPage: Page {
     struct Giving: Encodable, Sendable, Equatable {
         let action: String
-        /// The choice of a pupil; only on a class's page.
-        let who: Field?
         let day: Field
         let from: Field
     }
@@ -35,8 +33,12 @@ struct PermissionsPage: Page {
     var restrictions: [String] = []
     /// Whether the viewer may not take the child today, and so is shown no permission.
     var isRestricted: Bool = false
-    /// The form that gives a permission; nil for a viewer who may only read, or where the rule does not apply.
+    /// The form that gives a permission; only for a parent.
     let giving: Giving?
+    /// The address of Journal's form for a parent's note, which excuses the missed lessons too.
+    var note: String?
+    /// The address of Journal's form by which staff let a child go.
+    var letGo: String?
 }
 
 extension PermissionsPage {
@@ -58,19 +60,26 @@ extension PermissionsPage {
             let lastDay: Day? = rights.lastDay(of: viewer, about: id)
             let isRestricted: Bool = rights.restrictedDays(of: viewer, about: id).includes(visit.today)
             let isShown: (LeavePermission) -> Bool = { !$0.isHidden(from: viewer, by: rights, today: visit.today) }
+            let isParent: Bool = try mayGive && EarlyLeaveForms.isParent(of: id, visit, in: tx)
+            let noted: [PermissionRow] =
+                try mayGive && !isRestricted ? PermissionRow.notes(at: child.schoolID, of: [child], for: visit, in: tx) : []
             let rows = try PermissionRow.rows(
-                LeavePermission.of(pupils: applies ? [id] : [], from: visit.today, in: tx).filter(isShown), of: [child],
+                LeavePermission.of(pupils: child.hasLeft ? [] : [id], from: visit.today, in: tx).filter(isShown), of: [child],
                 withdrawal: mayGive ? Routes.address("/access/children/{child}/early-leave/withdrawal", id) : nil, until: lastDay,
                 for: visit, in: tx)
             var page = PermissionsPage(
                 form, section: "attendance", subject: PermissionRow.name(child),
                 enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) { $0.id == child.classID } : nil,
-                permissions: rows,
-                giving: applies && mayGive && !isRestricted
-                    ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil, lastDay: lastDay) : nil)
-            page.overruled = try PermissionRow.overruled(of: applies ? [child] : [], where: isShown, for: visit, in: tx)
+                permissions: noted + rows,
+                giving: isParent && !child.hasLeft && !isRestricted
+                    ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), lastDay: lastDay) : nil)
+            page.overruled = try PermissionRow.overruled(of: child.hasLeft ? [] : [child], where: isShown, for: visit, in: tx)
             page.restrictions = try RestrictedPickups.lines(about: mayGive && !isRestricted ? [child] : [], for: visit, in: tx)
             page.isRestricted = isRestricted
+            if page.giving != nil { page.note = Routes.address("/journal/children/{child}/absence", id) }
+            if mayGive, !isParent, let home = child.classID {
+                page.letGo = Routes.address("/journal/classes/{class}/release", home, query: ["pupil": id])
+            }
             page.back = Routes.address("/access/children/{child}/attendance", id)
             return page
         }
@@ -84,20 +93,18 @@ extension PermissionsPage {
             guard let schoolClass = own.first(where: { $0.id == id }) else { throw Problem.notFound }
             let school = schoolClass.schoolID
             let applies = EarlyLeaveRule.covers(grade: schoolClass.name.grade, lastGrade: try EarlyLeaveRule.lastGrade(at: school, in: tx))
-            let pupils = applies ? try Self.pupils(of: schoolClass, on: visit.today, in: tx) : []
+            let pupils = try Self.pupils(of: schoolClass, on: visit.today, in: tx)
             let rows = try PermissionRow.rows(
                 LeavePermission.of(pupils: pupils.map(\.id), inClass: id, from: visit.today, in: tx), of: pupils,
                 withdrawal: Routes.address("/access/classes/{class}/early-leave/withdrawal", id), for: visit, in: tx)
             let others: [PermissionRow] =
                 try PermissionRow.trips(TripPlace.of(school: school, on: visit.today, in: tx), of: pupils, for: visit)
                 + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx)
-            let choices = pupils.map { (value: $0.id, title: PermissionRow.name($0)) } + [(value: id, title: visit.tr("The whole class"))]
-            let who = form.field(EarlyLeaveForms.who, among: choices, blank: "—")
             var page = PermissionsPage(
                 form, section: "early-leave", subject: schoolClass.name.description,
                 enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) { $0.id == id } : nil,
-                permissions: try PermissionRow.linked(others + rows, for: visit, in: tx),
-                giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
+                permissions: try PermissionRow.linked(others + rows, for: visit, in: tx), giving: nil)
+            page.letGo = Routes.address("/journal/classes/{class}/release", id)
             page.overruled = try PermissionRow.overruled(of: pupils, for: visit, in: tx)
             page.restrictions = try RestrictedPickups.lines(about: pupils, for: visit, in: tx)
             if own.count > 1 { page.classes = links(to: own, current: id, for: visit) }
@@ -140,10 +147,10 @@ extension PermissionsPage {
 }
 
 extension PermissionsPage.Giving {
-    fileprivate init(_ form: FormRenderer, action: String, who: Field?, lastDay: Day? = nil) {
+    fileprivate init(_ form: FormRenderer, action: String, lastDay: Day?) {
         let hint: String? = lastDay.map { form.visit.tr("No later than %@, the last day of your access.", form.visit.format.date($0)) }
         self.init(
-            action: action, who: who, day: form.field(EarlyLeaveForms.when.day, form.visit.today, hint: hint),
+            action: action, day: form.field(EarlyLeaveForms.when.day, form.visit.today, hint: hint),
             from: form.field(EarlyLeaveForms.when.from))
     }
 }

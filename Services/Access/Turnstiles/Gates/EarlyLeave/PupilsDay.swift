@@ -31,6 +31,11 @@ struct PupilsDay: Sendable, Equatable {
             'from', left(n.away_from::text, 5), 'until', left(n.away_until::text, 5))
         """
 
+    /// The condition that the row `n` of `noted_absence` holds on its day. For a part of a day, its writer must be allowed to take the child.
+    static let noteHolds: SQL = """
+        (not n.ended and (n.first_lesson is null or \(Directory.giverMayRelease("n.written_by", about: "n.person_id", on: "n.from_on"))))
+        """
+
     /// The hours of a trip on this day; nil where it begins on an earlier day or ends on a later one.
     struct Trip: Codable, Sendable, Equatable {
         var leaves: TimeOfDay?
@@ -55,7 +60,7 @@ struct PupilsDay: Sendable, Equatable {
     /// The pupil's lessons in the class in which he began the day, in any order.
     var lessons: [Lesson]
     var absences: [ExcusedHours] = []
-    /// The earliest time from which a permission lets the pupil leave.
+    /// The earliest time from which a parent or staff have permitted the pupil to leave.
     var permittedFrom: TimeOfDay?
     var trips: [Trip] = []
     var afternoon: Afternoon = Afternoon()
@@ -119,12 +124,16 @@ extension PupilsDay {
                     and h.class_id = any(array(select class_id from \(Directory.places(of: "p.person_id", on: "p.day")) own))) as lessons,
                 exists (select from class_hours g where g.school_id = r.school_id and g.day = p.day and g.meetings <> '[]') as has_meetings,
                 (select c.grade from \(Directory.pupilsInClasses) c where c.person_id = p.person_id and c.class_id = p.class_id) as grade,
-                (select min(l.from_time) from leave_permission l
-                where l.person_id = p.person_id and l.day = p.day and l.school_id = r.school_id and l.withdrawn_at is null
-                    and \(LeavePermission.holds)) as permitted_from,
+                least(
+                    (select min(l.from_time) from leave_permission l
+                    where l.person_id = p.person_id and l.day = p.day and l.school_id = r.school_id and l.withdrawn_at is null
+                        and \(LeavePermission.holds)),
+                    (select min(n.leaves_at) from noted_absence n
+                    where n.person_id = p.person_id and n.school_id = r.school_id and n.until_on = p.day and \(noteHolds))
+                ) as permitted_from,
                 (select jsonb_agg(\(noteJSON)) from noted_absence n
                 where n.person_id = p.person_id and n.school_id = r.school_id and p.day between n.from_on and n.until_on
-                    and not n.ended) as notes,
+                    and n.leaves_at is null and \(noteHolds)) as notes,
                 (select jsonb_agg(jsonb_build_object(
                     'leaves', case when t.from_on = p.day then to_char(t.leaves_at, 'HH24:MI') end,
                     'returns', case when t.until_on = p.day then to_char(t.returns_at, 'HH24:MI') end))

@@ -22,7 +22,7 @@ struct SchoolLeavePage: Page {
     let classes: LinkRow?
     let done: String?
     let rule: String
-    /// Today's permissions and trips; nil with neither rule nor trip, and for a curator, who reads no attendance.
+    /// Who may leave today; nil for a curator, who reads no attendance.
     let today: Today?
     let enforcement: Enforcement
     let choice: Choice?
@@ -37,7 +37,7 @@ extension SchoolLeavePage {
             let readsPupils = try Self.may(.watchGate, at: school, visit, in: tx) || Self.may(.seeAttendance, at: school, visit, in: tx)
             return (
                 lastGrade: lastGrade,
-                today: readsPupils ? try Self.today(at: school, lastGrade, for: visit, in: tx) : nil,
+                today: readsPupils ? Today(permissions: try PermissionRow.today(at: school, for: visit, in: tx)) : nil,
                 enforcement: try Enforcement(at: school, for: visit, in: tx) {
                     EarlyLeaveRule.covers(grade: $0.name.grade, lastGrade: lastGrade)
                 },
@@ -50,10 +50,9 @@ extension SchoolLeavePage {
         done = visit.isAsked(.saved) ? visit.tr("Saved.") : nil
         rule =
             read.lastGrade.map {
-                visit.tr(
-                    "Up to grade %@, pupils leave before their lessons end only with a permission from a parent or the class teacher.", $0)
+                visit.tr("Up to grade %@, pupils leave before their lessons end only with a permission from a parent or the school.", $0)
             }
-            ?? visit.tr("Pupils need no permission to leave before their lessons end.")
+            ?? visit.tr("The gates let pupils out before their lessons end, with or without a permission.")
         today = read.today
         enforcement = read.enforcement
         let grades: [(value: Int?, title: String)] = EarlyLeaveRule.grades.map { ($0, visit.tr("Pupils up to grade %@", $0)) }
@@ -63,21 +62,5 @@ extension SchoolLeavePage {
 
     private static func may(_ permission: Permission, at school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
         try Directory.decide(visit.viewer, permission, about: .school(school), on: visit.today, in: tx) == .allowed
-    }
-
-    private static func today(
-        at school: UUID, _ lastGrade: Int?, for visit: Visit, in tx: borrowing Transaction
-    ) throws -> Today? {
-        let trips: [TripPlace] = try TripPlace.of(school: school, on: visit.today, in: tx)
-        guard lastGrade != nil || !trips.isEmpty else { return nil }
-        let all: [ChildRecord] = try Attending.pupils(at: school, on: visit.today, in: tx)
-        let pupils = all.filter { EarlyLeaveRule.covers($0, lastGrade: lastGrade) }
-        let permissions = try LeavePermission.of(school: school, on: visit.today, in: tx)
-        let rows: [PermissionRow] =
-            try PermissionRow.lapsed(at: school, of: pupils, for: visit, in: tx)
-            + PermissionRow.trips(trips, of: all, for: visit)
-            + PermissionRow.rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx)
-            + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx)
-        return Today(permissions: try PermissionRow.linked(rows, for: visit, in: tx))
     }
 }

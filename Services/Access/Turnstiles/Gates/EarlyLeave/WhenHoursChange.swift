@@ -7,10 +7,10 @@ import Postgres
 /// Keeps Access's copy of when a pupil is due at school: his lessons and groups, his parents' notes, his trips and his absences.
 enum WhenHoursChange {
     static let hearing = Hearing(
-        queue: "access.hours",
+        queue: "access.hours", afterBatch: { await GateNews.passagesHeard.tell($0) },
         [
             .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours").needing(revision: 4),
-            .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
+            .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence").needing(revision: 2),
             .each(TripPlaceChanged.self) { place, tx, _ in try TripPlace.store(place, in: tx) }.kept(in: "trip_place"),
             // Only today's gates and roll call read these, so their history is never fetched.
             .batch(AttendanceChanged.self) { marks, tx, _ in try store(marks, now: Date(), in: tx) }.withoutCatchingUp(),
@@ -47,20 +47,25 @@ enum WhenHoursChange {
         try tx.execute(
             """
             insert into noted_absence as known
-                (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id)
+                (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id,
+                leaves_at, written_by, is_by_staff)
             select distinct on (id) * from unnest(
                 \(notes.map(\.noteID)), \(notes.map(\.personID)), \(notes.map(\.schoolID)), \(notes.map(\.from)), \(notes.map(\.until)),
                 \(notes.map(\.firstLesson)), \(notes.map(\.lastLesson)), \(notes.map { $0.ended || $0.state == .withdrawn }),
-                \(received.map(\.version)), \(notes.map(\.awayFrom)), \(notes.map(\.awayUntil)), \(notes.map(\.classID))
+                \(received.map(\.version)), \(notes.map(\.awayFrom)), \(notes.map(\.awayUntil)), \(notes.map(\.classID)),
+                \(notes.map(\.leavesAt)), \(notes.map(\.writtenBy)), \(notes.map(\.isByStaff))::boolean[]
             ) as told (
-                id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id)
+                id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version, away_from, away_until, class_id,
+                leaves_at, written_by, is_by_staff)
             order by id, version desc
             on conflict (id) do update set person_id = excluded.person_id, school_id = excluded.school_id, from_on = excluded.from_on,
                 until_on = excluded.until_on, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
                 ended = excluded.ended, version = excluded.version, away_from = excluded.away_from, away_until = excluded.away_until,
-                class_id = excluded.class_id
-            where excluded.version > known.version
+                class_id = excluded.class_id, leaves_at = excluded.leaves_at, written_by = excluded.written_by,
+                is_by_staff = excluded.is_by_staff
+            where excluded.version \(VersionRule(for: received).comparison) known.version
             """)
+        GateNews.note(notes.map(\.schoolID), in: tx)
     }
 
     /// For how many days after their own the marks of attendance are kept.
