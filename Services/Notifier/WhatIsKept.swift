@@ -60,7 +60,15 @@ enum WhatIsKept {
         KeptTable("family_change", about: ["person_id", "child_id", "changed_by"], owner: "person_id", .deleted),
         KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
         KeptTable("open_submission", about: ["child_id"], hides: ["reviewer_ids"], owner: "child_id", .deleted),
-        KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
+        KeptTable(
+            "absence_note", about: ["child_id"], isForGuardians: true,
+            shown: { reading, _ in
+                """
+                select t.* from absence_note t where t.child_id = \(reading.person) and (not t.is_let_go
+                    or \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.child_id", on: "\(reading.day)::date"))
+                    and \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.child_id", on: "t.from_on")))
+                """
+            }, .deleted),
         KeptTable("certificate_heard", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("meal_entitlement", about: ["child_id"], isForGuardians: true, .deleted),

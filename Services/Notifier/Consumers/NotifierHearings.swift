@@ -47,7 +47,7 @@ enum NotifierHearings {
     private static let feed = Hearing(
         queue: "notifier.feed", prefetch: 400, batch: 100, afterBatch: { await LiveFeed.changes.tell($0) },
         [
-            told(PassageRecorded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.gathered(for: gathering),
+            .batch(PassageRecorded.self) { received, tx, _ in try tell(passages: received, in: tx) }.gathered(for: gathering),
             .batch(PassageChanged.self) { received, tx, _ in try WhenPassageChanges.react(to: received, in: tx) },
             .batch(PassagesConfirmed.self) { received, tx, _ in
                 try GateHorizon.store(received.map(\.event), in: tx)
@@ -113,7 +113,7 @@ enum NotifierHearings {
                 try tell([heard], in: tx) { WhenSomethingHappens.notice(of: $0.event, day: day, version: $0.version) }
             },
             told(BalanceLow.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
-            .batch(AbsenceNoteChanged.self) { received, tx, _ in try WhenAbsenceIsTold.remember(received, in: tx) },
+            .batch(AbsenceNoteChanged.self) { received, tx, _ in try NewsOfLeaving.tell(received, at: Date(), in: tx) },
             .batch(ConsentChanged.self) { received, tx, _ in try WhenConsentIsDecided.remember(received, in: tx) },
             .batch(TransferChanged.self) { received, tx, _ in try WhenPupilMoves.react(to: received, in: tx) },
             .each(YearChangeChanged.self) { heard, tx, _ in try WhenYearChanges.follow(heard, in: tx) },
@@ -156,6 +156,17 @@ enum NotifierHearings {
         // An open page shows today: earlier days that are filled in change nothing on it.
         let yesterday = SchoolZone.moscow.day(of: Date()) - 1
         LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(LiveFeed.key), in: tx)
+    }
+
+    static func tell(passages: [Received<PassageRecorded>], at now: Date = Date(), in tx: borrowing Transaction) throws {
+        var zones: [UUID: SchoolZone] = [:]
+        for school in Set(passages.filter { $0.event.personID == nil }.map(\.event.schoolID)) {
+            zones[school] = try Directory.zone(of: school, in: tx)
+        }
+        try tell(passages, at: now, in: tx) { heard in
+            WhenSomethingHappens.notice(of: heard.event, version: heard.version)
+                ?? zones[heard.event.schoolID].flatMap { WhenSomethingHappens.notice(ofBlockedCard: heard.event, in: $0) }
+        }
     }
 
     static func tell(marks: [Received<MarkChanged>], in tx: borrowing Transaction) throws {

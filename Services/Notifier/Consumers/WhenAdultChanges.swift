@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Tells the other parents of an adult's meal orders and notes of absence.
+/// Tells the other parents of an adult's meal orders and notes of absence, and all parents of a note that staff have ended.
 enum WhenAdultChanges {
     static let hearing: Hearing = Hearing(
         queue: "notifier.family", order: .single,
@@ -28,7 +28,7 @@ enum WhenAdultChanges {
     static func tell(_ note: AdultChangedAbsenceNote, in tx: borrowing Transaction) throws {
         try FamilyChange(
             about: note.noteID, child: note.personID, by: note.changedBy,
-            deed: .absenceNote(step: note.step, from: note.from, until: note.until, isPartOfDay: note.isPartOfDay),
+            deed: .absenceNote(step: note.step, from: note.from, until: note.until, isPartOfDay: note.isPartOfDay, cameOn: note.cameOn),
             path: Routes.address("/journal/children/{child}/absence", note.personID)
         ).tell(at: note.at, in: tx)
     }

@@ -65,7 +65,7 @@ struct FamilyMail: Sendable {
         let note = AbsenceNoteChanged(
             noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: school.schoolClass, from: day, until: day,
             reason: .illness, state: .confirmed, at: at(day, 7, 10))
-        try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+        try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
         let lunch = CancelledMeal(day: day, meal: "lunch", price: Money(roubles: 128))
         return try await tell(.mealsCancelled(inTime: [lunch], tooLate: []), .meals, at: at(day, 7, 10))
     }

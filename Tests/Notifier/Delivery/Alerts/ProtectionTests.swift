@@ -121,6 +121,41 @@ import Testing
         try await expect(entries(of: school.masha).isEmpty)
     }
 
+    @Test("PR-1: guardians hear once and at once that staff let a child go, and that it is taken back; a restricted parent does not")
+    func letGo() async throws {
+        try await school.open()
+        let restricted: Adult = Adult(id: .v7(), name: "Пётр", isRestricted: true)
+        let nurse: Adult = Adult(id: .v7(), name: "Вера")
+        for adult in [father, restricted] { try await enter(adult) }
+        try await enter(nurse, roles: [RoleHeld(schoolID: school.school, role: .nurse, classID: nil)])
+        let id: UUID = .v7()
+        for version: Int64 in [1, 1, 2, 1] {
+            let note: AbsenceNoteChanged = AbsenceNoteChanged(
+                noteID: id, version: version, personID: school.masha, schoolID: school.school, classID: .v7(), from: school.day,
+                until: school.day, firstLesson: 4, reason: .illness, state: version == 1 ? .confirmed : .withdrawn, at: school.at(11),
+                leavesAt: TimeOfDay("11:30"), writtenBy: nurse.id, isByStaff: true, ended: version == 2)
+            try await school.database.transaction { [school] in try NewsOfLeaving.tell([Received(note)], at: school.at(11), in: $0) }
+            _ = try await SendFamilyChanges(school.parts).round(at: school.at(11, Int(version)))
+        }
+        let texts: [String] = try await letters(to: father.id).map { $0.text }
+        expectEqual(texts.map { $0.contains("11:30") }, [true, false])
+        expectEqual(texts.map { $0.contains("отозвано разрешение") }, [false, true])
+        expect(texts.allSatisfy { $0.contains("Ким Вера") })
+        try await expect(letters(to: restricted.id).isEmpty)
+        try await expect(entries(of: restricted.id).isEmpty)
+    }
+
+    @Test("JR-18: a parent is told that staff have ended her note because the child has come") func cameBack() async throws {
+        try await school.open()
+        try await enter(father)
+        let ended: AdultChangedAbsenceNote = AdultChangedAbsenceNote(
+            noteID: .v7(), personID: school.masha, changedBy: .v7(), step: .corrected, from: school.day - 2, until: school.day - 1,
+            isPartOfDay: false, cameOn: school.day, at: school.at(9))
+        try await school.database.transaction { try WhenAdultChanges.tell(ended, in: $0) }
+        _ = try await SendFamilyChanges(school.parts).round(at: school.at(10))
+        try await expectEqual(letters(to: father.id).map { $0.text.contains("ребёнок пришёл в школу") }, [true])
+    }
+
     @Test("PR-1: the e-mail leaves at night and after the page is read, and its subject names the adult but no allergy")
     func atOnce() async throws {
         try await school.open()

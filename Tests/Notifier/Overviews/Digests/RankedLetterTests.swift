@@ -164,7 +164,7 @@ import Web
         let note = AbsenceNoteChanged(
             noteID: .v7(), version: 1, personID: school.egor, schoolID: school.school, classID: school.schoolClass,
             from: school.day - 3, until: school.day - 3, reason: .illness, state: .sent, at: week.at(1, 7))
-        try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+        try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
         let text: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
         // Monday by the gate, and the one lesson of Tuesday that is written without an absence.
         #expect(text.contains("Егор, 7 «Б»: пропущено 4 урока"))

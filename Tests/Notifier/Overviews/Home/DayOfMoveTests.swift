@@ -113,7 +113,7 @@ import Testing
             noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: school.schoolClass, from: school.day,
             until: school.day, firstLesson: isUntil ? nil : 5, lastLesson: isUntil ? 5 : nil, awayFrom: isUntil ? nil : english.startsAt,
             awayUntil: isUntil ? english.endsAt : nil, reason: .doctor, state: .sent, at: school.at(8))
-        try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+        try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
         let covered: [String] = try await school.database.read { [school] tx in
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             let home: LessonMaterial = try LessonMaterial(of: [child], on: school.day, in: tx)
@@ -140,7 +140,7 @@ import Testing
                 noteID: id, version: Int64(index + 1), personID: school.masha, schoolID: one.schoolID, classID: one.classID,
                 from: school.day, until: school.day, firstLesson: one.number, lastLesson: one.number, awayFrom: starts,
                 awayUntil: starts.adding(minutes: 45), reason: .doctor, state: .sent, at: school.at(8))
-            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+            try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             covered.append(try await isExcused())
         }
         // She began the day in another class, so every note goes by its hours, whichever class or school it names.
@@ -253,7 +253,7 @@ import Testing
             let note: AbsenceNoteChanged = AbsenceNoteChanged(
                 noteID: id, version: Int64(index + 1), personID: school.masha, schoolID: school.school, classID: one.0, from: school.day,
                 until: school.day, firstLesson: one.1.number, awayFrom: one.1.startsAt, reason: .doctor, state: .sent, at: school.at(8))
-            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+            try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             let notes: [AbsenceNote] = try await school.database.read { [school] tx in
                 let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
                 return try LessonMaterial(of: [child], on: school.day, in: tx).notes(about: child)

@@ -55,7 +55,7 @@ import Web
                     noteID: id, version: version, personID: school.egor, schoolID: school.school, classID: school.schoolClass,
                     from: school.day,
                     until: school.day + 2, reason: .illness, state: ended ? .withdrawn : .sent, at: school.at(8), ended: ended)
-                try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+                try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             }
             func home() async throws -> String { try await school.get(client, "/notifier/home", school.mother).1 }
             try await expect(!home().contains(asked))
@@ -84,7 +84,7 @@ import Web
                     noteID: id, version: version, personID: school.masha, schoolID: school.school, classID: school.schoolClass,
                     from: school.day, until: school.day, firstLesson: lesson, reason: .illness, state: ended ? .withdrawn : .sent,
                     at: school.at(8), ended: ended)
-                try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+                try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
                 return try await school.get(client, "/notifier/home", school.mother).1
             }
             let fragment = "/journal/children/\(school.masha.text)/absence-in-short"
@@ -100,7 +100,7 @@ import Web
             let later = AbsenceNoteChanged(
                 noteID: .v7(), version: 1, personID: school.egor, schoolID: school.school, classID: school.schoolClass, from: school.day,
                 until: school.day, firstLesson: 5, reason: .doctor, state: .sent, at: school.at(8))
-            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(later)], in: $0) }
+            try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(later)], in: $0) }
             try await miss(of: .v7())
             try await expect(school.get(client, "/notifier/home", school.mother).1.contains("Объяснить пропуск 20\u{a0}ноября"))
         }
@@ -117,7 +117,7 @@ import Web
                     noteID: id, version: Int64(version + 1), personID: school.masha, schoolID: school.school, classID: school.schoolClass,
                     from: school.day + ahead, until: school.day + 9, reason: .illness, state: ended ? .withdrawn : .sent,
                     at: school.at(8), ended: ended)
-                try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+                try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
                 let home = try await school.get(client, "/notifier/home", school.mother).1
                 expectEqual(home.contains("/\(school.masha.text)/absence-in-short?day=\(note.from.iso)"), isShown, "\(ahead)")
                 #expect(!home.contains("/\(school.egor.text)/absence-in-short") && !home.contains("отсутствует, школа знает"))

@@ -62,7 +62,7 @@ import Web
             let note = AbsenceNoteChanged(
                 noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: school.schoolClass,
                 from: school.day - 2, until: school.day - 2, firstLesson: first, reason: .illness, state: .sent, at: school.at(8))
-            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+            try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             try await expectEqual(page(school.mother).contains(rest ?? "записки нет"), rest != nil)
         }
     }

@@ -30,7 +30,7 @@ import Web
                     noteID: another ?? id, version: version, personID: school.pupil(0).id, schoolID: school.schools[0],
                     classID: schoolClass, from: today - 2, until: day, reason: .illness, state: state, at: Date(),
                     ended: state == .withdrawn)
-                try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+                try await school.database.transaction { _ = try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             }
             func waits(for person: TalkingSchool.Person) async throws -> Bool {
                 let page = try await browsers.of(person).get(Self.address)

@@ -61,7 +61,7 @@ struct FamilyChange: Sendable {
         // A secret change must leave no trace of its author, and a paper is entered by staff.
         case .tripPaper, .anonymousPollAnswered: return
         // A parent's own change of a protection does not show that he knows of another's.
-        case .weakened, .pickupList: return
+        case .weakened, .pickupList, .leaveWithdrawn: return
         case .tripAnswered(_, let agrees):
             // After his own answer, only another parent's refusal of what he has agreed to is still news.
             try tx.execute(

@@ -14,7 +14,10 @@ enum FamilyDeed: Sendable, Equatable, Codable {
     case eveningDeclined(day: Day)
     case meal(name: String, days: [Day], isWanted: Bool)
     case standingMeal(name: String, from: Day, isWanted: Bool)
-    case absenceNote(step: AbsenceNoteStep, from: Day, until: Day, isPartOfDay: Bool)
+    /// With `cameOn`, staff have ended the note because the child came to school on that day.
+    case absenceNote(step: AbsenceNoteStep, from: Day, until: Day, isPartOfDay: Bool, cameOn: Day? = nil)
+    /// The permission to leave that staff have given for a day is taken back.
+    case leaveWithdrawn(day: Day)
     case weakened(what: Weakening)
     /// A collector, or else the permission to leave the extended-day group alone, is added or withdrawn.
     case pickupList(collector: String?, aloneFrom: TimeOfDay?, isWithdrawn: Bool)
@@ -34,24 +37,30 @@ enum FamilyDeed: Sendable, Equatable, Codable {
         case .tripAnswered, .tripPaper, .pollAnswered, .anonymousPollAnswered, .meeting, .eveningDeclined: .messages
         case .meal, .standingMeal: .meals
         case .absenceNote: .attendance
-        case .weakened, .pickupList: nil
+        case .weakened, .pickupList, .leaveWithdrawn: nil
         }
     }
 
     /// Whether it concerns the child's safety or money, so that `ProtectionAlerts` sends its alert at once.
-    var isOfProtection: Bool { if case .weakened = self { true } else { isOfPickupList } }
+    var isOfProtection: Bool {
+        switch self {
+        case .weakened, .pickupList, .leaveWithdrawn: true
+        default: false
+        }
+    }
 
     var isOfPickupList: Bool { if case .pickupList = self { true } else { false } }
 
     /// Whether it is kept from a parent who may not take the child.
-    var concernsRelease: Bool { if case .weakened(let what) = self { what.concernsRelease } else { isOfPickupList } }
+    var concernsRelease: Bool { if case .weakened(let what) = self { what.concernsRelease } else { isOfProtection } }
 
     /// The last day that it names.
     var day: Day? {
         switch self {
         case .tripAnswered, .tripPaper, .pollAnswered, .anonymousPollAnswered, .pickupList: nil
         case .weakened(let what): what.day
-        case .meeting(_, _, let day), .eveningDeclined(let day), .standingMeal(_, let day, _), .absenceNote(_, _, let day, _): day
+        case .meeting(_, _, let day), .eveningDeclined(let day), .standingMeal(_, let day, _), .leaveWithdrawn(let day): day
+        case .absenceNote(_, _, let until, _, let cameOn): cameOn ?? until
         case .meal(_, let days, _): days.max()
         }
     }
@@ -117,7 +126,10 @@ enum FamilyDeed: Sendable, Equatable, Codable {
             return isWanted
                 ? words.tr("%@ ordered for every day from %@ on", words.meal(name), words.format.date(from))
                 : words.tr("%@ cancelled for every day from %@ on", words.meal(name), words.format.date(from))
-        case .absenceNote(let step, let from, let until, let isPartOfDay):
+        case .leaveWithdrawn(let day): return words.tr("the permission to leave school on %@ withdrawn", words.format.date(day))
+        case .absenceNote(_, _, _, _, let cameOn?):
+            return words.tr("absence note ended: the child came to school on %@", words.format.date(cameOn))
+        case .absenceNote(let step, let from, let until, let isPartOfDay, nil):
             let dates: String = from < until ? words.format.days(from, until) : words.format.date(from)
             let days: String = isPartOfDay ? words.tr("%@, some lessons", dates) : dates
             return switch step {
