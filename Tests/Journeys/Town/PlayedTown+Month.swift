@@ -80,8 +80,7 @@ extension PlayedTown {
             guard !ill.isEmpty else { continue }
             let ticks: [String: String] = DaySchool.field("pupil", texts: ill.map { id(pupil: $0).text })
             try await portal.browser(of: id("T\(home)"))
-                .submit(
-                    "/journal/classes/\(id(home: home).text)/day-absences", ticks.merging(["day": day.iso, "reason": "illness"]) { $1 })
+                .submit("/journal/classes/\(id(home: home).text)/reasons", ticks.merging(["from": day.iso, "reason": "illness"]) { $1 })
         }
     }
 

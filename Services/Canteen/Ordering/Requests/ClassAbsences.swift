@@ -4,13 +4,13 @@ import Kernel
 import Postgres
 import Web
 
-/// The part of a class's meal order in which its teacher records a whole day's absence (BS-4).
+/// The part of a class's meal order in which its teacher enters and ends absences (BS-4).
 ///
 /// Journal draws the form and stores the absence as a confirmed note. The meals follow when that note arrives here.
 struct ClassAbsences: Encodable, Sendable, Equatable {
     /// The outcome of Journal's form.
     enum Done: String, CaseIterable, Sendable {
-        case recorded, withdrawn, unchanged
+        case recorded, shortened, withdrawn, came, reason, nothing
     }
 
     /// The address of Journal's fragment.
@@ -30,13 +30,14 @@ struct ClassAbsences: Encodable, Sendable, Equatable {
     /// Waits up to a second for the note that Journal's form has just changed, and returns whether the order has followed it.
     static func awaitNote(of schoolClass: UUID, _ visit: Visit, _ database: Database) async throws -> Bool {
         let query: ClassMealsPage.Query = ClassMealsPage.query
-        guard let done = visit.query(query.absence), let note = visit.query(query.note) else { return true }
+        guard let note = visit.query(query.note) else { return true }
+        let last: Day? = visit.query(query.lastDay)
         for pauses in 0...mostPauses {
             if pauses > 0 { try await Task.sleep(for: pause) }
             let hasArrived: Bool? = try await database.read { tx in
                 try tx.first(
                     """
-                    select n.ended or \(done != .withdrawn) from absence_note n
+                    select n.ended or (n.until_on > \(last)::date) is not true from absence_note n
                     join \(Directory.pupilsInClasses) p on p.person_id = n.person_id where n.id = \(note) and p.class_id = \(schoolClass)
                     """, as: Bool.self)
             }
@@ -61,14 +62,19 @@ struct ClassAbsences: Encodable, Sendable, Equatable {
             switch $0 {
             case .recorded: visit.tr("The absence is recorded.")
             case .withdrawn: visit.tr("The record of the absence is undone.")
-            case .unchanged: visit.tr("Nobody was ticked, so no absence is recorded.")
+            case .shortened: visit.tr("The absence is shortened.")
+            case .came: visit.tr("The absence is over.")
+            case .reason: visit.tr("The missed lessons have got the reason. The meals are unchanged.")
+            case .nothing: visit.tr("No missed lesson has got this reason. The meals are unchanged.")
             }
         }
         let note: UUID? = visit.query(ClassMealsPage.query.note)
+        let last: Day? = visit.query(ClassMealsPage.query.lastDay)
         again =
             hasFollowed
             ? nil
             : Routes.address(
-                "/canteen/classes/{class}/meals", schoolClass, query: ["day": day, "absence": outcome?.rawValue, "note": note])
+                "/canteen/classes/{class}/meals", schoolClass,
+                query: ["day": day, "absence": outcome?.rawValue, "note": note, "last": last])
     }
 }

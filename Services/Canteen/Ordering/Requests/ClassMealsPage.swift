@@ -89,6 +89,8 @@ extension ClassMealsPage {
         /// What Journal's form of absences has just done, and the note that it changed last.
         let absence = Input.choice("absence", of: ClassAbsences.Done.allCases)
         let note = Input.identifier("note")
+        /// The note's new last day; for a withdrawn note, the day before its first.
+        let lastDay: Input<Day> = Input.day("last")
     }
 
     static let query = Query()

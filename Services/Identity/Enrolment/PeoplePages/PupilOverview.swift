@@ -175,6 +175,10 @@ extension PupilOverview {
         var actions: [ProfileSafety.Link] {
             let remarks: String = Routes.address("/journal/children/{child}/remarks", child.id)
             var all: [ProfileSafety.Link] = link(visit.tr("Add a remark"), remarks, if: may(.enterLessons) && child.classID != nil)
+            if let home = child.classID, !child.hasLeft {
+                let release: String = Routes.address("/journal/classes/{class}/release", home, query: ["pupil": child.id])
+                all += link(visit.tr("Let go from lessons"), release, if: may(.letPupilsGo))
+            }
             all += link(visit.tr("Give or block a card"), Routes.address("/access/children/{child}/cards", child.id), if: keepsCards)
             all += link(visit.tr("Correct the data"), Routes.address("/identity/people/{person}/data", child.id), if: may(.managePeople))
             return all + (may(.keepOrders) ? visit.movements(of: child.id, at: school.id) : [])

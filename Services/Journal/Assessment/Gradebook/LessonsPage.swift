@@ -48,6 +48,8 @@ package struct LessonsPage: Page {
     let due: [OwnDue]
     /// The announced tests of his gradebooks that have lost their lessons, each with the page that offers another day.
     let lostTests: [Link]
+    /// The absences of the classes for whose class teachers the user substitutes today.
+    let keptClasses: [Link]
     let classes: [Link]
     /// A sentence for each later day on which gradebooks become his.
     let coming: [String]
@@ -80,12 +82,15 @@ extension LessonsPage {
 
     package init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(Self.query.day) ?? visit.today
-        let (own, due, lost) = try await database.read { tx in
+        let (own, due, lost, kept) = try await database.read { tx in
             var own: OwnLessons = try OwnLessons(visit, from: day - Self.reminded, to: day, in: tx)
+            let substitutes: Bool = own.lessons.contains { $0.key.day == visit.today && $0.slot.change != nil }
             if try OutsideMarks.workplace(visit, in: tx) != nil { own.keepOnlyClubs() }
-            return try (own, OwnDue.all(visit, in: tx), Self.lostTests(of: own.gradebooks, visit, in: tx))
+            let kept: [ClassRecord] = try substitutes ? ClassSubstitute.classes(of: visit.viewer, on: visit.today, in: tx) : []
+            return try (own, OwnDue.all(visit, in: tx), Self.lostTests(of: own.gradebooks, visit, in: tx), kept)
         }
         lostTests = lost
+        keptClasses = kept.map { Link(title: $0.name.text, address: Routes.address("/journal/classes/{class}/absences", $0.id)) }
         self.due = due
         saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
         keepsMarks = own.hasClassBooks

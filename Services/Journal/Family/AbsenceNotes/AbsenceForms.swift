@@ -47,11 +47,17 @@ struct AbsenceForms {
         case open
         /// Only its last day can be changed.
         case running
+        /// Staff have let the child go. A parent can only take that back, until the day is over.
+        case letGo
         /// Nothing: it has passed or was taken back.
         case over
 
+        var mayCorrect: Bool { self == .open || self == .running }
+        var mayWithdraw: Bool { self == .open || self == .letGo }
+
         static func of(_ note: AbsenceNote, _ timetable: SchoolTimetable, _ visit: Visit) -> Stage {
             guard !note.isWithdrawn else { return .over }
+            if note.leavesAt != nil { return note.term.until < visit.today ? .over : .letGo }
             let firstDay = note.term.firstSchoolDay(timetable, note.classID) ?? note.term.from
             if visit.today <= firstDay || note.sentAt.map(visit.zone.day(of:)) == visit.today { return .open }
             return note.term.until < visit.today ? .over : .running
@@ -104,7 +110,7 @@ struct AbsenceForms {
                 let text: AbsenceText
                 var named: NamedClass = NamedClass()
                 switch Stage.of(note, timetable, visit) {
-                case .over: throw Problem.notFound
+                case .over, .letGo: throw Problem.notFound
                 // A form with the last day alone changes only that.
                 case .open where reader.has(Self.inputs.days.first) || !note.term.isWholeDays:
                     text = try Self.text(reader)
@@ -133,7 +139,7 @@ struct AbsenceForms {
             child,
             try await change(visit, of: child) { note, timetable, tx, outbox in
                 // Pressed a second time it stays taken back.
-                guard note.isWithdrawn || Stage.of(note, timetable, visit) == .open else { return .begun }
+                guard note.isWithdrawn || Stage.of(note, timetable, visit).mayWithdraw else { return .begun }
                 try note.withdraw(by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
                 return .withdrawn
             })
@@ -179,7 +185,9 @@ struct AbsenceForms {
     ) async throws -> Done {
         let id = try visit.uuid("note")
         return try await database.transaction { [outbox] tx in
-            guard let note = try AbsenceNote.locked(id, of: child, in: tx) else { throw Problem.notFound }
+            guard let note = try AbsenceNote.locked(id, of: child, in: tx),
+                try !AbsenceNote.known([note], to: visit.viewer.personID, today: visit.today, in: tx).isEmpty
+            else { throw Problem.notFound }
             let done: Done = try body(note, try SchoolTimetable.of(school: note.schoolID, only: note.classID, in: tx), tx, outbox)
             try Self.tellParents(of: id, about: child, was: note, visit, in: tx, outbox)
             return done
@@ -191,6 +199,8 @@ struct AbsenceForms {
         of id: UUID, about child: UUID, was old: AbsenceNote?, _ visit: Visit, in tx: borrowing Transaction, _ outbox: Outbox
     ) throws {
         guard let note = try AbsenceNote.locked(id, of: child, in: tx), note.version != old?.version else { return }
+        // Notifier takes that from the note's own event, and keeps it from a parent who may not take the child.
+        guard note.leavesAt == nil else { return }
         let step: AbsenceNoteStep = old == nil ? .sent : note.isWithdrawn ? .withdrawn : .corrected
         let change: AdultChangedAbsenceNote = AdultChangedAbsenceNote(
             noteID: id, personID: child, changedBy: visit.viewer.personID, step: step, from: note.term.from, until: note.term.until,

@@ -83,7 +83,8 @@ extension AbsencePage {
         let read = try await database.read { tx -> Reading in
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            let notes = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
+            let stored: [AbsenceNote] = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
+            let notes: [AbsenceNote] = try AbsenceNote.known(stored, to: viewer.personID, today: visit.today, in: tx)
             let seesFiles = powers.may(.seeAbsenceFiles, child)
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: record.schoolID, in: tx)
             let timetable: SchoolTimetable = snapshot.timetable(only: record.classID)
@@ -94,7 +95,7 @@ extension AbsencePage {
             var fields: AbsenceFields?
             var next: NextNote?
             if maySend, !record.hasLeft, let schoolClass = record.classID {
-                let corrected: AbsenceNote? = notes.first { $0.id == asked && AbsenceForms.Stage.of($0, timetable, visit) != .over }
+                let corrected: AbsenceNote? = notes.first { $0.id == asked && AbsenceForms.Stage.of($0, timetable, visit).mayCorrect }
                 let isRunning: Bool = corrected.map { AbsenceForms.Stage.of($0, timetable, visit) == .running } ?? false
                 let begins: Day = corrected?.term.from ?? AbsenceFields.proposedDay(schoolClass, timetable, visit)
                 let typed: Day? = noteForm.reader?[AbsenceForms.inputs.days.first]
@@ -170,9 +171,9 @@ extension AbsencePage {
             return Row(
                 when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
-                correction: maySend && !child.hasLeft && stage != .over
+                correction: maySend && !child.hasLeft && stage.mayCorrect
                     ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,
-                withdrawal: maySend && stage == .open
+                withdrawal: maySend && stage.mayWithdraw
                     ? Confirmation(
                         id: "withdraw-\(note.id.text)", button: visit.tr("Take back"), heading: visit.tr("Withdraw the note?"),
                         sentence: [visit.tr("The school will expect the child as usual."), meals?.ifWithdrawn(note, visit)]

@@ -38,15 +38,17 @@ struct NotesInShort: Sendable {
     ///
     /// - Parameter known: the child's days, from a caller that has read them.
     init(
-        of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, known: ChildDays? = nil, today: Day, in tx: borrowing Transaction
+        of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, known: ChildDays? = nil, for visit: Visit,
+        in tx: borrowing Transaction
     ) throws {
         guard powers.may(.seeAbsenceNotes, child.id) else { return }
         let standing: [AbsenceNote] = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)
-        notes = try AbsenceNote.withHoursOfMoves(standing, in: tx).sorted { $0.term.from < $1.term.from }
+        let shown: [AbsenceNote] = try AbsenceNote.known(standing, to: visit.viewer.personID, today: visit.today, in: tx)
+        notes = try AbsenceNote.withHoursOfMoves(shown, in: tx).sorted { $0.term.from < $1.term.from }
         guard !notes.isEmpty, powers.may(.seeMeals, child.id) else { return }
         let own: ChildDays = try known ?? ChildDays(of: child, SchoolTimetable.of(school: child.schoolID, in: tx), in: tx)
         notes.removeAll { own.places?.isAway(from: $0.term.from, to: $0.term.until) == true }
-        meals = try NoteMeals(of: child, own, today: today, in: tx)
+        meals = try NoteMeals(of: child, own, today: visit.today, in: tx)
     }
 
     func lines(_ days: ClosedRange<Day>, _ visit: Visit) -> [Line] {
@@ -70,7 +72,7 @@ struct NotesInShort: Sendable {
         let notes = try await database.read(keepingPlans: true) { tx in
             let powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
-            return try NotesInShort(of: child, days, powers, today: visit.today, in: tx)
+            return try NotesInShort(of: child, days, powers, for: visit, in: tx)
         }
         return .bytes(Data(notes.html(days, visit, pages).utf8), type: "text/html; charset=utf-8")
     }

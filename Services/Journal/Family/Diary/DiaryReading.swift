@@ -97,7 +97,7 @@ struct DiaryReading: Sendable {
         let away = try ReleasesAndTrips(of: [id], from: monday, to: sunday, in: tx)
         trips = away.trips
         if seesAbsence { releases = away.releases }
-        notes = try NotesInShort(of: child, monday...sunday, powers, known: childDays, today: today, in: tx)
+        notes = try NotesInShort(of: child, monday...sunday, powers, known: childDays, for: visit, in: tx)
         if !child.hasLeft, powers.may(.readCalendar, id) { links = try childDays.links(on: monday...sunday, timetables, groups, in: tx) }
     }
 

@@ -47,7 +47,7 @@ package enum FamilyInShort {
                 else { return nil }
                 return switch part {
                 case .homework: try HomeworkInShort(of: child, on: day, for: visit, in: tx).html(visit, pages)
-                case .absence: try NotesInShort(of: child, day...day, powers, today: visit.today, in: tx).html(day...day, visit, pages)
+                case .absence: try NotesInShort(of: child, day...day, powers, for: visit, in: tx).html(day...day, visit, pages)
                 }
             }
         }

@@ -4,7 +4,7 @@ import Messaging
 import Postgres
 import Web
 
-/// The routes of a class teacher's pages and forms about attendance.
+/// The routes of a class's pages and forms about attendance.
 enum AttendanceRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
         let forms = ClassForms(database: database, outbox: outbox)
@@ -12,7 +12,7 @@ enum AttendanceRoutes {
         book.get("/journal/my-class", .seeClassPage, about: .anySchool) { try await MyClassPage.answer($0, database) }
         book.page(
             "/journal/classes/{class}/today", .seeClassPage, about: schoolClass,
-            inputs: ClassForms.inputs.pupil.and(ClassForms.Done.input)
+            inputs: StaffAbsenceForms.inputs.pupils.and(ClassForms.Done.input)
         ) { try await ClassTodayPage(for: $0, database) }
         book.page("/journal/classes/{class}/missed", .seeAttendance, about: schoolClass, inputs: MissedPage.Span.input) {
             try await MissedPage(for: $0, database)
@@ -30,19 +30,50 @@ enum AttendanceRoutes {
         book.post("/journal/classes/{class}/pupils/{pupil}/sighting/removal", .giveReasons, about: schoolClass) {
             try await forms.recordSighting($0, isSeen: false)
         }
+        addAbsences(to: &book, database, outbox, pages)
+        addLettingGo(to: &book, database, outbox)
+    }
+
+    /// Every teacher holds `enterLessons`, and ``StaffAbsenceForms/keepers`` decides who of them keeps the class's absences.
+    private static func addAbsences(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
+        let forms: StaffAbsenceForms = StaffAbsenceForms(database: database, outbox: outbox)
+        let keepers: RouteSubject = StaffAbsenceForms.keepers
+        let origin: any Inputs = AbsenceOrigin.inputs.inQuery
+        let again: @Sendable (Visit, FieldErrors) async throws -> AbsencesPage = { try await AbsencesPage(for: $0, database, errors: $1) }
+        book.page(
+            "/journal/classes/{class}/absences", .enterLessons, about: keepers,
+            inputs: StaffAbsenceForms.inputs.pupils.and(ClassForms.Done.input)
+        ) { try await AbsencesPage(for: $0, database) }
+        book.get(
+            "/journal/classes/{class}/day-absences", .enterLessons, about: keepers,
+            inputs: StaffAbsenceForms.inputs.pupils.and(AbsencesPage.day)
+        ) { try await AbsencesPage.fragment($0, database, pages) }
         book.form(
-            "/journal/classes/{class}/reasons", .giveReasons, about: schoolClass, inputs: ClassForms.inputs,
-            again: { visit, errors in try await ClassTodayPage(for: visit, database, errors: errors) }
-        ) { try await forms.giveReason($0) }
-        let days = DayAbsenceForms(database: database, outbox: outbox)
-        book.get("/journal/classes/{class}/day-absences", .giveReasons, about: schoolClass, inputs: DayAbsences.query) {
-            try await DayAbsences.answer($0, database, pages)
+            "/journal/classes/{class}/reasons", .enterLessons, about: keepers, inputs: StaffAbsenceForms.inputs.and(origin), again: again
+        ) { try await forms.enter($0) }
+        book.form(
+            "/journal/classes/{class}/absence-notes/{note}/last-day", .enterLessons, about: keepers,
+            inputs: StaffAbsenceForms.lastDay.and(origin), again: again
+        ) { try await forms.shorten($0) }
+        book.post("/journal/classes/{class}/absence-notes/{note}/withdrawal", .enterLessons, about: keepers, inputs: origin) {
+            try await forms.withdraw($0)
         }
-        book.post("/journal/classes/{class}/day-absences", .giveReasons, about: schoolClass, inputs: DayAbsenceForms.inputs) {
-            try await days.record($0)
+        book.post("/journal/classes/{class}/absence-notes/{note}/arrival", .enterLessons, about: keepers, inputs: origin) {
+            try await forms.arrive($0)
         }
-        book.post("/journal/classes/{class}/day-absences/{note}/withdrawal", .giveReasons, about: schoolClass) {
-            try await days.withdraw($0)
-        }
+    }
+
+    private static func addLettingGo(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let forms: LetGoForms = LetGoForms(database: database, outbox: outbox)
+        let schoolClass: RouteSubject = .schoolClass(parameter: "class")
+        book.page(
+            "/journal/classes/{class}/release", .letPupilsGo, about: schoolClass, inputs: LetGoForms.inputs.pupil.and(ClassForms.Done.input)
+        ) { try await LetGoPage(for: $0, database) }
+        book.form(
+            "/journal/classes/{class}/release", .letPupilsGo, about: schoolClass,
+            inputs: LetGoForms.inputs.and(LetGoForms.fromClassPage.inQuery),
+            again: { visit, errors in try await LetGoPage(for: visit, database, errors: errors) }
+        ) { try await forms.letGo($0) }
+        book.post("/journal/classes/{class}/release/{note}/withdrawal", .letPupilsGo, about: schoolClass) { try await forms.withdraw($0) }
     }
 }

@@ -9,6 +9,9 @@ enum ClassActions {
         guard !record.hasEnded else { return [] }
         let school: UUID = record.schoolID
         var actions: [LinkRow.Link] = []
+        if powers.may(.letPupilsGo, at: school, inClass: record.id) {
+            actions.append(LinkRow.Link(visit.tr("Let go from lessons"), Routes.address("/journal/classes/{class}/release", record.id)))
+        }
         if powers.may(.seeClassList, at: school, inClass: record.id) {
             actions.append(LinkRow.Link(visit.tr("List with birthdays"), Routes.address("/identity/classes/{class}/list", record.id)))
         }

@@ -7,24 +7,14 @@ import Messaging
 import Postgres
 import Web
 
-/// Handles the forms by which a class teacher confirms notes and explains absences. Every form is idempotent.
+/// Handles the forms by which a class teacher or a head confirms notes and says who is at school. Every form is idempotent.
 struct ClassForms {
-    /// The fields of the form that gives a reason for a pupil's absence.
-    struct Fields: Inputs {
-        let pupil = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil."))
-        let reason = Input.choice("reason", of: AbsenceReason.allCases)
-        let days = PeriodInput(
-            Input.day("from", .tr("From")).within(days: -400...400), .day("until", .tr("To")), maximumDays: AbsenceInputs.longest,
-            error: .tr("The last day: not before the first, and at most three months later."))
-    }
-
-    static let inputs = Fields()
     let database: Database
     let outbox: Outbox
 
     /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
-        case confirmed, reason, nothing, settled, recorded
+        case confirmed, reason, nothing, settled, recorded, shortened, withdrawn, came, letGo
 
         static let input = Input.choice("done", of: allCases)
 
@@ -34,6 +24,10 @@ struct ClassForms {
             case .reason: "The reason stands in the register."
             case .nothing: "Nothing was missed in these days."
             case .recorded: "The absence is recorded."
+            case .shortened: "The absence is shortened. Meals return on the days for which ordering is still open."
+            case .withdrawn: "The record is undone."
+            case .came: "The absence is over. Meals return on the days for which ordering is still open."
+            case .letGo: "The guard sees the permission, and the parents are being told."
             case .settled: "It is set right."
             }
         }
@@ -59,38 +53,13 @@ struct ClassForms {
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
             for note in notes { try note.confirm(by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox) }
         }
-        return Self.back(schoolClass, .confirmed)
+        return AbsenceOrigin.classPage.back(to: schoolClass, .confirmed)
     }
 
-    /// Sets the reason for a pupil's absences within a range of days (AB-1). For a valid reason that reaches today or
-    /// later it also creates a confirmed note, whose event informs the other services.
-    /// So it does for past days without a timetable, which have no register.
-    func giveReason(_ visit: Visit) async throws -> Answer {
-        let schoolClass = try visit.uuid("class")
-        let (pupil, reason, days) = try await visit.formReader().read(Self.inputs.pupil, Self.inputs.reason, Self.inputs.days)
-        let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound)
-        let done: Done = try await database.transaction { [outbox] tx -> Done in
-            guard let record = try Directory.schoolClass(schoolClass, in: tx),
-                try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil })
-            else { throw Problem.notFound }
-            let count = try GiveReason(person: pupil, term: term, reason: reason, replaces: true).run(in: tx, outbox: outbox)
-            let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            let isUnlisted: Bool = days.contains { timetable.hasUnlistedLessons(schoolClass, on: $0) }
-            guard term.until >= visit.today || isUnlisted, reason != .notValid else { return count > 0 ? .reason : .nothing }
-            let note = SendAbsenceNote(
-                id: .v7(at: visit.now), child: pupil, schoolClass: schoolClass,
-                text: AbsenceText(term: term, reason: reason == .illness ? .illness : .other, words: nil), by: visit.viewer.personID,
-                isConfirmed: true)
-            let isChanged: Bool = try note.run(timetable, at: visit.now, in: tx, outbox: outbox) || count > 0
-            return isUnlisted ? .recorded : isChanged ? .reason : .nothing
-        }
-        return Self.back(schoolClass, done)
-    }
-
-    /// BY-08: resolves a discrepancy between gate, register and notes with one press.
+    /// BY-08: marks as present a pupil whom the gate has inside.
     func settle(_ visit: Visit) async throws -> Answer {
         try await changeDay(visit) { [outbox] pupil, record, tx in
-            try SettleDiscrepancy(child: pupil, schoolClass: record, zone: visit.zone, by: visit.viewer.personID)
+            try SettleDiscrepancy(child: pupil, schoolClass: record, zone: visit.zone)
                 .run(at: visit.now, in: tx, outbox: outbox)
         }
     }
@@ -114,10 +83,6 @@ struct ClassForms {
             else { throw Problem.notFound }
             try change(pupil, record, tx)
         }
-        return Self.back(schoolClass, .settled)
-    }
-
-    private static func back(_ schoolClass: UUID, _ done: Done) -> Answer {
-        .seeOther(Routes.address("/journal/classes/{class}/today", schoolClass, query: ["done": done.rawValue]))
+        return AbsenceOrigin.classPage.back(to: schoolClass, .settled)
     }
 }

@@ -47,6 +47,13 @@ struct ClassTodayPage: Page {
         let other: String?
         /// The address that records him as at school without a card; only if he has not come in.
         var sighting: String?
+        /// What the button sends.
+        var fields: [Hidden] = []
+    }
+
+    struct Hidden: Encodable, Sendable, Equatable {
+        let field: String
+        let value: String
     }
 
     struct Part: Encodable, Sendable, Equatable {
@@ -97,16 +104,16 @@ struct ClassTodayPage: Page {
     let meals: String?
     /// The pupils who are at risk of failing the period.
     let risks: Part?
-    let reason: ReasonFields?
+    /// Nil for a user who may not record absences.
+    let absences: AbsenceBoard?
     let links: LinkRow
     /// How many achievements wait for the class teacher; nil for none.
     let achievements: String?
 }
 
 extension ClassTodayPage {
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database) async throws {
         let schoolClass = try visit.uuid("class")
-        let form = try await FormRenderer(for: visit, errors: errors)
         let read: ClassReading = try await database.read { try ClassReading(visit, in: $0) }
         let today: ClassToday = read.today
         let sight: ClassSight = read.sight
@@ -149,12 +156,7 @@ extension ClassTodayPage {
         absent = AbsenceWords.count(today, visit)
         elsewhere = here == nil ? [] : isFree ? [] : Self.elsewhere(places, visit)
         atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
-        let hasRegister: Bool = today.timetable.schoolDays.routine(of: schoolClass, on: visit.today) == nil
-        reason =
-            read.mayReason
-            ? ReasonFields(
-                address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form, hasRegister: hasRegister)
-            : nil
+        absences = read.mayReason ? AbsenceBoard(today, of: schoolClass, shownOn: .classPage, FormRenderer(for: visit, typed: nil)) : nil
         links = .ofClass(schoolClass, current: "today", sight: sight, keepsMarks: visit.keepsMarks(at: read.record.schoolID), visit)
         achievements = Self.waitingAchievements(read.achievements, visit)
     }
@@ -259,21 +261,40 @@ extension ClassTodayPage {
         let labels: [String] = day.labels(of: day.lessonsConcerned(at: now))
         let numbers: String = labels.joined(separator: ", ")
         let lessons = labels.count == 1 ? visit.tr("lesson %@", numbers) : visit.tr("lessons %@", numbers)
-        let time = found.passedAt?.text ?? ""
+        let time = found.passedAt?.text ?? visit.tr("an unknown time")
         let (words, button) =
             switch found.kind {
+            case .markedAbsent where found.passedAt == nil: (visit.tr("here, but marked absent: %@", lessons), visit.tr("Mark as present"))
             case .markedAbsent: (visit.tr("here since %@, but marked absent: %@", time, lessons), visit.tr("Mark as present"))
             case .leftEarly: (visit.tr("went out at %@, still to come: %@", time, lessons), visit.tr("Released"))
+            case .absentWithoutReason where found.lessons.isEmpty && !day.notes.isEmpty:
+                (visit.tr("has not come in, and the note covers only a part of the day"), visit.tr("Is ill"))
             case .absentWithoutReason where found.lessons.isEmpty: (visit.tr("has not come in, no note"), visit.tr("Is ill"))
             case .absentWithoutReason: (visit.tr("absent without a note: %@", lessons), visit.tr("Is ill"))
             }
+        let (address, fields) = form(settling: found, of: child.id, in: schoolClass, visit)
         return Trouble(
-            name: child.listedName, profile: read.links.pupil(child.id), words: words,
-            address: Routes.address("/journal/classes/{class}/pupils/{pupil}/settlement", schoolClass, child.id), button: button,
+            name: child.listedName, profile: read.links.pupil(child.id), words: words, address: address, button: button,
             other: found.kind == .absentWithoutReason
                 ? Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": child.id], fragment: "reason") : nil,
             sighting: found.lessons.isEmpty
-                ? Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", schoolClass, child.id) : nil)
+                ? Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", schoolClass, child.id) : nil, fields: fields)
+    }
+
+    /// Returns the form that one press sends about a discrepancy, filled in.
+    private static func form(settling found: Discrepancy, of pupil: UUID, in schoolClass: UUID, _ visit: Visit) -> (String, [Hidden]) {
+        func filled(_ values: KeyValuePairs<String, String>) -> [Hidden] { values.map { Hidden(field: $0.key, value: $0.value) } }
+        switch found.kind {
+        case .markedAbsent:
+            return (Routes.address("/journal/classes/{class}/pupils/{pupil}/settlement", schoolClass, pupil), [])
+        case .absentWithoutReason:
+            let address: String = Routes.address("/journal/classes/{class}/reasons", schoolClass)
+            return (address, filled(["pupil": pupil.text, "reason": AbsenceNoteReason.illness.rawValue, "from": visit.today.iso]))
+        case .leftEarly:
+            let address: String = Routes.address("/journal/classes/{class}/release", schoolClass, query: ["class-page": 1])
+            let left: String = LetGoForms.inputs.from.text(of: found.passedAt ?? visit.zone.timeOfDay(of: visit.now), for: visit)
+            return (address, filled(["pupil": pupil.text, "day": visit.today.iso, "from": left]))
+        }
     }
 
     private static func sightings(_ read: ClassReading, _ visit: Visit) -> [Trouble] {
@@ -299,8 +320,10 @@ extension ClassTodayPage {
         switch place {
         case .here(let since):
             return since.map { visit.tr("since %@", $0.text) } ?? evidence(day.sighting(at: time), visit)
-        case .left(let at): return visit.tr("at %@", at.text)
-        case .finished: return day.lastExit(by: time).map { visit.tr("went out at %@, but is recorded as present later", $0.text) } ?? ""
+        case .left(let at): return visit.tr("at %@", day.words(forExitAt: at, visit))
+        case .finished:
+            let exit: String? = day.lastExit(by: time).map { day.words(forExitAt: $0, visit) }
+            return exit.map { visit.tr("went out at %@, but is recorded as present later", $0) } ?? ""
         case .unknown: return ""
         case .atHome:
             if let own = day.learning?.homePeriod, own.pupilID != nil { return AtHomeWords.sentence(own, visit) }
@@ -309,7 +332,10 @@ extension ClassTodayPage {
             return missed.isEmpty ? "" : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
         case .missing:
             let missed: [String] = day.labels(of: day.lessons.filter { $0.isMissed == true })
-            return missed.isEmpty ? visit.tr("has not come in") : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
+            let words: String =
+                missed.isEmpty ? visit.tr("has not come in") : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
+            guard let exit = day.standingExit(at: time) else { return words }
+            return "\(visit.tr("passed the gate at %@", day.words(forExitAt: exit, visit))), \(words)"
         case .excused:
             if let trip = day.trip(at: time) ?? day.notes.first?.trip { return trip }
             guard let note = day.notes.first else {
@@ -317,42 +343,6 @@ extension ClassTodayPage {
             }
             let words = "\(AbsenceWords.reason(note.reason, visit)), \(AbsenceWords.term(of: note, visit))"
             return note.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
-        }
-    }
-}
-
-/// The form by which a class teacher says why somebody was away, for several days at once (AB-1).
-struct ReasonFields: Encodable, Sendable, Equatable {
-    let address: String
-    let pupil: Field
-    let reasons: [AbsenceFields.Pick]
-    let wrongReason: String?
-    let from: Field
-    let until: Field
-    let isOpen: Bool
-
-    /// - Parameter hasRegister: false for a class without a timetable. Its absences are notes, and a note has a valid reason.
-    init(address: String, _ pupils: [ChildRecord], _ form: FormRenderer, hasRegister: Bool = true) {
-        let inputs = ClassForms.inputs
-        let visit = form.visit
-        self.address = address
-        let asked = visit.query(inputs.pupil)
-        pupil = form.field(inputs.pupil, asked, among: pupils.map { ($0.id, $0.listedName) }, blank: visit.tr("Choose"))
-        let chosen = form.reader?[inputs.reason] ?? .illness
-        reasons = AbsenceReason.allCases.filter { hasRegister || $0 != .notValid }.map { reason in
-            AbsenceFields.Pick(value: reason.rawValue, title: Self.title(reason, visit), isChosen: reason == chosen)
-        }
-        wrongReason = form.errors[inputs.reason]
-        from = form.field(inputs.days.first, visit.today)
-        until = form.field(inputs.days.last, visit.today)
-        isOpen = form.typed != nil || asked != nil
-    }
-
-    static func title(_ reason: AbsenceReason, _ visit: Visit) -> String {
-        switch reason {
-        case .illness: visit.tr("ill (б)")
-        case .valid: visit.tr("valid reason (у/п)")
-        case .notValid: visit.tr("no valid reason (н/п)")
         }
     }
 }

@@ -26,6 +26,8 @@ struct AbsentPupilsPage: Page {
         let isOpen: Bool
         /// The same pupils, each with the address of his page.
         let linked: Names
+        /// The address of the class's buttons that resolve what is unclear; nil with nothing to resolve, and for a reader who may not.
+        let settling: String?
     }
 
     struct Names: Encodable, Sendable, Equatable {
@@ -88,6 +90,8 @@ extension AbsentPupilsPage {
         let ordered = present.sorted { ($1.missing.count, $0.record.name) < ($0.missing.count, $1.record.name) }
         classes = ordered.enumerated().map { place, one in
             let seesUnclear: Bool = links.powers.may(.seeClassPresence, at: school, inClass: one.record.id)
+            let maySettle: Bool = links.powers.may(.giveReasons, at: school, inClass: one.record.id) && !one.unclear.isEmpty
+            let settling: String = Routes.address("/journal/classes/{class}/today", one.record.id, fragment: "troubles")
             let names: Names = Names(
                 missing: LinkedName.list(one.missing, links), excused: LinkedName.list(one.excused, links),
                 gone: LinkedName.list(one.gone, links), unheard: LinkedName.list(Self.unheard(in: one), links),
@@ -98,7 +102,8 @@ extension AbsentPupilsPage {
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
                 missing: Self.text(names.missing) ?? "", excused: Self.text(names.excused) ?? "", gone: Self.text(names.gone),
                 unheard: Self.text(names.unheard), unclear: Self.text(names.unclear), atHome: Self.text(names.atHome) ?? "",
-                address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty, linked: names)
+                address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty, linked: names,
+                settling: maySettle ? settling : nil)
         }
     }
 

@@ -72,8 +72,10 @@ import Testing
         let note: AbsenceNoteChanged = canteen.note(at: canteen.morning)
         try await canteen.hear(note)
         try await Counter.story(canteen) { [self] counter in
-            let address: String = page(on: canteen.today) + "&absence=withdrawn&note=\(note.noteID.text)"
+            let address: String = page(on: canteen.today) + "&absence=shortened&note=\(note.noteID.text)&last=\(note.until - 1)"
             try await expect(counter.reader(canteen.classTeacher).get(address).body.contains("ещё не учтено"))
+            let followed: String = page(on: canteen.today) + "&absence=shortened&note=\(note.noteID.text)&last=\(note.until)"
+            try await expect(!counter.reader(canteen.classTeacher).get(followed).body.contains("ещё не учтено"))
         }
     }
 }

@@ -93,9 +93,9 @@ struct DepartmentTests: ClassChangeSuite {
             expect(early.contains("Нет данных о посещаемости и болеющих: Набережная.") && !early.contains("0 из 2"))
 
             try await write([school.masha: "н", school.egor: "5"], on: 20, number: 3)
-            let tick: [String: String] = ["day": "2026-11-20", "reason": "illness", "pupil": school.masha.text]
+            let tick: [String: String] = ["from": "2026-11-20", "reason": "illness", "pupil": school.masha.text]
             let teacher: Browser = try await school.reader(school.classTeacher, client)
-            try await expectEqual(teacher.post("/journal/classes/\(school.schoolClass.text)/day-absences", tick).status, .seeOther)
+            try await expectEqual(teacher.post("/journal/classes/\(school.schoolClass.text)/reasons", tick).status, .seeOther)
             try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, recorded: 2, present: 1, ill: 1))
             let page: String = try await School.opened(address, by: officer)
             for words in ["1 из 2, 50,0 %; нет данных по одной школе", "меньше 5 из 2", "не входят: Лицей.", "Заболеваемость"] {
@@ -117,8 +117,8 @@ struct DepartmentTests: ClassChangeSuite {
             let head: Browser = try await school.reader(school.director, client)
             let teacher: Browser = try await school.reader(school.classTeacher, client)
             let root: String = "/journal/schools/\(school.school.text)"
-            let absences: String = "/journal/classes/\(school.schoolClass.text)/day-absences"
-            func tick(_ pupil: UUID) -> [String: String] { ["day": "2026-11-20", "reason": "illness", "pupil": pupil.text] }
+            let absences: String = "/journal/classes/\(school.schoolClass.text)/reasons"
+            func tick(_ pupil: UUID) -> [String: String] { ["from": "2026-11-20", "reason": "illness", "pupil": pupil.text] }
 
             try await expectEqual(teacher.post(absences, tick(school.masha)).status, .seeOther)
             try await expectEqual(count(), AttendanceCount(pupils: 2, expected: 2, ill: 1))

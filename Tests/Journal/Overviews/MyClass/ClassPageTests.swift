@@ -99,6 +99,17 @@ import Web
         }
     }
 
+    @Test("A passage whose time is unknown counts, and its time is not shown") func untimed() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await school.tellPassage(of: school.egor, isTimeUnknown: true)
+            try await school.tellPassage(of: school.masha, .left, isTimeUnknown: true)
+            let page: String = try await head.plainPage(base + "/today")
+            expect(page.contains("class-here\">1 <small>") && page.contains("в неизвестное время"))
+            expect(!page.contains("8:47"))
+        }
+    }
+
     @Test("A day without lessons still lists the class") func freeDay() async throws {
         try await school.open()
         try await school.serve(at: School.noon.addingTimeInterval(2 * 86_400)) { [self] client in

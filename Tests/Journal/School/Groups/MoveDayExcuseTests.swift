@@ -128,8 +128,9 @@ struct MoveDayExcuseTests: ClassChangeSuite {
         let explained: [Bool] = try await school.database.transaction { [school, otherClass] tx in
             try WhenSomebodyPasses.remember(passages, in: tx)
             let record: ClassRecord = try #require(try Directory.schoolClass(otherClass, in: tx))
-            try SettleDiscrepancy(child: school.masha, schoolClass: record, zone: .moscow, by: school.director)
-                .run(at: School.noon, in: tx, outbox: school.outbox)
+            let left: TimeOfDay = SchoolZone.moscow.timeOfDay(of: School.noon - 3600)
+            try LetPupilsGo([school.masha], of: record, on: today, from: left, reason: .other, by: school.director)
+                .run(at: School.noon, .moscow, in: tx, outbox: school.outbox)
             let pupil: PupilDay = try #require(try ClassToday.of(record, on: today, .moscow, in: tx).pupils.first?.day)
             return pupil.lessons.map { pupil.isExplained($0) }
         }

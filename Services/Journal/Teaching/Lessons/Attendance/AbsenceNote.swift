@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A parent's note: a child will not be there (JR-17).
+/// A parent's note, or a staff entry: a child will not be there (JR-17).
 package struct AbsenceNote: Sendable, Equatable {
     package let id: UUID
     package var schoolID: UUID
@@ -39,6 +39,8 @@ package struct AbsenceNote: Sendable, Equatable {
     package var mealsUntil: Day?
     /// The last day for which a teacher has recorded the same absence himself.
     var recordedUntil: Day?
+    /// Set where staff have let the pupil go: the time from which he may leave.
+    package var leavesAt: TimeOfDay?
     /// The class whose lessons the note names, if its first day is the day of a move or transfer, or it ``namesOtherClass``.
     var numberedIn: UUID?
     /// Whether it is for a part of a day on which the orders now give the pupil another class, at any school.
@@ -105,7 +107,7 @@ package struct AbsenceNote: Sendable, Equatable {
     }
 
     /// The reason that the note gives a missed lesson in the register.
-    var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
+    var registerReason: AbsenceReason { reason.inRegister }
 
     /// The event that publishes the note, with the days that hold and without the parent's words.
     package func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
@@ -114,8 +116,8 @@ package struct AbsenceNote: Sendable, Equatable {
             until: (heldTerm ?? term).until, firstLesson: term.firstLesson, lastLesson: term.lastLesson,
             awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: classID, on: term.from)?.starts },
             awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: classID, on: term.until)?.ends },
-            reason: reason, state: state, at: writtenAt, mealsUntil: isWithdrawn ? nil : mealsUntil,
-            ended: isWithdrawn || heldTerm == nil)
+            reason: reason, state: state, at: writtenAt, mealsUntil: isWithdrawn ? nil : mealsUntil, leavesAt: leavesAt,
+            writtenBy: writtenBy, isByStaff: isByTeacher, ended: isWithdrawn || heldTerm == nil)
     }
 }
 
@@ -131,7 +133,8 @@ extension AbsenceNote: Record {
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
-            lapsesAfter: row["lapses_after"], mealsUntil: row["meals_until"], recordedUntil: row["recorded_until"])
+            lapsesAfter: row["lapses_after"], mealsUntil: row["meals_until"], recordedUntil: row["recorded_until"],
+            leavesAt: row["leaves_at"])
         if let places = try row["places", as: JSON<DayPlaces>?.self]?.value { follow(places) }
     }
 
@@ -152,7 +155,7 @@ extension AbsenceNote: Record {
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
             confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on, meals_free_on, lapses_after,
-            recorded_until, meals_until,
+            recorded_until, meals_until, leaves_at,
             \(Directory.dayPlaces(of: "absence_note.person_id", on: "absence_note.from_on", unlessIn: "absence_note.class_id"))
                 as places
         from absence_note
@@ -190,7 +193,11 @@ extension AbsenceNote: Record {
 
     /// The same notes, and those of parents who may not take the child from school, each as it is stored.
     static func standingOrRestricted(of people: [UUID], from: Day, to: Day, in tx: borrowing Transaction) throws -> [AbsenceNote] {
-        people.isEmpty ? [] : try read(standingQuery(of: people, from: from, to: to, or: "meals_until is not null"), in: tx)
+        people.isEmpty ? [] : try read(standingOrRestrictedQuery(of: people, from: from, to: to), in: tx)
+    }
+
+    static func standingOrRestrictedQuery(of people: [UUID], from: Day, to: Day) -> SQL {
+        standingQuery(of: people, from: from, to: to, or: "meals_until is not null")
     }
 
     static func standingQuery(of people: [UUID], from: Day, to: Day, or isWanted: SQL = "false") -> SQL {
@@ -205,14 +212,20 @@ extension AbsenceNote: Record {
 // MARK: - Writing
 
 extension AbsenceNote {
-    /// The child's existing note that covers these days and lessons.
+    /// Takes one change of a child's notes after the other: both parents, or two teachers, may press at once.
+    static func lock(_ child: UUID, in transaction: borrowing Transaction) throws {
+        try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\(child.text), 2))")
+    }
+
+    /// The child's existing note that covers these days and lessons. One by which staff have let him go stands for no other.
     ///
     /// - Parameter schoolClass: the class whose lessons `term` names.
     static func saying(
         _ term: AbsenceTerm, of child: UUID, numberedIn schoolClass: UUID, in transaction: borrowing Transaction
     ) throws -> AbsenceNote? {
         try standing(of: [child], from: term.from, to: term.until, in: transaction).first { note in
-            note.term.takesIn(term) && !note.namesOtherClass && (note.term.isWholeDays || (note.numberedIn ?? schoolClass) == schoolClass)
+            note.leavesAt == nil && note.term.takesIn(term) && !note.namesOtherClass
+                && (note.term.isWholeDays || (note.numberedIn ?? schoolClass) == schoolClass)
         }
     }
 
@@ -228,16 +241,16 @@ extension AbsenceNote {
             """
             insert into absence_note
                 (id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-                confirmed_by, confirmed_at, ended, version, sent_at, lapses_after, recorded_until, meals_until)
+                confirmed_by, confirmed_at, ended, version, sent_at, lapses_after, recorded_until, meals_until, leaves_at)
             values (\(id), \(schoolID), \(classID), \(personID), \(term.from), \(term.until), \(term.firstLesson), \(term.lastLesson),
                 \(reason.rawValue), \(words), \(writtenBy), \(writtenAt), \(confirmedBy), \(confirmedAt), \(isWithdrawn), \(version),
-                \(sentAt), \(saved.lapsesAfter), \(recordedUntil), \(saved.mealsUntil))
+                \(sentAt), \(saved.lapsesAfter), \(recordedUntil), \(saved.mealsUntil), \(leavesAt))
             on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, first_lesson = excluded.first_lesson,
                 last_lesson = excluded.last_lesson, reason = excluded.reason, words = excluded.words, written_by = excluded.written_by,
                 written_at = excluded.written_at, confirmed_by = excluded.confirmed_by, confirmed_at = excluded.confirmed_at,
                 ended = excluded.ended, version = excluded.version, lapses_after = excluded.lapses_after,
                 recorded_until = excluded.recorded_until, class_id = excluded.class_id, school_id = excluded.school_id,
-                meals_until = excluded.meals_until
+                meals_until = excluded.meals_until, leaves_at = excluded.leaves_at
             """)
         var bells: SchoolTimetable = timetable
         if timetable.school != schoolID, !term.isWholeDays { bells = try SchoolTimetable.of(school: schoolID, in: transaction) }
@@ -255,7 +268,7 @@ extension AbsenceNote {
     /// - Parameters:
     ///   - keepsSchool: whether a note of the school in which he began the day of a transfer stays that school's.
     ///   - keepsFormer: whether a note of the class in which he began the day of a move stays that class's.
-    fileprivate mutating func place(keepsSchool: Bool, keepsFormer: Bool, in transaction: borrowing Transaction) throws {
+    mutating func place(keepsSchool: Bool, keepsFormer: Bool, in transaction: borrowing Transaction) throws {
         let day: Day = term.from
         let stays: [ClassStay] = try Directory.stays(ofPupils: [personID], includingComing: true, in: transaction)
         guard let stay = stays.first(where: { $0.includes(day) }) else { return }
@@ -306,8 +319,7 @@ package struct SendAbsenceNote {
 
     /// - Returns: whether a note was created; false if one already covers the absence, even the other parent's.
     package func run(_ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Bool {
-        // One note of a child after the other: both parents may press at once.
-        try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\(child.text), 2))")
+        try AbsenceNote.lock(child, in: transaction)
         if let same = try AbsenceNote.saying(text.term, of: child, numberedIn: schoolClass, in: transaction) {
             if isConfirmed, let held = try AbsenceNote.locked(same.id, of: child, in: transaction) {
                 try held.confirm(by: by, timetable, at: now, in: transaction, outbox: outbox)

@@ -4,7 +4,7 @@ import Kernel
 
 /// Which lessons somebody misses: whole days, or a part of a single one.
 package struct AbsenceTerm: Sendable, Hashable {
-    let from: Day
+    package let from: Day
     /// The last day, included.
     package let until: Day
     /// The first lesson missed, in an absence of a single day; nil means from the morning.

@@ -18,6 +18,7 @@ package enum AbsenceWords {
             case 1: visit.tr("tomorrow")
             default: "\(visit.format.date(term.from, thisYear: visit.today.year)), \(visit.format.weekday(term.from))"
             }
+        if let leavesAt = note.leavesAt { return visit.tr("%@, from %@", day, leavesAt.text) }
         switch (note.hoursOfMove?.from, note.hoursOfMove?.until) {
         case (let from?, let until?): return visit.tr("%@, from %@ to %@", day, from.text, until.text)
         case (let from?, nil): return visit.tr("%@, from %@", day, from.text)
