@@ -409,6 +409,8 @@
     await load(school);
     if (!renewalAddress) {
       if (location.pathname !== "/identity/sign-in") return;
+      // A page that was being kept during the sign-out has made the cache anew.
+      if (!list) await erase();
       // At an alarm the link must not wait for the network.
       leadToRollCall(list ? title : "");
       await reviewSignIn();
