@@ -14,6 +14,7 @@ struct PrivateNodeTests {}
 actor PrivateNode {
     /// Started with the first use, for all fault tests.
     static let shared = Task { try await PrivateNode() }
+    private static let programs: String = ProcessInfo.processInfo.environment["ZVONOK_RABBITMQ_PROGRAMS"] ?? "/usr/lib/rabbitmq/bin"
 
     nonisolated let folder: URL
     nonisolated let port: Int
@@ -62,6 +63,8 @@ actor PrivateNode {
         ssl_options.cacertfile = \(folder.path)/ca.pem
         ssl_options.certfile = \(folder.path)/server.pem
         ssl_options.keyfile = \(folder.path)/server.key
+        ssl_options.verify = verify_none
+        ssl_options.fail_if_no_peer_cert = false
         distribution.listener.interface = 127.0.0.1
         management.tcp.ip = 127.0.0.1
         management.tcp.port = \(managementPort)
@@ -82,7 +85,7 @@ actor PrivateNode {
             // It boots beside the other tests, which keep every core busy.
             try await eventually(within: .seconds(240), "the private broker takes connections") {
                 if server == nil || server?.end != nil {
-                    server = try ChildProcess("/usr/lib/rabbitmq/bin/rabbitmq-server", [], environment: environment, output: output)
+                    server = try ChildProcess(Self.programs + "/rabbitmq-server", [], environment: environment, output: output)
                 }
                 return await (try? BrokerChannel(BrokerConfiguration(url: url, name: "probe")).state(ofQueue: "unrouted")) != nil
             }
@@ -108,7 +111,7 @@ actor PrivateNode {
     /// Runs `rabbitmqctl` on this node.
     @discardableResult
     func control(_ words: String...) async throws -> String {
-        try await ChildProcess.run("/usr/lib/rabbitmq/bin/rabbitmqctl", words, environment: environment)
+        try await ChildProcess.run(Self.programs + "/rabbitmqctl", words, environment: environment)
     }
 
     nonisolated func configuration(of user: String = "admin") throws -> BrokerConfiguration {

@@ -206,16 +206,16 @@ import Testing
                 await publisher.close()
             }
 
-            // The broker refuses a subscription by closing the connection, and the client connects again.
+            // RabbitMQ 3.10 refuses a subscription by closing the connection, and the client connects again. RabbitMQ 4 answers 128.
             func subscribes(to topic: String, client: String) async throws -> Bool {
                 let log = folder.appending(path: UUID().uuidString)
                 let child = try ChildProcess(
                     "stdbuf", ["-oL", "mosquitto_sub", "-d", "-i", client, "-t", topic] + mqtt(as: ours, own.password), output: log.path)
                 defer { child.kill9() }
                 try await eventually("the broker answers for \(topic)") {
-                    child.end != nil || lines(of: log).count { $0.contains("SUBACK") || $0.contains("sending CONNECT") } > 1
+                    child.end != nil || lines(of: log).count { $0.hasPrefix("Subscribed") || $0.contains("sending CONNECT") } > 1
                 }
-                return lines(of: log).contains { $0.contains("SUBACK") }
+                return lines(of: log).contains { $0.hasPrefix("Subscribed") && !$0.hasSuffix(": 128") }
             }
             try await expect(subscribes(to: "gate/gate-1/#", client: ours))
             for (topic, client) in [("gate/gate-11/list", ours), ("gate/+/list", ours), ("gate/gate-1/list", theirs)] {
