@@ -69,12 +69,12 @@ def drop_refused(page: Page, text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("slash", "comma", "absent", "valid"), [("/", ",", "y", "y,"), (".", "б", "н", "нб")], ids=["latin", "russian"])
-def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str, absent: str, valid: str) -> None:
+    ("slash", "comma", "absent", "not_there"), [("/", ",", "y", "y,"), (".", "б", "н", "нб")], ids=["latin", "russian"])
+def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str, absent: str, not_there: str) -> None:
     """MK-3: the same keys in both layouts. Points, signs, two marks, a typo, a column with arrows, and marks over absences."""
     page = open_book(visitor("class-teacher"), "Труд")
     type_keys(page, 0, f"{'Delete Enter ' * 12} Delete {absent} Enter Delete {absent} Enter")
-    type_keys(page, 0, f"23{slash}25 Enter Enter {valid} Tab 5{comma}4 Enter 4{slash}3 Enter Enter 5 ArrowDown 4 ArrowDown 3 ArrowDown")
+    type_keys(page, 0, f"23{slash}25 Enter Enter {not_there} Tab 5{comma}4 Enter 4{slash}3 Enter Enter 5 ArrowDown 4 ArrowDown 3 ArrowDown")
     type_keys(page, 11, "5 Enter 4 Enter Delete 3")
     # Neither a pause nor another tab takes a text out of its cell.
     page.evaluate("dispatchEvent(new Event('pagehide'))")
@@ -83,7 +83,21 @@ def test_what_is_typed_stays_with_its_pupil(visitor: Any, slash: str, comma: str
     drop_refused(page, f"5{comma}4")
     settle(page)
     page.reload()
-    assert texts(page)[:14] == ["5 23 из 25", "", "у/п", "", "4/3", "", "5", "4", "3", "", "", "5", "н 4", "3"]
+    assert texts(page)[:14] == ["5 23 из 25", "", "н", "", "4/3", "", "5", "4", "3", "", "", "5", "н 4", "3"]
+
+
+def test_a_small_number_after_a_lateness_is_asked_about_unless_it_is_typed_over_one(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    type_keys(page, 14, "Delete Enter Delete Enter Delete оп Enter")
+    type_keys(page, 14, "оп Space 5 Enter оп Space 4 Enter")
+    page.locator("main h1").click()
+    page.get_by_role("button", name="Опоздание на 5 мин").click()
+    page.get_by_role("button", name="Опоздание и оценка 4").click()
+    type_keys(page, 16, "3 Enter")
+    settle(page)
+    assert texts(page)[14:17] == ["оп 5 мин", "оп 4", "оп 3"]
+    type_keys(page, 14, "Delete Enter Delete Enter Delete Enter")
+    settle(page)
 
 
 def test_a_column_of_points_is_shifted_by_one_command_and_its_absence_stays(visitor: Any) -> None:

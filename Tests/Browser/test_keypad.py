@@ -113,8 +113,8 @@ def test_the_state_of_saving_leaves_the_focused_cell_free_when_it_has_something_
     page.locator("main td.open input[data-cell]:first-child").first.click()
     for _ in range(24):
         page.keyboard.press("ArrowDown")
-    page.keyboard.type("нб")
+    page.keyboard.type("7\n")
     expect(page.locator(".grid-state--waits")).to_be_in_viewport()
     cell, state = (page.locator(one).bounding_box() for one in ("[data-cell]:focus", ".grid-state"))
     assert cell and state and cell["y"] + cell["height"] <= state["y"] + 1
-    page.keyboard.press("Escape")
+    page.get_by_role("button", name="Не записывать").click()

@@ -36,7 +36,7 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
         }
         try expectEqual(CellEntry("  "), .empty)
         #expect(throws: CellEntry.Refused.absentWithWords) { try CellEntry("н болел") }
-        for (typed, meant) in [("H", "н"), ("h", "н"), ("Н", "н"), ("y", "н"), ("y,", "у/п"), ("У/П", "у/п"), (",", "б"), ("б", "б"), ("н/п", "н/п"), ("op 10 З", "оп 10 3"), ("З за доску", "3 за доску")] {
+        for (typed, meant) in [("H", "н"), ("h", "н"), ("Н", "н"), ("y", "н"), ("y,", "н"), ("У/П", "у/п"), (",", "б"), ("б", "б"), ("н/п", "н/п"), ("op 10 З", "оп 10 3"), ("З за доску", "3 за доску")] {
             try expectEqual(CellEntry(typed).text, meant, "\(typed)")
         }
         for bad in ["57", "6", "1", "пять", "оп 200", "6-"] { #expect(throws: CellEntry.Refused.self) { try CellEntry(bad) } }

@@ -168,7 +168,7 @@ import Web
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            for (typed, shown) in [("оп 10", "оп"), ("нб", "у/п"), ("H", "н")] {
+            for (typed, shown) in [("оп 10", "оп"), ("уп", "у/п"), ("H", "н")] {
                 try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": typed]).status, .seeOther)
                 let page = try await mother.get(school.diary).body
                 for sign in ["оп", "у/п", "н"] {

@@ -59,6 +59,17 @@ Deno.test("MK-3: a mark keeps the absence that it is typed over, and any other t
   }
 });
 
+Deno.test("a mark that meets a lateness is spelled so that it cannot be minutes, and a typed «оп 5» stays for the school to ask", () => {
+  const cases = [["5", "оп", "оп, 5"], ["оп", "4", "оп, 4"], ["3", "оп 5", "оп, 3"], ["4", "оп 5 мин", "оп 5 мин 4"], [
+    "оп 5",
+    "оп",
+    "оп 5",
+  ]];
+  for (const [typed, before, saved] of cases) assert.equal(entryOf(typed, before), saved);
+  assert.deepEqual(shifted(["5", "оп", ""], { from: 0, to: 1 }, 1, false), ["", "оп, 5", ""]);
+  assert.deepEqual(shifted(["оп 5", ""], { from: 0, to: 0 }, 1, true), ["", "оп, 5"]);
+});
+
 Deno.test("a number in a column of points is points, unless it follows «=» or has its points beside it", () => {
   const expected = { "23": "23/25", "5": "5/25", "н 4 дома": "н 4/25 дома", "=5": "5", "4 20 из 25": "4 20 из 25", "оп 10": "оп 10" };
   for (const [typed, saved] of Object.entries(expected)) assert.equal(entryOf(typed, "", 25), saved);

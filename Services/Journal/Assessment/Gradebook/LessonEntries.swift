@@ -10,6 +10,8 @@ struct LessonEntries {
     private(set) var errors = FieldErrors()
     /// The cells that hold neither a mark nor a sign.
     private var unread: [(pupil: UUID, place: Int)] = []
+    /// The cells whose number after «оп» may be minutes or a mark, by pupil.
+    private var lateness: [UUID: TypedLateness.Meanings] = [:]
 
     /// Parses the cells that were changed.
     ///
@@ -30,6 +32,7 @@ struct LessonEntries {
                     errors[cell] = visit.tr("Who was not there stands in the first column.")
                 } else {
                     cells[place, default: [:]][pupil] = entry
+                    if entry.attendance == .late { lateness[pupil] = TypedLateness(CellEntry.words(of: text), by: rules)?.meanings }
                 }
             } catch {
                 if error != .commentTooLong { unread.append((pupil, place)) }
@@ -70,6 +73,21 @@ struct LessonEntries {
             changed(work.points)
         }
         self.errors = errors
+    }
+
+    /// Returns the two meanings of a pupil's typed «оп 5»; nil for any other text, and if his cell holds that lateness and mark already.
+    func unclearLateness(of pupil: UUID, known: [UUID: LessonCells]) -> TypedLateness.Meanings? {
+        let stored: CellEntry? = known[pupil]?.entry(of: LessonWork.first)
+        return lateness[pupil].flatMap { stored?.attendance == .late && stored?.mark == "\($0.number)" ? nil : $0 }
+    }
+
+    /// Adds an error, which gives both spellings, to every cell whose number may be minutes or a mark.
+    mutating func checkLateness(known: [UUID: LessonCells], _ visit: Visit) {
+        for pupil in lateness.keys {
+            guard let meanings = unclearLateness(of: pupil, known: known) else { continue }
+            errors[GradebookForm.inputs.cells.cell(pupil)] = visit.tr(
+                "Minutes or a mark? Type «%@» for minutes, or «%@» for a mark.", meanings.asMinutes, meanings.asMark)
+        }
     }
 
     /// Adds an error to every cell with a mark that its pupil cannot get. An error in such a pupil's cell never asks for a mark.

@@ -86,7 +86,7 @@ import Web
     @Test("JR-11: missed lessons with their topics, counted as a school counts") func missed() async throws {
         try await school.story { [school, card] client in
             let teacher = try await school.reader(school.biologist, client)
-            try await give([("н", "5", "", "1"), ("нб", "5", "", "1"), ("оп 10", "5", "", "1")], teacher)
+            try await give([("н", "5", "", "1"), ("уп", "5", "", "1"), ("оп 10", "5", "", "1")], teacher)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let page = try await mother.get(card + "/missed")
             Self.isWhole(page)

@@ -144,7 +144,7 @@ import Web
             }
             try await expectEqual(teacher.post(meeting, [masha: "5", "cell-\(small.text)": "н"]).status, .seeOther)
             try await expectEqual(biologist.post(school.lesson, [egor: "5"]).status, .unprocessableContent)
-            try await expectEqual(biologist.post(school.lesson, [egor: "зач", masha: "оп 4"]).status, .seeOther)
+            try await expectEqual(biologist.post(school.lesson, [egor: "зач", masha: "оп, 4"]).status, .seeOther)
             try await shows(biologist, "\(school.lesson)/keypad", "value=\"зач\"", without: ["name=\"key\" value=\"5\""])
         }
     }

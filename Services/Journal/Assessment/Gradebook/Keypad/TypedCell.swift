@@ -26,6 +26,13 @@ struct TypedCell {
             throw PressKey.Refusal(text: visit.tr("The pupil is not on the list of this lesson."))
         }
         var typed: LessonEntries = LessonEntries(reader, on: day, by: lesson.rules)
+        if reader[PressKey.inputs.isLiteral] == true, let meanings = typed.unclearLateness(of: pupil, known: lesson.cells) {
+            let field: String = PressKey.inputs.cells.cell(pupil).name
+            throw PressKey.Refusal(
+                text: visit.tr("Minutes or a mark?"),
+                again: (visit.tr("Late by %@ min", meanings.number), [field: meanings.asMinutes]),
+                both: (visit.tr("Late, with the mark %@", meanings.number), [field: meanings.asMark]))
+        }
         typed.check(by: lesson.marking, known: lesson.cells, visit)
         guard typed.errors.messages.isEmpty else { throw typed.errors }
         guard case .place(let place) = try reader.read(PressKey.inputs.work), lesson.works[place] != nil,

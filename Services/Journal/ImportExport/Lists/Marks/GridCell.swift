@@ -59,9 +59,12 @@ struct GridCell: Sendable, Equatable {
         // «н5» is two words, and so is «4,5», which a spreadsheet keeps as the number 4.5.
         let spaced: String = zip(" " + text, text).map { $0.isLetter && $1.isNumber ? " \($1)" : "\($1)" }.joined()
         var isLate = false
-        for word in spaced.split(whereSeparator: { $0.isWhitespace || ",;.".contains($0) }).map(String.init) {
-            if isLate, let minutes = Int(word), (6...90).contains(minutes) {
+        var rest: ArraySlice<String> = spaced.split { $0.isWhitespace || ",;.".contains($0) }.map(String.init)[...]
+        while let word = rest.popFirst() {
+            let hasUnit: Bool = isLate && rest.first.map(TypedLateness.isUnit) == true
+            if isLate, let minutes = Int(word), ((hasUnit ? 1 : 6)...90).contains(minutes) {
                 signs[signs.count - 1] = WriteLessons.Attendance(state: .late, minutes: minutes, reason: nil)
+                if hasUnit { rest.removeFirst() }
                 isLate = false
                 continue
             }

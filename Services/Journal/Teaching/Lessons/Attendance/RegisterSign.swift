@@ -2,10 +2,10 @@ import Events
 
 /// What stands in the register for whoever was not there, or not in time: «н», «б», «у/п», «н/п», «оп».
 enum RegisterSign {
-    /// The meaning of each sign that a teacher may type. «нб» is the older sign for a valid reason.
+    /// The meaning of each sign that a teacher may type. «нб» and «н/б» stand for «не был», was not there.
     static let typed: [String: (state: AttendanceState, reason: AbsenceReason?)] = [
         "н": (.absent, nil), "н/б": (.absent, nil), "б": (.excused, .illness), "у/п": (.excused, .valid), "уп": (.excused, .valid),
-        "нб": (.excused, .valid), "н/п": (.absent, .notValid), "нп": (.absent, .notValid), "оп": (.late, nil),
+        "нб": (.absent, nil), "н/п": (.absent, .notValid), "нп": (.absent, .notValid), "оп": (.late, nil),
     ]
 
     /// Returns the register's sign for an attendance state; nil for a pupil who was present.

@@ -5,7 +5,8 @@ import Kernel
 ///
 /// `5` · `5-` · `4 за доску` (a mark with a comment) · `4/3` a work of two parts · `2→4` a second attempt ·
 /// `•` or `• 10.10` a mark that must come ·
-/// `н` absent · `б` ill · `у/п` (or `нб`) absent with a good reason · `н/п` without one · `оп` late · `оп 10` late by ten minutes ·
+/// `н` (or `нб`) absent · `б` ill · `у/п` absent with a good reason · `н/п` without one · `оп` late · `оп 10` late by ten minutes ·
+/// `оп 5 мин` late by five · `оп, 5` late, with a mark (``TypedLateness``) ·
 /// `зач` passed · `17/20` points, which make a mark · `+` `±` `−` homework without a mark (MK-8) ·
 /// `н 4` was not there and wrote it later (MK-3). A word typed with the wrong keyboard or in Latin letters that look the same is understood
 /// (``RussianTyping``).
@@ -51,19 +52,16 @@ package struct CellEntry: Sendable, Equatable {
     ///   - lesson: the day of the lesson, for a day by which a mark must come.
     ///   - rules: those of the school, which say whether there is a mark `1`.
     init(_ text: String, on lesson: Day? = nil, by rules: AssessmentRules = AssessmentRules()) throws(Refused) {
-        // The gradebook's table stays in a cell that begins with «=», as in «=25/30».
-        var words = text.drop { $0 == "=" }.split(whereSeparator: \.isWhitespace).map(String.init)
+        var words = Self.words(of: text)
         var (state, minutes, reason) = (AttendanceState.present, Int?.none, AbsenceReason?.none)
-        if let first = words.first, CellMarks(first) == nil, let word = RussianTyping.read(first, where: { RegisterSign.typed[$0] != nil }),
-            let sign = RegisterSign.typed[word]
+        if let late = TypedLateness(words, by: rules) {
+            guard late.minutes.map((1...90).contains) ?? true else { throw .notUnderstood(text) }
+            (state, minutes, words) = (.late, late.minutes, late.rest)
+        } else if let first = words.first, CellMarks(first) == nil,
+            let word = RussianTyping.read(first, where: { RegisterSign.typed[$0] != nil }), let sign = RegisterSign.typed[word]
         {
             (state, reason) = sign
             words.removeFirst()
-            if state == .late, let number = words.first.flatMap({ Int($0) }), number > 5 {
-                guard (1...90).contains(number) else { throw .notUnderstood(text) }
-                minutes = number
-                words.removeFirst()
-            }
         }
         guard !words.isEmpty else {
             self.init(mark: nil, comment: nil, attendance: state, lateMinutes: minutes, reason: reason)
@@ -89,11 +87,14 @@ package struct CellEntry: Sendable, Equatable {
         throw state == .absent || state == .excused ? .absentWithWords : .notUnderstood(text)
     }
 
+    /// Splits a typed text into words. The gradebook's table stays in a cell that begins with «=», as in «=25/30».
+    static func words(of text: String) -> [String] { text.drop { $0 == "=" }.split(whereSeparator: \.isWhitespace).map(String.init) }
+
     /// The entry as the teacher would type it, to fill the cell with.
     var text: String {
         var words: [String] = []
         if let sign = RegisterSign.text(attendance, reason) { words.append(sign) }
-        if let lateMinutes, attendance == .late { words.append("\(lateMinutes)") }
+        if let lateMinutes, attendance == .late { words.append(TypedLateness.text(ofMinutes: lateMinutes)) }
         if let mark { words.append(mark) }
         if let comment { words.append(comment) }
         if let owed { words.append(owed.text) }

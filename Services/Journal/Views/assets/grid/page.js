@@ -31,7 +31,7 @@ import {
   showOpenLesson,
   words,
 } from "./table.js";
-import { continued, entryOf, isMistyped, isWhole, partsOf, rejoined } from "./typing.js";
+import { continued, isMistyped, isWhole, partsOf, rejoined } from "./typing.js";
 
 /** @import { Cell } from "./table.js" */
 
@@ -143,8 +143,7 @@ book.addEventListener("input", (event) => {
   }
   passed = undefined;
   cell.field?.classList.toggle("long", cell.field.value.length > 3);
-  const isOldSign = !isSheet && entryOf(cell.field?.value ?? "", "").toLowerCase() === "нб";
-  advise(points ? phrases.rejoined : isOldSign ? phrases.oldSign : needsEnter(cell) && isEdited(cell) ? phrases.needsEnter : "");
+  advise(points ? phrases.rejoined : needsEnter(cell) && isEdited(cell) ? phrases.needsEnter : "");
   if (isKey) moveOnIfWhole(cell);
 });
 

@@ -230,8 +230,9 @@ function sheetFields() {
  */
 function change(cell, text, completes = false) {
   const before = cell.text;
+  const typed = { key: "typed", literal: "1", [`cell-${cell.key}`]: text };
   /** @type {Record<string, string>} */
-  const fields = isSheet ? { ...sheetFields(), text } : { key: "typed", [`cell-${cell.key}`]: text, completes: completes ? "1" : "" };
+  const fields = isSheet ? { ...sheetFields(), text } : { ...typed, completes: completes ? "1" : "" };
   const token = enqueue(cell, text, { ...fields, seen: cell.saved });
   cell.text = text;
   return { cell, token, before };

@@ -2,7 +2,7 @@
 
 /** Signs as they are typed in the Latin layout, or in Latin letters that look or sound like them. The server reads the rarer ones. */
 const latinSigns = new Map(Object.entries({ y: "н", h: "н", n: "н", ",": "б", "<": "б", b: "б", "y,": "нб", jg: "оп", "e/g": "у/п" }));
-const leadingSign = /^(н\/?[бп]|у\/?п|[нб]|оп(?: (?:[6-9]|\d\d))?)(?: |$)/i;
+const leadingSign = /^(н\/?[бп]|у\/?п|[нб]|оп(?: \d\d? мин| [6-9]| \d\d)?),?(?: |$)/i;
 const leadingMark = /^(\d+\/\d+б?|[1-5][-+−]?([/→>][1-5][-+−]?)*|(не)?зач)( |$)/;
 
 /**
@@ -13,6 +13,13 @@ export function partsOf(text) {
   const [whole = "", sign = ""] = leadingSign.exec(text) ?? [];
   return { sign, mark: text.slice(whole.length) };
 }
+
+/**
+ * Joins a sign and a mark. After a bare «оп» a comma says that the number is no minutes, as `TypedLateness` reads it.
+ * @param {string} sign
+ * @param {string} mark
+ */
+const joined = (sign, mark) => `${sign}${/^оп$/i.test(sign) && /^[1-5]( |$)/.test(mark) ? "," : ""} ${mark}`.trim();
 
 /**
  * Returns the text of a cell in a column of points with its number written out. `WorkPoints.spelled` has the same rule.
@@ -40,9 +47,9 @@ export function entryOf(typed, before, maximum) {
   });
   const text = maximum && !typed.trim().startsWith("=") ? spelledPoints(slashed, maximum) : slashed;
   const { mark } = partsOf(before);
-  if (text && !partsOf(text).mark && leadingMark.test(mark)) return `${text} ${mark}`;
+  if (text && !partsOf(text).mark && leadingMark.test(mark)) return joined(text, mark);
   const isMark = /^([1-5](?!\d)|\d+\/\d|(не)?зач|(yt)?pfx|[.*•])/i.test(text);
-  return isMark ? `${partsOf(before).sign} ${text}`.trim() : text;
+  return isMark ? joined(partsOf(before).sign, text) : text;
 }
 
 /**
@@ -128,13 +135,13 @@ export function rowsToShift(run, texts, cursor) {
  * @param {boolean} movesSigns Whether absences move too, or stay with their pupils.
  */
 export function shifted(texts, { from, to }, step, movesSigns) {
-  const parts = texts.map((text) => (movesSigns ? { sign: "", mark: text } : partsOf(text)));
+  const parts = texts.map(partsOf).map(({ sign, mark }) => (movesSigns ? { sign: "", mark: joined(sign, mark) } : { sign, mark }));
   const lost = step > 0 ? parts[to + 1] ?? parts[to] : parts[from - 1] ?? parts[0];
   if (lost.mark) return null;
   return parts.map(({ sign, mark }, row) => {
     const source = row - step;
     const moved = source >= from && source <= to ? parts[source].mark : row >= from && row <= to ? "" : mark;
-    return `${sign} ${moved}`.trim();
+    return joined(sign, moved);
   });
 }
 
