@@ -79,6 +79,8 @@ enum WhatIsKept {
         KeptTable("child_average", about: ["child_id"], owner: "child_id", .deleted),
         // A copy: parents find the cards in Access's part of the file.
         KeptTable("known_card", about: ["person_id"], owner: "person_id", .deleted),
+        // A copy: parents find the register in Journal's part of the file.
+        KeptTable("sighting", about: ["child_id"], owner: "child_id", .deleted),
         KeptTable("contact", about: ["person_id"], merely: ["applied_by", "merged_into"], owner: "person_id", .deleted),
         KeptTable("information_application", about: ["person_id"], merely: ["recorded_by", "made_for"], owner: "person_id", .deleted),
         KeptTable("letter_choice", about: ["person_id"], hides: ["unsubscribe_token"], owner: "person_id", .deleted),

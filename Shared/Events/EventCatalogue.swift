@@ -157,7 +157,7 @@ public enum EventCatalogue {
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
                 UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, MealCategoryChanged.self, MealEntitlementChanged.self,
-                CardChanged.self, ListedPhoneChanged.self,
+                CardChanged.self, ListedPhoneChanged.self, PresenceReported.self,
             ]
         ),
     ]

@@ -76,6 +76,7 @@ enum NotifierHearings {
             told(ResultChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(TermRiskChanged.self) { received, tx, _ in try NewsOfTermRisks.tell(received, in: tx) },
             .batch(AttendanceChanged.self) { received, tx, _ in try NewsOfAbsences.tell(received, at: Date(), in: tx) },
+            .each(PresenceReported.self) { heard, tx, _ in try WhenPupilsAreSeen.store(heard.event, in: tx) },
             .batch(DiscrepancyChanged.self) { received, tx, _ in try NewsOfAbsences.tell(received, at: Date(), in: tx) },
             .each(AttendanceCheckChanged.self) { heard, tx, _ in try WhenGateDataAreMissing.remember(heard, in: tx) },
             told(RemarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },

@@ -10,7 +10,8 @@ import Postgres
 enum WhenAbsenceIsTold {
     /// - Returns: the events that were newer than what was stored.
     @discardableResult
-    static func remember(_ received: [Received<AbsenceNoteChanged>], in tx: borrowing Transaction) throws -> [Received<AbsenceNoteChanged>] {
+    static func remember(_ received: [Received<AbsenceNoteChanged>], in tx: borrowing Transaction) throws -> [Received<AbsenceNoteChanged>]
+    {
         var applied: [Received<AbsenceNoteChanged>] = []
         // In an order that is the same in every copy, so that copies never wait in a ring.
         for one in received.sorted(by: { ($0.event.noteID, $0.version) < ($1.event.noteID, $1.version) }) {

@@ -131,6 +131,8 @@ extension MatterSorter {
         let days: [Day] = Set(notices.filter { !meals.contains($0) }.map(\.day)).sorted()
         guard let latest = MissedDays(latestOf: days) else { return nil }
         let entries: [Notice.Attendance] = notices.compactMap(\.attendance).sorted { $0.lessonNumber < $1.lessonNumber }
+        // The register's entries are not all the lessons of a day on which he has not come.
+        let namesLessons: Bool = !entries.isEmpty && !notices.contains(where: \.isMissingEntry)
         let headline: String = words.tr("absent on %@", words.dates(days))
         let subjects: String = entries.map { words.subjectInSentence($0.subject) }.withoutRepeats.joined(
             separator: ", ")
@@ -138,7 +140,7 @@ extension MatterSorter {
         let topics: [String] = entries.compactMap(\.lessonTopic).withoutRepeats
         var matter = Matter(
             weight: isExplained ? .excusedAbsence : .unexplainedAbsence, headline: headline,
-            line: headline.asSentence + (entries.isEmpty ? "" : ": \(lessons)"),
+            line: headline.asSentence + (namesLessons ? ": \(lessons)" : ""),
             topic: topics.isEmpty ? nil : topics.joined(separator: "; "), notices: notices)
         if isExplained {
             let isAccepted: Bool = !entries.isEmpty && entries.allSatisfy { $0.state == .excused }
@@ -146,10 +148,10 @@ extension MatterSorter {
             matter.note = ([reason] + meals.map(line)).joined(separator: ". ")
             return matter
         }
-        let subject: String = entries.count == 1 ? words.inBrackets(subjects) : ""
+        let subject: String = namesLessons && entries.count == 1 ? words.inBrackets(subjects) : ""
         matter.headline = (background.notes == nil ? headline : words.tr("%@ without a note", headline)) + subject
-        if entries.isEmpty {
-            matter.note = notices.last.map(line)
+        if !namesLessons {
+            matter.note = notices.last { $0.attendance == nil }.map(line)
         } else if background.notes != nil {
             matter.note = words.tr("the school has had no note or explanation")
         }
@@ -181,6 +183,9 @@ extension Notice {
         if case .discrepancy(.absentWithoutReason, _, _) = facts { return true }
         return attendance.map { $0.state != .late } ?? false
     }
+
+    /// Whether Journal says that working gates have not seen the child's card on this day, and that nobody else has seen him.
+    var isMissingEntry: Bool { if case .discrepancy(.absentWithoutReason, let numbers, _) = facts { numbers.isEmpty } else { false } }
 
     /// Whether it tells of missed lessons that have neither a reason from the school nor a note from the family.
     func isUnexplainedAbsence(despite notes: [AbsenceNote]) -> Bool {

@@ -172,7 +172,8 @@ struct ChildWeek: Sendable {
             let day: Day = one.day
             let isOnTrip: Bool = material.outings(of: child).contains { $0.kind == .trip && $0.touches(day, in: zone) }
             let isWatched: Bool = isGated && !isOnTrip && material.isEnrolled(child, on: day) && watch.covers(day, in: zone)
-            one.presence = material.presence(of: child, on: day, notices, gatesUntil: isWatched ? gateGap ?? .distantFuture : nil, in: zone)
+            let gatesUntil: Date? = isWatched && !watch.seenDays.contains(day) ? gateGap ?? .distantFuture : nil
+            one.presence = material.presence(of: child, on: day, notices, gatesUntil: gatesUntil, in: zone)
             one.missesEntry = one.presence == .noEntry && one.hasRoutine && material.learningDay(day, of: child)?.routine?.start != nil
             return one
         }

@@ -68,7 +68,8 @@ extension LetterContent.Draft {
             others: report.lines(today: today, words) { $0.rank == .rest && $0 != .mark && !$0.isRoutine },
             spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last e-mail: %@.", $0) })
         var opening: ChildOpening = ChildOpening(
-            report, of: story.child, card, today: today, canWait: { next.isInTime(for: $0, story.account) }, words)
+            report, of: story.child, card, today: today, missesEntry: story.missesEntry && story.routine == nil,
+            canWait: { next.isInTime(for: $0, story.account) }, words)
         opening.addAbsence(of: story)
         opening.addMissingEntry(of: story)
         opening.routine = opening.routine(of: story, changed)
@@ -81,9 +82,11 @@ extension LetterContent.Draft {
         switch story.presence {
         case .out(let left) where story.gateGap == nil:
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
+            if entered.isTimeUnknown || story.isUntimed(left) { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
-        case .inside(let since) where story.gateGap != nil: return words.tr("entered at %@", words.format.time(since))
+        case .inside(let since) where story.gateGap != nil: return words.entered(at: since, story)
         case .unknown where lessons > 0 && story.routine == nil && !story.isExcused && story.trip == nil && story.homeKind == nil:
+            if story.missesEntry { return words.tr("no entry was recorded") }
             let missed: Int = story.notices.filter { !$0.isEnded }.compactMap(\.attendance).count { $0.state != .late }
             return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : words.trn(lessons, "%d lesson", "%d lessons")
         default: break

@@ -21,8 +21,9 @@ struct SweepLetters: ScheduledJob {
         try await PingQueue.sweep(at: now, in: database)
         try await PhoneCodes.sweep(at: now, in: database)
         try await PushDevice.sweep(in: database)
-        try await Batches().delete(
-            from: "absence_note", where: "until_on < \(SchoolZone.moscow.day(of: now) - 30)", orderedBy: "until_on", in: database)
+        let oldest: Day = SchoolZone.moscow.day(of: now) - 30
+        try await Batches().delete(from: "absence_note", where: "until_on < \(oldest)", orderedBy: "until_on", in: database)
+        try await Batches().delete(from: "sighting", where: "day < \(oldest)", orderedBy: "day", in: database)
         return 0
     }
 }

@@ -28,6 +28,8 @@ struct ChildDay: Sendable {
     let awaitsEntry: Bool
     /// Whether the gates recorded others on this day, and could have recorded him.
     private let isWatched: Bool
+    /// Whether Journal says that somebody has seen him at school on this day; false without the topic of attendance.
+    let isSeenByStaff: Bool
     /// Nil if the gates' data cover the whole day, if Access does not say, and for a reader who is not told of passages.
     let horizon: GateHorizon?
     let notices: [Notice]
@@ -114,12 +116,14 @@ struct ChildDay: Sendable {
         self.showsGradebook = showsGradebook
         awaitsEntry = sharing.attendance && modules.has(.entrance) && material.mayEnter(child)
         isWatched = material.watch(of: child.id).covers(day, in: zone)
+        isSeenByStaff = sharing.attendance && material.watch(of: child.id).seenDays.contains(day)
         horizon = sharing.attendance && modules.has(.entrance) ? material.horizon(of: child, at: now) : nil
         notices = material.notices(of: child.id)
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
             .map(sharing.told)
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
-        absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
+        let noted: [WhenAbsenceIsTold.Lessons] = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
+        absences = noted.filter { sharing.mayCollect != false || $0.isLetGo != true }
         comingAbsence = sharing.attendance && !sharing.isPupil ? material.comingAbsence(of: child.id) : nil
         notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
         let written = material.lessons.taught(to: child)
@@ -175,6 +179,9 @@ struct ChildDay: Sendable {
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
     }
 
+    /// Whether a moment of ``presence`` is that of a passage whose time is unknown.
+    func isUntimed(_ moment: Date) -> Bool { notices.contains { $0.isTimeUnknown && $0.at == moment } }
+
     /// Until when he may have something at school; nil on a free day.
     var latestEnd: Date? { (routine?.latestEnd ?? lessons.last?.endsAt).map { zone.date(day, $0) } }
 
@@ -193,10 +200,16 @@ struct ChildDay: Sendable {
         }
     }
 
-    /// Whether he was expected at his class's usual start, nothing explains his absence, and working gates have not seen him (BS-3).
+    /// Whether nothing has seen him half an hour after he was due, though the gates worked and nothing explains his absence (BS-3).
     var missesEntry: Bool {
-        guard let start = routine?.start, awaitsEntry, isWatched, !sharing.isPupil, !wasSeenAtSchool, gateGap == nil else { return false }
-        guard absences.isEmpty, homeKind == nil, trip == nil else { return false }
+        guard awaitsEntry, isWatched, !sharing.isPupil, gateGap == nil, homeKind == nil, trip == nil, !wasSeenAtSchool else { return false }
+        guard !notices.contains(where: { $0.mark?.lessonNumber != nil || $0.attendance.map { $0.state != .absent } == true }) else {
+            return false
+        }
+        let due: LessonSlot? = lessons.first { lesson in
+            !lesson.isClub && !absences.contains { $0.contains(lesson.number, lesson: lesson.lessonID) }
+        }
+        guard let start = routine == nil ? due?.startsAt : absences.isEmpty ? routine?.start : nil else { return false }
         // He may merely be late in the first half hour.
         return zone.date(day, start) + 30 * 60 <= min(now, horizon?.completeUntil ?? now)
     }
@@ -206,8 +219,8 @@ struct ChildDay: Sendable {
         if case .out = presence { true } else { zone.date(day, WhatComes.evening) <= now }
     }
 
-    /// Whether a gate or a till has seen the child on this day.
-    var wasSeenAtSchool: Bool { notices.contains { [.entered, .left, .purchase].contains($0.kind) } }
+    /// Whether a gate, a till or a teacher has seen the child on this day.
+    var wasSeenAtSchool: Bool { isSeenByStaff || notices.contains { [.entered, .left, .purchase].contains($0.kind) } }
 
     /// Whether the reader is told of something that the child did at school on this day.
     var wasAtSchool: Bool {
@@ -261,6 +274,8 @@ struct ChildDay: Sendable {
         func middle(_ lesson: LessonSlot) -> TimeOfDay {
             lesson.startsAt.adding(minutes: (lesson.endsAt.minutes - lesson.startsAt.minutes) / 2)
         }
+        // Without one of the passages, the others would draw a stay that he has not had.
+        let doors: [Notice] = notices.contains(where: \.isTimeUnknown) ? [] : notices.filter { $0.kind == .entered || $0.kind == .left }
         let commented = Set(notices.compactMap { notice -> String? in if case .comment(let subject, _) = notice.facts { subject } else { nil } })
         return DayLine(
             lessons: timetable.map { lesson in
@@ -271,7 +286,7 @@ struct ChildDay: Sendable {
                     ?? (!lesson.isClub && self.attendance(of: lesson) == .missed ? .missed : .there)
                 return .init(from: lesson.startsAt, to: lesson.endsAt, isClub: lesson.isClub, presence: presence)
             },
-            doors: notices.filter { $0.kind == .entered || $0.kind == .left }.map { .init(at: time($0.at), entered: $0.kind == .entered) },
+            doors: doors.map { .init(at: time($0.at), entered: $0.kind == .entered) },
             marks: notices.compactMap { notice in
                 // The result of a period belongs to no hour of the day.
                 guard let mark = notice.mark, mark.lessonNumber != nil else { return nil }

@@ -31,6 +31,7 @@ extension Words {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): left(at: at, day)
         case .unknown where day.isExcused: tr("absent, the school knows")
+        case .unknown where day.awaitsEntry && day.isSeenByStaff: tr("seen at school today")
         case .unknown where day.routine != nil: day.awaitsEntry ? tr("entry not recorded") : lessons(from: day.routine?.start)
         case .unknown where day.lessons.isEmpty: tr("no lessons today")
         case .unknown where day.areLessonsOver: day.awaitsEntry ? tr("no entry was recorded") : tr("lessons are over")

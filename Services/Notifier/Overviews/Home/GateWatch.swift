@@ -8,6 +8,8 @@ struct GateWatch: Sendable, Codable {
     var firstDay: Day?
     /// Those of the days asked for on which some pupil entered his school.
     var workedDays: [Day] = []
+    /// Those of the days asked for on which a teacher, a door list or a till has seen him.
+    var seenDays: [Day] = []
     /// The day of his own first passage, which proves that he had a card by then.
     var firstPassage: Day?
     /// The earliest change of his present cards, in seconds since 1970.
@@ -22,6 +24,7 @@ struct GateWatch: Sendable, Codable {
             jsonb_build_object(
                 'firstDay', (select min(n.day) from \(entries)),
                 'workedDays', array(select d from unnest(\(Array(days))::date[]) as d where exists (select from \(entries) and n.day = d)),
+                'seenDays', array(select day from sighting where child_id = \(child) and day = any(\(Array(days))::date[]) and is_seen),
                 'firstPassage', (
                     select min(n.day) from notice n where n.child_id = \(child) and n.kind in ('entered', 'left') and not n.ended),
                 'cardSince', (select extract(epoch from min(changed_at)) from known_card where person_id = \(child)),

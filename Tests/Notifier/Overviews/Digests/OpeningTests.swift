@@ -119,6 +119,35 @@ import Web
         ]
     }
 
+    @Test("BY-08: a child whom nothing has seen leads with the missing entry, which one «н» does not shrink to a lesson")
+    func missingEntry() async throws {
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        let absence = Notice.Attendance(subject: "Алгебра", lessonNumber: 3, state: .absent, minutesLate: nil)
+        let facts: [Notice.Facts] = [.discrepancy(.absentWithoutReason, lessonNumbers: [], passedGateAt: nil), .attendance(absence)]
+        try await school.database.transaction { try Notice.tell(notices(facts, .attendance, of: school.masha), in: $0) }
+        try await week.play()
+        for kind in [DigestKind.daily, .weekly] {
+            let letter = try #require(try await week.letter(kind, to: school.mother))
+            for text in [letter.subject.unbound, try opening(of: letter)] {
+                #expect(text.contains("вход в школу не отмечен"), "\(text)")
+                #expect(!text.contains("алгебр"), "\(text)")
+            }
+        }
+    }
+
+    @Test("the latest report of a class says who was seen, in whatever order the reports arrive") func sightings() async throws {
+        func report(_ minute: Double, _ seen: [UUID]) -> PresenceReported {
+            let record = PresenceRecord(kind: .lesson, second: 9 * 3600)
+            return PresenceReported(
+                schoolID: school.school, classID: school.schoolClass, day: school.day, reportedAt: week.at(4, 9) + minute * 60,
+                people: seen.map { PersonPresence(personID: $0, records: [record]) })
+        }
+        for one in [report(1, [school.masha]), report(3, [school.egor]), report(2, [school.masha]), report(1, [school.masha])] {
+            try await school.database.transaction { try WhenPupilsAreSeen.store(one, in: $0) }
+        }
+        try await expectEqual(school.database.rows("select child_id from sighting where is_seen", as: UUID.self), [school.egor])
+    }
+
     /// With `ZVONOK_TEST_PAGES` set to a folder, it plays 30 letters and writes their openings and the truth there.
     /// `ZVONOK_SEED` chooses other letters.
     @Test("JR-15: each child's facts stand in at most two sentences that quote no teacher") func generated() async throws {

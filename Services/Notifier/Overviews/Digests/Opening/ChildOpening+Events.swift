@@ -47,12 +47,24 @@ extension ChildOpening {
         }
     }
 
-    private func absence(_ matter: Matter, today: Day?) -> Clause {
-        let all: [Notice.Attendance] = matter.notices.compactMap(\.attendance)
+    /// Names the days on which nothing has seen the child, in the words of the home page, which claim no absence.
+    func missingEntry(today: Day?) -> Clause? {
+        let days: [Day] = daysWithoutEntry
+        guard !days.isEmpty else { return nil }
+        let text: String = days == [today] ? words.tr("no entry was recorded") : words.tr("no entry was recorded on %@", words.dates(days))
+        return maker.event(.unexplainedAbsence, text)
+    }
+
+    /// Returns nil if ``missingEntry(today:)`` tells of all its days.
+    private func absence(_ matter: Matter, today: Day?) -> Clause? {
+        let unseen: [Day] = matter.weight == .unexplainedAbsence ? daysWithoutEntry : []
+        let notices: [Notice] = matter.notices.filter { !unseen.contains($0.day) }
+        if notices.isEmpty, !unseen.isEmpty { return nil }
+        let all: [Notice.Attendance] = notices.compactMap(\.attendance)
         let ofLessons: [Notice.Attendance] = all.filter { words.meeting($0.subject, number: $0.lessonNumber) == nil }
         // A club is no lesson, so beside lessons it is not counted.
         let entries: [Notice.Attendance] = ofLessons.isEmpty && all.count == 1 ? all : ofLessons
-        let days: [Day] = Set(matter.notices.filter { $0.topic != .meals }.map(\.day)).sorted()
+        let days: [Day] = Set(notices.filter { $0.topic != .meals }.map(\.day)).sorted()
         let isAccepted: Bool = !all.isEmpty && all.allSatisfy { $0.state == .excused }
         let explained: String = isAccepted ? words.tr("for a valid reason") : words.tr("with the school's knowledge")
         let preposition: String = words.language == .english ? "on " : ""

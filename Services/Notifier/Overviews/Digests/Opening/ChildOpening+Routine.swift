@@ -30,11 +30,12 @@ extension ChildOpening {
 
     /// Leads with a missing entry in the words of the home page, which claim no absence.
     mutating func addMissingEntry(of story: ChildDay) {
-        if story.missesEntry { add(maker.event(.unexplainedAbsence, words.status(of: story))) }
+        guard story.missesEntry, !daysWithoutEntry.contains(story.day) else { return }
+        add(maker.event(.unexplainedAbsence, words.status(of: story)))
     }
 
     mutating func addMissingEntries(of week: ChildWeek) {
-        let days: [Day] = week.days.filter(\.missesEntry).map(\.day)
+        let days: [Day] = week.days.filter(\.missesEntry).map(\.day).filter { !daysWithoutEntry.contains($0) }
         guard !days.isEmpty else { return }
         add(maker.event(.unexplainedAbsence, words.tr("entry not recorded on %@", words.dates(days))))
     }
@@ -44,8 +45,12 @@ extension ChildOpening {
     /// Returns the hours at school or the reason for a day at home, or else a top-up.
     func routine(of story: ChildDay, _ changed: [Notice]) -> Clause? {
         if let entered = story.notices.last(where: { $0.kind == .entered }) {
+            guard !entered.isTimeUnknown else {
+                return maker.deed(
+                    .passage, he: words.tr("came (he) to school"), she: words.tr("came (she) to school"), noun: words.tr("a day at school"))
+            }
             let from: String = words.format.time(entered.at)
-            guard case .out(let left) = story.presence else {
+            guard case .out(let left) = story.presence, !story.isUntimed(left) else {
                 return maker.deed(
                     .passage, he: words.tr("came (he) to school at %@", from), she: words.tr("came (she) to school at %@", from),
                     noun: words.tr("a school day that began at %@", from))

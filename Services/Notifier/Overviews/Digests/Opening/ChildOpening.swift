@@ -14,18 +14,22 @@ struct ChildOpening: Sendable {
     var asides: [Clause] = []
     /// What is said when there is nothing else.
     var routine: Clause?
+    /// The days on which nothing has seen the child, though the gates worked.
+    let daysWithoutEntry: [Day]
 
     /// - Parameters:
     ///   - week: the days of a weekly letter, whose marks count as new even if they were corrected.
+    ///   - missesEntry: whether nothing has seen him today, of which Journal alerts only after an hour.
     ///   - canWait: whether a matter is a request or a low balance that can wait for the next letter.
     init(
         _ report: ChildReport, of child: ChildRecord, _ card: ReportCard?, today: Day, week: ClosedRange<Day>? = nil,
-        canWait: (Matter) -> Bool = { _ in false }, _ words: Words
+        missesEntry: Bool = false, canWait: (Matter) -> Bool = { _ in false }, _ words: Words
     ) {
         maker = ClauseMaker(child.name?.given ?? child.accountNumber, child.gender, words)
         self.words = words
         let told: [Matter] = report.matters.filter { $0.headline != nil && !$0.weight.isRoutine }
         func notices(_ weights: Matter.Weight...) -> [Notice] { told.filter { weights.contains($0.weight) }.flatMap(\.notices) }
+        daysWithoutEntry = Set(notices(.unexplainedAbsence).filter(\.isMissingEntry).map(\.day) + (missesEntry ? [today] : [])).sorted()
         let results: [Clause] = told.filter { [.failingResult, .result].contains($0.weight) }.map { matter in
             let failed: Notice.Mark? = notices(.failingResult).last?.mark
             return result(matter, card, followsFailing: failed.map { $0.work == matter.notices.first?.mark?.work } == true)
@@ -34,7 +38,7 @@ struct ChildOpening: Sendable {
             results, marks(notices(.mark), week: week, besideResults: !results.isEmpty),
             [risk(notices(.failingTerm), isLow: true), risk(notices(.failingTerm), isLow: false)].compactMap(\.self),
             [remarks(notices(.remark), beside: notices(.mark)), comments(notices(.praise))].compactMap(\.self),
-            [lateness(notices(.lateness))].compactMap(\.self),
+            [lateness(notices(.lateness)), missingEntry(today: week == nil ? today : nil)].compactMap(\.self),
             told.compactMap { matter in
                 var one: Clause? = clause(of: matter, today: week == nil ? today : nil)
                 one?.canWait = canWait(matter)
