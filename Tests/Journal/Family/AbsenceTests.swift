@@ -244,7 +244,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             try await expectEqual(round.round(at: School.noon), 0)
             try await expectEqual(round.round(at: School.noon.addingTimeInterval(1800)), 0)
             let page = try await teacher.get(today).body
-            #expect(page.contains("в школе с 8:47, но отмечено отсутствие: урок 3") && page.contains("отсутствие без записки: урок 3"))
+            #expect(page.contains("в школе с 8:47, но отмечено отсутствие: урок 3") && page.contains("входа в школу не было, записки"))
             expect(page.contains("<p class=\"big class-here\">1 <small>"))
             expect(page.contains("отсутствует 1 ученик, причина неизвестна: 1<"))
             let head = try await school.reader(school.director, client)
@@ -253,7 +253,8 @@ private func day(_ text: String) -> Day { Day(text)! }
             // Egor's is set right in time: nobody hears of it.
             let pupils = "/journal/classes/\(school.schoolClass.text)/pupils"
             try await expectEqual(biologist.post("\(pupils)/\(school.egor.text)/settlement").status, .notFound)
-            for _ in 1...2 { try await expectEqual(teacher.post("\(pupils)/\(school.egor.text)/settlement").status, .seeOther) }
+            let ill: [String: String] = ["pupil": school.egor.text, "reason": "illness", "from": "2026-11-20"]
+            for _ in 1...2 { try await expectEqual(teacher.post(today.replacing("/today", with: "/reasons"), ill).status, .seeOther) }
             try await expectEqual(round.round(at: School.noon.addingTimeInterval(3600)), 1)
             try await expectEqual(round.round(at: School.noon.addingTimeInterval(3900)), 0)
             try await expectEqual(told(), ["markedAbsent 1 false"])

@@ -14,6 +14,7 @@ struct DayModel: Sendable {
     /// What the daily letter says beside a child's name.
     enum Status: Hashable {
         case passedGate
+        case noEntry
         case atHome(DayPlan.Kind)
         case lessons(Int)
         case missed(Int)
@@ -178,7 +179,10 @@ struct DayModel: Sendable {
         // Nobody is told that he may stay away from lessons that are all cancelled.
         let home: DayPlan.Kind? = today.kind == .mayStayHome && today.held.isEmpty ? nil : today.kind
         let missed: Int = takesPart(pupil, on: day) ? 0 : recorded(schoolClass, on: day).count
-        let ordinary: Status = missed > 0 ? .missed(missed) : .lessons(own.flatMap { hours(of: pupil, in: $0, on: day, at: evening) }.count)
+        let lessons: Int = own.flatMap { hours(of: pupil, in: $0, on: day, at: evening) }.count
+        let isGateWorking: Bool = DayPlan.pupils.contains { passesGate($0, on: day) }
+        let isUnseen: Bool = lessons > 0 && isGateWorking && isWatched(pupil) && !hasCardAtHome(pupil, on: day)
+        let ordinary: Status = isUnseen ? .noEntry : missed > 0 ? .missed(missed) : .lessons(lessons)
         let status: Status = passesGate(pupil, on: day) ? .passedGate : home.map { .atHome($0) } ?? ordinary
         let warnings: [Fact] = DayPlan.days.filter { $0 > day }.compactMap { later in
             let period = listed(pupil, on: later, at: evening).flatMap { known($0, on: later, at: evening).period }

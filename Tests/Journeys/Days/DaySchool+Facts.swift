@@ -22,7 +22,7 @@ extension DaySchool {
         "каникулы": .atHome(.holidays), "уроки отменены": .atHome(.suspended), "уроки дистанционно": .atHome(.remote),
         "можно остаться дома": .atHome(.mayStayHome), "сегодня нет уроков": .lessons(0), "1 урок": .lessons(1), "2 урока": .lessons(2),
         "3 урока": .lessons(3), "4 урока": .lessons(4), "5 уроков": .lessons(5),
-        "пропущен 1 урок": .missed(1), "пропущено 2 урока": .missed(2),
+        "пропущен 1 урок": .missed(1), "пропущено 2 урока": .missed(2), "вход в школу не отмечен": .noEntry,
     ]
 
     private var today: Int { monday.days(until: Self.zone.day(of: now)) }

@@ -88,9 +88,9 @@ private struct PlayedRoutines {
         let home: Int = DayPlan.schoolClass(of: illness.pupil)
         let teacher: Browser = try await school.portal.browser(of: #require(school.ids["C\(home)"]))
         let form: [String: String] = [
-            "day": (school.monday + illness.day).iso, "reason": "illness", "pupil": school.pupils[illness.pupil].text,
+            "from": (school.monday + illness.day).iso, "reason": "illness", "pupil": school.pupils[illness.pupil].text,
         ]
-        try await teacher.submit("/journal/classes/\(school.classes[home].text)/day-absences", form)
+        try await teacher.submit("/journal/classes/\(school.classes[home].text)/reasons", form)
     }
 
     private mutating func wait(until moment: Moment) async throws {

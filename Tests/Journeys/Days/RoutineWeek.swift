@@ -110,6 +110,7 @@ struct RoutineWeek: Sendable {
             case .here?: .passedGate
             case .atHome?: .atHome(.suspended)
             case .excused?: .unknown("отсутствует, школа знает")
+            case .missing? where routine(of: home) == nil: .noEntry
             case .missing?, .others?: routine(of: home).map { .unknown(unseen(in: home, $0)) } ?? .lessons(DayPlan.lessons.count)
             }
         return [.letter(pupil: pupil, day: day, status, topics: 0)]

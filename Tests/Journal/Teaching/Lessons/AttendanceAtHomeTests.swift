@@ -76,7 +76,7 @@ extension Browser {
             try await school.hearOwnDays()
             try await expectEqual(teacher.post(school.lesson, [masha: "н", egor: "н"]).status, .seeOther)
             try await expectEqual(register(of: school.masha), ["excused valid", "excused valid"])
-            let reason = ["pupil": school.egor.text, "reason": "valid", "from": "2026-11-20", "until": "2026-11-20"]
+            let reason = ["pupil": school.egor.text, "reason": "family", "from": "2026-11-20", "until": "2026-11-20"]
             let classTeacher = try await school.reader(school.classTeacher, client)
             try await expectEqual(classTeacher.post(today.replacing("/today", with: "/reasons"), reason).status, .seeOther)
 
