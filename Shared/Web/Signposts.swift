@@ -89,8 +89,7 @@ struct Signposts: Sendable {
         let filled = Self.inRows(listed, open)
         let ofTopRow = filled.filter { $0.area.place == nil }
         let current = filled.first { $0.links.contains(where: \.isCurrent) }
-        let starts = visit.starts
-        let first = isFamily ? "home" : FirstPage.first(among: entries, preferring: starts)?.section ?? Navigation.profile.section
+        let first = isFamily ? "home" : FirstPage.first(among: entries, preferring: visit.starts)?.section ?? Navigation.profile.section
         let lead = [link(isFamily ? "home" : "school")].compactMap(\.self)
 
         // The reader's own work comes first, and the area of his first page opens with it.
@@ -119,7 +118,7 @@ struct Signposts: Sendable {
 
         var tabs: [Link] = []
         let topRow = top
-        for key in [ownAreas.first ?? first] + (Menu.shared.bars[first] ?? []) + (isFamily ? [] : starts) {
+        for key in [ownAreas.first ?? first] + (Menu.shared.bars[first] ?? []) + (isFamily ? [] : visit.starts) {
             var tab = topRow.first { $0.key == key && open[key] != nil } ?? link(key)
             if let (area, links) = filled.first(where: { $0.area.key == key }) {
                 tab = isFamily ? Self.familyTab(among: links) : opening(area, links)

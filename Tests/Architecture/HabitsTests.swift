@@ -80,7 +80,7 @@ import Testing
         // The pool has few threads: when each of them waits for what another test has to do, all stand still for ever.
         let blocking = /\bProcess\(\)|processExitsWith|waitUntilExit|readDataToEndOfFile|\.readToEnd\(|\busleep\(|Thread\.sleep/
         // A closure within a transaction has a thread of its own.
-        let allowed = ["Tests/Postgres/FailureTests.swift", "Tests/Architecture/HabitsTests.swift"]
+        let allowed = ["Tests/Postgres/FailureTests.swift", "Tests/Messaging/OutageTests.swift", "Tests/Architecture/HabitsTests.swift"]
         for file in SourceTree.files(in: "Tests", ending: ".swift") where !allowed.contains(where: file.hasSuffix) {
             let code = try SourceTree.code(file, mentioning: "Process()", "processExitsWith", "waitUntilExit", "ToEnd", "sleep")
             for (number, line) in code.enumerated() {

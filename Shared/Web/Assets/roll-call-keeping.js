@@ -31,7 +31,7 @@
 /** @typedef {Pick<List, "building" | "buildingName" | "groups" | "call" | "ended" | "isByLessons" | "taught">} Building */
 /** @typedef {{ from: number, until: number, name: string, group?: string, people?: string[] }} Taught */
 /** @typedef {{ from: number, until: number }} Hours */
-/** @typedef {{ hours?: Hours[], seen?: Hours, reason?: string }} Evidence */
+/** @typedef {{ hours?: Hours[], seen?: Hours, reason?: string, isExitUntimed?: boolean }} Evidence */
 /** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean } & Evidence} Listed */
 /** @typedef {{ id: string, person: string, name?: string }} Tick */
 /** @typedef {{ start: string, beganAt: number, ticks: Tick[], isBegunHere?: boolean }} Call */
