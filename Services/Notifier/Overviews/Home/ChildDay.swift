@@ -115,8 +115,9 @@ struct ChildDay: Sendable {
         let showsGradebook: Bool = sharing.diary && material.modules(of: material.lessons.school(of: child)).has(.gradebook)
         self.showsGradebook = showsGradebook
         awaitsEntry = sharing.attendance && modules.has(.entrance) && material.mayEnter(child)
-        isWatched = material.watch(of: child.id).covers(day, in: zone)
-        isSeenByStaff = sharing.attendance && material.watch(of: child.id).seenDays.contains(day)
+        let watch: GateWatch = material.watch(of: child.id)
+        isWatched = watch.covers(day, in: zone) && (watch.hasCard || routine != nil)
+        isSeenByStaff = sharing.attendance && watch.seenDays.contains(day)
         horizon = sharing.attendance && modules.has(.entrance) ? material.horizon(of: child, at: now) : nil
         notices = material.notices(of: child.id)
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }

@@ -32,8 +32,10 @@ struct GateWatch: Sendable, Codable {
             """
     }
 
-    /// Whether the child is known to have neither a card nor a passage.
-    var hasNoCard: Bool { areCardsKnown && cardSince == nil && firstPassage == nil }
+    /// Whether the child is known to have a card or a passage.
+    var hasCard: Bool { cardSince != nil || firstPassage != nil }
+    /// Whether he is known to have neither.
+    var hasNoCard: Bool { areCardsKnown && !hasCard }
 
     /// Whether the school's gates, or the child's first card, are known to be later than a day.
     func begins(after day: Day, in zone: SchoolZone) -> Bool {
