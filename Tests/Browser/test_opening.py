@@ -42,3 +42,13 @@ def test_one_button_records_who_is_missing_and_a_waiting_mark_is_kept(visitor: A
     expect(missing).not_to_have_value("")
     expect(page.locator(f"[name='{name}']")).to_have_value("5")
     expect(page.locator(".lesson-opening--asks")).to_have_count(0)
+
+    # A pupil whose cell is saved leaves the line without a reload.
+    missing.fill("")
+    page.keyboard.press("Enter")
+    expect(page.locator(".grid-state")).to_contain_text("Все клетки записаны")
+    page.reload()
+    expect(page.locator("[data-missing]")).to_be_visible()
+    missing.fill("н")
+    page.keyboard.press("Enter")
+    expect(page.locator("[data-missing]")).to_be_hidden(timeout=15_000)

@@ -74,4 +74,5 @@ Deno.test("a press carries exactly the pupils that the page named for it, and a 
     "shown=7&pupil=anna&alone=1",
     "came=gleb",
   ]);
+  assert.deepEqual(["here", "back"].map((key) => afterKey([], key, named, "t")[0].isFinal), [false, false]);
 });

@@ -62,7 +62,7 @@ package struct GradebookPage: Page {
         let isLong: Bool
         /// Why his parents say that he is away, or until when he is at home or released.
         let away: String?
-        /// What stands in the open cell while nothing is typed: «осв».
+        /// What stands in the open cell while nothing is typed: «осв» or «здесь».
         let placeholder: String?
         /// The cells for the lesson's other works; nil where it has none.
         let further: OpenWorks.Cells?
@@ -280,7 +280,8 @@ extension GradebookPage {
                 isLong: value.count > 3,
                 away: note.map { read.opening.words(about: $0, of: pupil.id, visit) } ?? read.home.words(about: pupil.id, visit)
                     ?? release.map { visit.tr("released until %@", visit.format.date($0.until)) },
-                placeholder: release.map { _ in Release.sign },
+                placeholder: read.opening.seen.contains { $0.id == pupil.id }
+                    ? visit.tr("is here") : release.map { _ in Release.sign },
                 further: further.isEmpty ? nil : .init(cells: further), gone: read.learners.roll.departure(of: pupil, visit),
                 hasComment: openCells[pupil.id]?.marks.values.contains { $0.comment != nil } == true,
                 brought: read.standing.averages.brought(by: pupil.id, visit.language))

@@ -10,10 +10,12 @@ struct LessonOpening: Sendable {
     struct Missing: Encodable, Sendable, Equatable {
         let cause: String
         let names: String
+        /// Each of them, so that the table can drop a name once his cell is saved.
+        var pupils: [Named] = []
     }
 
-    /// The button that says that one pupil who has gone out is back.
-    struct Return: Encodable, Sendable, Equatable {
+    /// A pupil with his name, or with the title of his button.
+    struct Named: Encodable, Sendable, Equatable {
         let pupil: UUID
         let title: String
     }
@@ -23,7 +25,8 @@ struct LessonOpening: Sendable {
         let address: String
         let button: String
         let hereButton: String?
-        let returns: [Return]
+        /// The buttons that say that one pupil who has gone out is back.
+        let returns: [Named]
         let fields: [KeypadPage.Hidden]
     }
 
@@ -31,6 +34,7 @@ struct LessonOpening: Sendable {
         let homework: String?
         let missing: [Missing]
         let late: [Missing]
+        let seen: [Named]
         /// What the gates say where nobody is missing.
         let gates: String?
         /// Nil if nobody is named or the lesson is closed.
@@ -42,6 +46,8 @@ struct LessonOpening: Sendable {
     let hints: AwayHints
     /// Nil if no homework is written down for the lesson, and the subject has had none lately.
     let homework: String?
+    /// The pupils about whom the lesson holds only a teacher's «здесь», unless they have gone out since.
+    let seen: [ChildRecord]
     private let learners: Learners
     private let key: LessonKey
     private let named: NamedLesson
@@ -52,12 +58,13 @@ struct LessonOpening: Sendable {
         _ releases: Releases, _ planning: LessonPlanning, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
         let open: [ChildRecord] = learners.pupils.filter { pupil in
-            let isEmpty: Bool = cells[pupil.id].map { own in LessonWork.places.allSatisfy { own.entry(of: $0) == .empty } } ?? true
-            return isEmpty && releases.release(of: pupil.id, from: slot.subject, on: key.day) == nil
+            cells[pupil.id]?.isEmpty != false && releases.release(of: pupil.id, from: slot.subject, on: key.day) == nil
         }
         hints = AwayHints(
             try DaysAtLesson(key, learners, visit, in: tx), pupils: learners.pupils, open: open, cells: cells, notes,
             areAllPresent: planning.classes.source.areAllPresent)
+        let doubted: [UUID] = hints.all.map(\.pupil.id)
+        seen = open.filter { cells[$0.id]?.seenAt != nil && !doubted.contains($0.id) }
         homework = planning.due.map { $0.isEmpty ? visit.tr("nothing was set") : $0.joined(separator: " · ") }
         self.learners = learners
         self.key = key
@@ -68,10 +75,11 @@ struct LessonOpening: Sendable {
     func missing(naming most: Int = .max, _ visit: Visit) -> [Missing] {
         Dictionary(grouping: hints.all, by: \.cause).sorted { $0.key < $1.key }.map { cause, own in
             let shown: Int = cause <= .noEntry ? own.count : most
-            let names: String = own.prefix(shown).map { name(of: $0.pupil, at: $0.exit) }.joined(separator: ", ")
+            let pupils: [Named] = own.map { Named(pupil: $0.pupil.id, title: name(of: $0.pupil, at: $0.exit)) }
+            let names: String = pupils.prefix(shown).map(\.title).joined(separator: ", ")
             return Missing(
                 cause: Self.words(cause, isOne: own.count == 1, visit),
-                names: own.count > shown ? visit.tr("%@ and %@ more", names, own.count - shown) : names)
+                names: own.count > shown ? visit.tr("%@ and %@ more", names, own.count - shown) : names, pupils: pupils)
         }
     }
 
@@ -103,13 +111,11 @@ struct LessonOpening: Sendable {
         return isOne ? visit.tr("Mark «н»") : visit.tr("Mark them «н»")
     }
 
-    /// Returns the title of «Они здесь»; nil if nobody lacks an entry. Where others are named too, it says whom it means.
+    /// Returns the title of «Они здесь»; nil if nobody lacks an entry. One pupil among others is called by name.
     func hereButton(_ visit: Visit) -> String? {
         let unseen: [ChildRecord] = hints.unseen
         guard let first = unseen.first else { return nil }
-        if unseen.count < hints.all.count {
-            return unseen.count == 1 ? visit.tr("%@ is here", name(of: first)) : visit.tr("Those without an entry are here")
-        }
+        if unseen.count == 1, hints.all.count > 1 { return visit.tr("%@ is here", name(of: first)) }
         guard unseen.count == 1, let gender = first.gender else { return visit.tr("They are here") }
         return gender == .female ? visit.tr("She is here") : visit.tr("He is here")
     }
@@ -125,16 +131,17 @@ struct LessonOpening: Sendable {
             fields(inputs.isFromTable.name, ["1"]), away, fields(inputs.unseen.name, hints.unseen.map(\.id.text)),
             fields(inputs.came.name, hints.latecomers.map(\.pupil.id.text)), named.hiddenFields,
         ]
-        let returns: [Return] = hints.all.filter { $0.cause == .goneOut }.map {
-            Return(pupil: $0.pupil.id, title: visit.tr("%@ is here", name(of: $0.pupil)))
+        let returns: [Named] = hints.all.filter { $0.cause == .goneOut }.map {
+            Named(pupil: $0.pupil.id, title: visit.tr("%@ is here", name(of: $0.pupil)))
         }
         let recording: Recording = Recording(
             address: learners.keypadAddress(key.day, key.number), button: button(visit), hereButton: hereButton(visit), returns: returns,
             fields: Array(sent.joined()))
         let gap: String? = hints.dataMissingSince.map { GateCoverage.words(missingSince: $0, visit) }
         return Shown(
-            homework: homework, missing: missing(visit), late: late(visit), gates: hints.all.isEmpty ? gap : nil,
-            recording: hints.all.isEmpty && hints.latecomers.isEmpty || isShut ? nil : recording,
+            homework: homework, missing: missing(visit), late: late(visit), seen: seen.map { Named(pupil: $0.id, title: name(of: $0)) },
+            gates: hints.all.isEmpty ? gap : nil,
+            recording: hints.all.isEmpty && hints.latecomers.isEmpty && seen.isEmpty || isShut ? nil : recording,
             rollFields: hints.all.isEmpty ? [] : away)
     }
 
@@ -149,12 +156,12 @@ struct LessonOpening: Sendable {
     }
 
     /// The words for one pupil have no verb, which in Russian would need a gender.
-    private static func words(_ cause: PupilDay.Doubt, isOne: Bool, _ visit: Visit) -> String {
+    static func words(_ cause: PupilDay.Doubt, isOne: Bool, _ visit: Visit) -> String {
         switch cause {
         case .goneOut: isOne ? visit.tr("An exit from the school:") : visit.tr("Have gone out of the school:")
         case .noEntry: isOne ? visit.tr("No entry into the school:") : visit.tr("Have not entered the school:")
         case .missedLesson(let number): isOne ? visit.tr("An absence from lesson %@:", number) : visit.tr("Missed lesson %@:", number)
-        case .note: visit.tr("Away by their parents' note:")
+        case .note: visit.tr("Away by a note or a staff entry:")
         case .trip: visit.tr("On a trip:")
         }
     }

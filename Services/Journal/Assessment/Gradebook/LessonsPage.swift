@@ -30,6 +30,13 @@ package struct LessonsPage: Page {
         let named: NamedLesson
     }
 
+    /// The pupils whom «Все были» has left in doubt, with the addresses of their lesson.
+    struct Doubts: Encodable, Sendable, Equatable {
+        let causes: [LessonOpening.Missing]
+        let address: String
+        let keypad: String
+    }
+
     package static let template = "gradebook/index"
     package let title: String
     package let section = "gradebook"
@@ -62,6 +69,7 @@ package struct LessonsPage: Page {
     /// The teacher's ID, by which the page finds the keypad presses queued on his phone.
     let teacher: UUID
     let saved: String?
+    let doubts: Doubts?
     /// Whether the teacher's school keeps marks here. If not, the page has only his clubs and courses.
     let keepsMarks: Bool
 }
@@ -72,6 +80,8 @@ extension LessonsPage {
         /// The class whose gradebooks are listed, such as `7Б`, or `clubs`.
         let shelf = Input.line("of", maximumLength: 20)
         let saved = Input.saved
+        /// The lesson in which «Все были» has just been pressed.
+        let confirmed: Input<UUID> = .identifier("confirmed")
     }
 
     package static let query = Query()
@@ -82,17 +92,22 @@ extension LessonsPage {
 
     package init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(Self.query.day) ?? visit.today
+        let confirmed: UUID? = visit.query(Self.query.confirmed)
         let (own, due, lost, kept) = try await database.read { tx in
             var own: OwnLessons = try OwnLessons(visit, from: day - Self.reminded, to: day, in: tx)
             let substitutes: Bool = own.lessons.contains { $0.key.day == visit.today && $0.slot.change != nil }
             if try OutsideMarks.workplace(visit, in: tx) != nil { own.keepOnlyClubs() }
+            try own.readDoubts(confirmed: confirmed, visit, in: tx)
             let kept: [ClassRecord] = try substitutes ? ClassSubstitute.classes(of: visit.viewer, on: visit.today, in: tx) : []
             return try (own, OwnDue.all(visit, in: tx), Self.lostTests(of: own.gradebooks, visit, in: tx), kept)
         }
         lostTests = lost
         keptClasses = kept.map { Link(title: $0.name.text, address: Routes.address("/journal/classes/{class}/absences", $0.id)) }
         self.due = due
-        saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
+        doubts = own.lessons.first { $0.key.lessonID == confirmed }.flatMap { lesson in
+            own.doubts[lesson.key.lessonID].map { Doubts(causes: $0, address: lesson.address, keypad: lesson.keypad) }
+        }
+        saved = visit.isAsked(.saved) && doubts == nil ? visit.tr("Recorded: everybody was there.") : nil
         keepsMarks = own.hasClassBooks
         title = own.hasClassBooks ? visit.tr("Gradebook") : visit.tr("Clubs and courses")
         self.day = visit.format.longDate(day)

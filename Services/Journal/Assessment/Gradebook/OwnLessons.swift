@@ -72,12 +72,16 @@ struct OwnLessons: Sendable {
     private let written: [UUID: Written]
     /// The memberships of the groups whose meetings are among the lessons.
     private let members: [GroupPeople.Learner]
+    /// Whom the lessons name, by lesson ID; empty until ``readDoubts(confirmed:_:in:)``.
+    private(set) var doubts: [UUID: [LessonOpening.Missing]] = [:]
 
     /// Which parts of a lesson are recorded: topic, homework and attendance.
     struct Written: Sendable {
         let hasTopic: Bool
         let hasHomework: Bool
         let isCalled: Bool
+        /// Whether a teacher has said who is absent, and not merely written something.
+        let isRegisterCalled: Bool
     }
 
     enum Part: Sendable { case topic, homework, roll }
@@ -91,15 +95,26 @@ struct OwnLessons: Sendable {
         hasClassBooks = false
     }
 
+    /// Reads whom today's lessons name, of those that were written without a word on who is absent and the one just confirmed.
+    mutating func readDoubts(confirmed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let now: TimeOfDay = visit.zone.timeOfDay(of: visit.now)
+        let open: [Lesson] = lessons.filter { lesson in
+            guard lesson.key.day == visit.today, lesson.door == nil, let bell = lesson.bell, bell.starts <= now else { return false }
+            return lesson.key.lessonID == confirmed || written[lesson.key.lessonID].map { $0.isCalled && !$0.isRegisterCalled } == true
+        }
+        doubts = try DoubtedPupils(in: open, confirmed: confirmed, visit, in: tx).byLesson
+    }
+
     /// What is still to be written about a lesson.
     func missing(in lesson: Lesson) -> [Part] {
         let known = written[lesson.key.lessonID]
+        let isCalled: Bool = known?.isRegisterCalled == true || known?.isCalled == true && doubts[lesson.key.lessonID] == nil
         if let club = lesson.club {
             guard members.contains(where: { $0.groupID == club.id && $0.isThere(on: lesson.key.day) }) else { return [] }
-            guard club.purpose.needsTopics else { return known?.isCalled == true ? [] : [.roll] }
+            guard club.purpose.needsTopics else { return isCalled ? [] : [.roll] }
         }
         let parts: [(part: Part, isWritten: Bool?)] = [
-            (.topic, known?.hasTopic), (.homework, lesson.needsHomework ? known?.hasHomework : true), (.roll, known?.isCalled),
+            (.topic, known?.hasTopic), (.homework, lesson.needsHomework ? known?.hasHomework : true), (.roll, isCalled),
         ]
         return parts.filter { $0.isWritten != true }.map(\.part)
     }
@@ -264,13 +279,15 @@ extension OwnLessons {
                 """
                 select wanted.id, lesson.topic is not null as has_topic,
                     lesson.homework is not null or exists (select from homework_task where lesson_id = wanted.id offset 0) as has_homework,
-                    \(LessonTask.isCalledColumn)
+                    \(LessonTask.isCalledColumn), num_nonnulls(register_called_at, all_present_at) > 0 as is_register_called
                 from unnest(\(lessons)) as wanted (id) left join lateral (select * from lesson where id = wanted.id offset 0) lesson on true
                 """
             ) { row in
                 try (
                     row["id", as: UUID.self],
-                    Written(hasTopic: row["has_topic"], hasHomework: row["has_homework"], isCalled: row["is_called"])
+                    Written(
+                        hasTopic: row["has_topic"], hasHomework: row["has_homework"], isCalled: row["is_called"],
+                        isRegisterCalled: row["is_register_called"])
                 )
             }, uniquingKeysWith: { first, _ in first })
     }

@@ -82,7 +82,7 @@ package struct RollCall {
             try call.confirmAll(at: visit.now, in: tx)
             let home: LessonAtHome = try LessonAtHome(key, slot, learners.pupils, timetable, in: tx)
             try call.see(teacher: visit.viewer.personID, with: home.days.values, at: visit.now, in: tx)
-            return Routes.address("/journal/gradebook", query: ["saved": 1])
+            return Routes.address("/journal/gradebook", query: ["saved": 1, "confirmed": key.lessonID])
         }
         return .seeOther(address)
     }

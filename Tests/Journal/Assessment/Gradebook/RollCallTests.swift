@@ -25,8 +25,9 @@ import Web
             try await expectEqual(teacher.post(roll.replacing("/3/", with: "/4/")).status, .notFound, "history is not hers")
             try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
 
-            for _ in 1...2 { try await expectEqual(teacher.post(roll).location, "/journal/gradebook?saved=1") }
-            let day = try await teacher.get("/journal/gradebook?saved=1").body
+            let answer: String = try #require(try await teacher.post(roll).location)
+            try await expectEqual(teacher.post(roll).location, answer)
+            let day = try await teacher.get(answer).body
             expect(day.contains("на уроке были все") && day.contains("осталось записать: тему, домашнее задание<") && !day.contains(roll))
             try await expect(!teacher.get(book).body.contains("Все были"))
             try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])

@@ -116,6 +116,59 @@ import Web
         try await expectEqual(state(at: "10:49"), "missing absentWithoutReason")
     }
 
+    @Test("BY-08: «здесь» is confirmed and shown, and undoing or erasing takes it back", arguments: ["here", "back"], ["undo", "erase"])
+    func takenBack(key: String, remedy: String) async throws {
+        try await open()
+        let (her, token) = (school.masha.text, UUID.v7().text)
+        try await post(["key": key, "unseen": her, "pupil": her, "press": token], at: "10:41")
+        try await expectEqual(state(at: "10:42"), "here roll")
+        try await school.serve(at: CareGroup.moment("10:42")) { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let (phone, desk) = try await (teacher.get(keypad).body, teacher.get(table).body)
+            expect(phone.contains("Записано: Белова Маша, здесь") && phone.contains(">здесь</b>"), "\(phone)")
+            expect(desk.contains("placeholder=\"здесь\"") && desk.contains("form=\"unseen\" name=\"pupil\" value=\"\(her)\""))
+        }
+        try await post(["key": remedy, "pupil": her, "undone": token], at: "10:43")
+        try await expectEqual(state(at: "10:45"), "missing absentWithoutReason")
+        try await expectBothPages(toShow: ["Нет входа в школу:"], at: "10:45")
+    }
+
+    @Test("BY-09: neither an erased mark nor an undone «н» takes «здесь» back") func sightingStays() async throws {
+        try await open()
+        let (her, token) = (school.masha.text, UUID.v7().text)
+        for key in ["back", "5", "erase"] { try await post(["key": key, "pupil": her], at: "10:41") }
+        try await expectEqual(state(at: "10:42"), "here roll")
+        try await post(["key": "н", "pupil": her, "press": token], at: "10:43")
+        try await post(["key": "undo", "undone": token], at: "10:44")
+        try await expectEqual(state(at: "10:45"), "here roll")
+    }
+
+    @Test("BY-08: the teacher's day asks on after a topic, and answers «Все были» with whom the lesson names", arguments: [false, true])
+    func dayList(hasEntered: Bool) async throws {
+        try await open()
+        if hasEntered { try await pass(isEntering: true, at: "08:20") }
+        try await post(["topic": "Клетка"], to: school.lesson, at: "10:31")
+        try await school.serve(at: CareGroup.moment("10:45")) { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let roll: String = school.lesson + "/roll"
+            try await expectEqual(teacher.get("/journal/gradebook").body.contains(roll), !hasEntered)
+            let answer: String = try await teacher.get(try #require(try await teacher.post(roll).location)).body
+            expectEqual(answer.contains("на уроке были все"), hasEntered)
+            expectEqual(answer.contains("Нет входа в школу: <b>Белова Маша</b>"), !hasEntered)
+            expect(!answer.contains(roll))
+        }
+    }
+
+    @Test("the class's page goes on saying that there was no entry after an «н»") func noEntryWithAbsence() async throws {
+        try await open()
+        try await post(["key": "н", "pupil": school.masha.text], at: "10:35")
+        try await school.serve(at: CareGroup.moment("10:45")) { client in
+            let body: String = try await school.reader(school.classTeacher, client).get("/journal/classes/\(school.schoolClass.text)/today")
+                .body
+            expect(body.contains("входа в школу не было, пропущен урок 3"), "\(body)")
+        }
+    }
+
     @Test("BY-09: a note's sign that is saved with the topic calls no register, and erasing an «н» takes no call back")
     func call() async throws {
         try await open()

@@ -14,12 +14,17 @@ struct DaysAtLesson: Sendable {
     let dataMissingSince: Date?
 
     init(_ key: LessonKey, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let days: [UUID: PupilDay] = try Self.source(key, learners, visit)?.read(in: tx) ?? [:]
+        self.init(days, at: learners.timetable.bell(key.number, of: key.classID, on: key.day), on: key.day, visit)
+    }
+
+    init(_ days: [UUID: PupilDay], at rung: SchoolTimetable.Bell?, on day: Day, _ visit: Visit) {
         let now: TimeOfDay = visit.zone.timeOfDay(of: visit.now)
         let night: TimeOfDay = .midnight.adding(minutes: 24 * 60)
-        bell = learners.timetable.bell(key.number, of: key.classID, on: key.day) ?? SchoolTimetable.Bell(starts: now, ends: night)
+        bell = rung ?? SchoolTimetable.Bell(starts: now, ends: night)
         time = min(now, bell.ends.adding(minutes: -1))
-        days = try Self.source(key, learners, visit)?.read(in: tx) ?? [:]
-        let ends: Date = visit.zone.date(key.day, bell.ends)
+        self.days = days
+        let ends: Date = visit.zone.date(day, bell.ends)
         dataMissingSince = days.values.filter(\.isExpected).compactMap { $0.coverage?.missingSince(at: visit.now, upTo: ends) }.min()
     }
 

@@ -75,6 +75,9 @@ struct KeypadLesson: Sendable {
     /// Returns the positions of the works for which a pupil's cell is not empty.
     func filledPlaces(of pupil: UUID) -> [Int] { works.keys.sorted().filter { cell(of: pupil, place: $0) != .empty } }
 
+    /// Whether a teacher's «здесь» is all that the lesson holds about a pupil.
+    func isOnlySeen(_ pupil: UUID) -> Bool { cells[pupil]?.seenAt != nil && filledPlaces(of: pupil).isEmpty }
+
     /// Returns the position of the lesson's work of a kind, or nil. An untitled first work counts as `.answer`.
     func place(of kind: WorkKind) -> Int? { works.keys.sorted().first { (works[$0]?.title == nil ? .answer : works[$0]?.kind) == kind } }
 

@@ -55,6 +55,8 @@ struct KeypadPage: Page {
     struct Strip: Encodable, Sendable, Equatable {
         let text: String
         var names: String?
+        /// The further causes, each on a line of its own.
+        var more: [LessonOpening.Missing] = []
         var key: String?
         var button: String?
         /// The title of a second button, which sends the key `here`.
@@ -238,7 +240,8 @@ extension KeypadPage {
         let presses = lesson.presses.latest
         guard let first = presses.first, first.at + shownPress > visit.now else { return nil }
         let who = presses.count == 1 ? lesson.name(of: first.pupil) : visit.trn(presses.count, "%d pupil", "%d pupils")
-        let what = Set(presses.map(\.became.text)).sorted().joined(separator: ", ")
+        let what = Set(presses.map { $0.changesSighting && $0.becameSeen != nil ? visit.tr("is here") : $0.became.text })
+            .sorted().joined(separator: ", ")
         let words = "\(who), \(what.isEmpty ? visit.tr("erased") : what)"
         return first.isUndone
             ? Last(text: visit.tr("Undone: %@", words), token: nil) : Last(text: "✓ " + visit.tr("Recorded: %@", words), token: first.token)
@@ -302,9 +305,8 @@ extension KeypadPage {
             let all = lesson.learners.pupils
             let missing: [LessonOpening.Missing] = opening.missing(naming: shownNames, visit)
             if let first = missing.first, lesson.lock.mayWrite {
-                let names: [String] = [first.names] + missing.dropFirst().map { "\($0.cause) \($0.names)" }
                 return Strip(
-                    text: first.cause, names: names.joined(separator: ". "), key: "absent", button: opening.button(visit),
+                    text: first.cause, names: first.names, more: Array(missing.dropFirst()), key: "absent", button: opening.button(visit),
                     hereButton: opening.hereButton(visit))
             }
             if lesson.begins > visit.now { return Strip(text: visit.tr("This lesson has not begun yet")) }
@@ -345,8 +347,9 @@ extension KeypadPage {
             ].compactMap(\.self)
         }
 
-        /// Returns the hint beside a pupil who has no entry in the lesson: a release, a period at home, or a probable absence.
+        /// Returns the hint beside a pupil who has no entry in the lesson: «здесь», a release, a period at home, or a probable absence.
         private func unwritten(_ pupil: UUID, _ hint: AwayHints.Hint?, _ visit: Visit) -> [Sign] {
+            if hint == nil, lesson.isOnlySeen(pupil) { return [Sign(text: visit.tr("is here"), isWord: true)] }
             if releases.release(of: pupil, from: lesson.slot.subject, on: lesson.key.day) != nil {
                 return [Sign(text: Release.sign, isWord: true, meaning: visit.tr("released"))]
             }

@@ -15,6 +15,9 @@ package struct LessonPress: Sendable {
     let place: Int
     let was: CellEntry
     let became: CellEntry
+    /// When a teacher had last said that the pupil is in the lesson, before the press and after it.
+    let wasSeen: Date?
+    let becameSeen: Date?
     let isUndone: Bool
     let at: Date
 
@@ -31,8 +34,10 @@ package struct LessonPress: Sendable {
         let isOwed: Bool
         let due: Day?
         let homework: String?
+        let seenAt: Date?
 
-        init(_ cell: CellEntry) {
+        init(_ cell: CellEntry, seenAt: Date?) {
+            self.seenAt = seenAt
             (mark, comment, state, minutes) = (cell.mark, cell.comment, cell.attendance.rawValue, cell.lateMinutes)
             (reason, isOwed, due, homework) = (cell.reason?.rawValue, cell.owed != nil, cell.owed?.due, cell.owed?.homework?.rawValue)
         }
@@ -48,12 +53,16 @@ package struct LessonPress: Sendable {
     /// What the press has left in the cell.
     var left: CellEntry { isUndone ? was : became }
 
+    var changesSighting: Bool { wasSeen != becameSeen }
+
     /// A teacher's presses in a lesson, the oldest first.
     static func of(_ lesson: UUID, by teacher: UUID, in tx: borrowing Transaction) throws -> [LessonPress] {
         try tx.records(query(lesson, by: teacher)) { row in
-            try LessonPress(
+            let was: StoredCell = try row["was", as: JSON<StoredCell>.self].value
+            let became: StoredCell = try row["became", as: JSON<StoredCell>.self].value
+            return try LessonPress(
                 step: row["step"], id: row["id"], token: row["token"], pupil: row["person_id"], place: row["place"],
-                was: row["was", as: JSON<StoredCell>.self].value.entry, became: row["became", as: JSON<StoredCell>.self].value.entry,
+                was: was.entry, became: became.entry, wasSeen: was.seenAt, becameSeen: became.seenAt,
                 isUndone: row["undone"], at: row["pressed_at"])
         }
     }
@@ -71,10 +80,15 @@ package struct LessonPress: Sendable {
         let id = lesson.key.lessonID
         let rows: [LessonPress] = effects.enumerated().flatMap { index, effect -> [LessonPress] in
             guard let name = effect.name else { return [] }
-            return lesson.home.asStored(effect.cells).map { pupil, entry in
-                LessonPress(
+            var cells: [UUID: CellEntry] = lesson.home.asStored(effect.cells)
+            for pupil in effect.seen.keys { cells[pupil] = lesson.cell(of: pupil, place: effect.place) }
+            return cells.map { pupil, entry -> LessonPress in
+                let wasSeen: Date? = lesson.cells[pupil]?.seenAt
+                let kept: Date? = effect.forgotten.contains(pupil) || entry.attendance.isAbsence ? nil : wasSeen
+                return LessonPress(
                     step: index + 1, id: name.id, token: name.token, pupil: pupil, place: effect.place,
-                    was: lesson.cell(of: pupil, place: effect.place), became: entry, isUndone: false, at: now)
+                    was: lesson.cell(of: pupil, place: effect.place), became: entry, wasSeen: wasSeen,
+                    becameSeen: effect.seen[pupil] ?? kept, isUndone: false, at: now)
             }
         }
         guard !rows.isEmpty else { return }
@@ -84,7 +98,8 @@ package struct LessonPress: Sendable {
             select \(id), (select coalesce(max(step), 0) from lesson_press where lesson_id = \(id)) + turn, person, place, id,
                 token, was, became, \(teacher), \(now)
             from unnest(\(rows.map(\.step)), \(rows.map(\.pupil)), \(rows.map(\.place)), \(rows.map(\.id)), \(rows.map(\.token)),
-                \(rows.map { JSON(StoredCell($0.was)) }), \(rows.map { JSON(StoredCell($0.became)) }))
+                \(rows.map { JSON(StoredCell($0.was, seenAt: $0.wasSeen)) }),
+                \(rows.map { JSON(StoredCell($0.became, seenAt: $0.becameSeen)) }))
                 as pressed (turn, person, place, id, token, was, became)
             """)
     }
@@ -102,7 +117,7 @@ package struct LessonPress: Sendable {
 extension [LessonPress] {
     /// The rows, one per cell, of the last press that changed anything.
     var latest: [LessonPress] {
-        let changing = filter { $0.was != $0.became }
+        let changing = filter { $0.was != $0.became || $0.changesSighting }
         return changing.filter { $0.step == changing.last?.step }
     }
 }

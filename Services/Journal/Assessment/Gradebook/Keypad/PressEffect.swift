@@ -25,9 +25,10 @@ struct PressEffect {
     var confirmsPresence: Bool = false
     /// Whether its absences come from the gradebook's table, which sends those of parents' notes by itself.
     var isTyped: Bool = false
-    /// The pupils of whom it says that they are in the lesson, and when the page that it answers was read.
-    var seen: [UUID] = []
-    var shown: Date?
+    /// The pupils of whom it says that they are in the lesson, each with the time at which the page that it answers was read.
+    var seen: [UUID: Date] = [:]
+    /// The pupils about whom it takes such a word back, before `seen` applies.
+    var forgotten: [UUID] = []
     var field: TypedField?
 
     /// Whether one ``RecordLesson`` can write both effects, provided that their cells differ.
@@ -73,7 +74,10 @@ extension KeypadLesson {
         }
         if hasAbsence { try call.call(at: now, in: tx) }
         if effects.contains(where: \.confirmsPresence) { try call.confirmAll(at: now, in: tx) }
-        for effect in effects { try call.see(effect.seen, shown: effect.shown, at: now, in: tx) }
+        try call.forget(effects.flatMap(\.forgotten), in: tx)
+        for (shown, seen) in Dictionary(grouping: effects.flatMap(\.seen), by: \.value) {
+            try call.see(seen.map(\.key), shown: shown, at: now, in: tx)
+        }
         try call.see(teacher: visit.viewer.personID, with: home.days.values, at: now, in: tx)
     }
 

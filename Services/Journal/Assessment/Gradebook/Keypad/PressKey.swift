@@ -69,13 +69,14 @@ struct PressKey {
             let (pupil, place, work, entry) = try change(by: key)
             try checkSchool(of: pupil, entry, place: place, in: tx)
             effect = PressEffect(place: place, cells: [pupil: entry], work: work, name: name)
+            // Erasing a wrong mark must not take a pupil who is there off the fire roll.
+            if key == .erase, lesson.isOnlySeen(pupil) { effect.forgotten = [pupil] }
         case .absent:
             effect = PressEffect(place: LessonWork.first, cells: try absences(in: tx), name: name)
         case .present, .here, .back:
             guard lesson.begins <= visit.now else { throw Refusal(text: visit.tr("This lesson has not begun yet")) }
-            effect = PressEffect(
-                place: LessonWork.first, cells: [:], confirmsPresence: key == .present, seen: try seen(by: key, in: tx),
-                shown: KeypadInputs.shown(in: reader))
+            effect = PressEffect(place: LessonWork.first, cells: [:], name: name, confirmsPresence: key == .present)
+            for pupil in try seen(by: key, in: tx) { effect.seen[pupil] = KeypadInputs.shown(in: reader) ?? visit.now }
         case .late:
             effect = PressEffect(place: LessonWork.first, cells: try latenesses(in: tx), name: name)
         case .undo:
@@ -191,6 +192,7 @@ struct PressKey {
         guard key == .back else {
             let named: [UUID] = reader[key == .here ? inputs.unseen : inputs.away] ?? []
             return try DaysAtLesson.notGoneOut(named, lesson.key, lesson.learners, visit, in: tx)
+                .filter { !lesson.cell(of: $0, place: LessonWork.first).attendance.isAbsence }
         }
         guard let pupil = reader[inputs.pupil] else { throw Refusal(text: visit.tr("Choose a pupil first.")) }
         guard lesson.learners.pupils.contains(where: { $0.id == pupil }) else { throw Problem.notFound }
@@ -200,7 +202,7 @@ struct PressKey {
         return [pupil]
     }
 
-    /// Returns the effect that restores the cells of a press, except those that were changed again since.
+    /// Returns the effect that restores the cells and sightings of a press, except those that were changed again since.
     private func undoing() throws -> PressEffect? {
         let token = reader[inputs.undone]
         let presses = lesson.presses.filter { $0.token == token }.latest
@@ -209,8 +211,11 @@ struct PressKey {
         guard !standing.isEmpty, lesson.works[first.place] != nil else {
             throw Refusal(text: visit.tr("It cannot be undone: this lesson was changed meanwhile."), isConflict: true)
         }
-        let cells: [UUID: CellEntry] = Dictionary(uniqueKeysWithValues: standing.map { ($0.pupil, $0.was) })
-        return PressEffect(place: first.place, cells: cells, undoneStep: first.step)
+        let cells: [UUID: CellEntry] = standing.filter { $0.was != $0.became }.reduce(into: [:]) { $0[$1.pupil] = $1.was }
+        let sightings: [LessonPress] = standing.filter(\.changesSighting)
+        return PressEffect(
+            place: first.place, cells: cells, undoneStep: first.step, seen: sightings.reduce(into: [:]) { $0[$1.pupil] = $1.wasSeen },
+            forgotten: sightings.filter { $0.becameSeen != nil }.map(\.pupil))
     }
 
     private func typing(_ cell: TypedCell, name: LessonPress.Name, in tx: borrowing Transaction) throws -> PressEffect {

@@ -65,6 +65,15 @@ struct RegisterCall {
             """)
     }
 
+    /// Takes that word back. A row that held nothing else is deleted, because it would read as an erased absence.
+    func forget(_ pupils: [UUID], in tx: borrowing Transaction) throws {
+        guard !pupils.isEmpty else { return }
+        let own: SQL = "lesson_id = \(key.lessonID) and person_id = any(\(pupils))"
+        // Only the update makes the report of presence stale.
+        try tx.executeLater("update attendance set seen_at = null where \(own)")
+        try tx.executeLater("delete from attendance where \(own) and state = 'present' and version = 1")
+    }
+
     /// Notes that a teacher is at school, if she writes in a lesson that is being held there.
     ///
     /// Between lessons in a row Access expects her anyway, so such a sighting waits for the school's next regular report.

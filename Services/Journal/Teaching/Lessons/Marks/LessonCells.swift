@@ -46,9 +46,14 @@ struct LessonCells: Sendable, Equatable {
     /// The marks that the pupil still owes, by the work's position.
     var owed: [Int: OwedMark] = [:]
     var attendance: Attendance?
+    /// When a teacher last said that he is in the lesson.
+    var seenAt: Date?
 
     /// The pupil's marks for the lesson's first work, which in most lessons is the only one.
     var mark: Mark? { marks[LessonWork.first] }
+
+    /// Whether all his cells are empty.
+    var isEmpty: Bool { LessonWork.places.allSatisfy { entry(of: $0) == .empty } }
 
     /// Whether he has tried one of the lesson's works again.
     var hasRetake: Bool { marks.values.contains { $0.given.contains { $0.attempt > 1 } } }
@@ -88,13 +93,14 @@ struct LessonCells: Sendable, Equatable {
         let isOwn: SQL = pupil.map { "and person_id = \($0)" } ?? ""
         return """
             select lesson_id, person_id, place, part, attempt, value, shown, comment, previous, previous_shown,
-                null::date as due_on, null as homework, null as state, null::integer as late_minutes, null as reason
+                null::date as due_on, null as homework, null as state, null::integer as late_minutes, null as reason,
+                null::timestamptz as seen_at
             from mark where lesson_id = any(\(lessons)) \(isOwn) and not ended
             union all
-            select lesson_id, person_id, place, null, null, null, null, null, null, null, due_on, homework, null, null, null
+            select lesson_id, person_id, place, null, null, null, null, null, null, null, due_on, homework, null, null, null, null
             from owed_mark where lesson_id = any(\(lessons)) \(isOwn)
             union all
-            select lesson_id, person_id, null, null, null, null, null, null, null, null, null, null, state, late_minutes, reason
+            select lesson_id, person_id, null, null, null, null, null, null, null, null, null, null, state, late_minutes, reason, seen_at
             from attendance where lesson_id = any(\(lessons)) \(isOwn)
             order by part, attempt
             """
@@ -111,6 +117,7 @@ struct LessonCells: Sendable, Equatable {
             let state = AttendanceState(rawValue: stored) ?? .present
             let reason = RegisterSign.reason(try row["reason", as: String?.self].flatMap(AbsenceReason.init), of: state)
             attendance = try Attendance(state: state, lateMinutes: row["late_minutes"], reason: reason)
+            seenAt = try state.isAbsence ? nil : row["seen_at", as: Date?.self]
         } else {
             owed[try row["place"]] = try OwedMark(row: row)
         }

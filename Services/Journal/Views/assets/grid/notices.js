@@ -96,8 +96,26 @@ function showQuestions() {
   }
 }
 
+/** Leaves in the lines above the table only the pupils whose cells of the open lesson are empty. */
+function showNamed() {
+  /** @param {Element} named */
+  const isOpen = (named) => !cells.some(({ was, saved, pupil }) => was && saved && pupil === named.getAttribute("value"));
+  for (const line of form.querySelectorAll("[data-missing] p > span")) {
+    const names = [...line.querySelectorAll("data")].filter(isOpen).map(({ title }) => title);
+    write(find(line, "b"), names.join(", "));
+    line.toggleAttribute("hidden", !names.length);
+  }
+  for (const one of form.querySelectorAll("[form=returned]")) one.toggleAttribute("hidden", !isOpen(one));
+  for (const one of form.querySelectorAll("[form=unseen]")) one.parentElement?.toggleAttribute("hidden", !isOpen(one));
+  form.querySelector("[data-seen]")?.toggleAttribute("hidden", !form.querySelector("[data-seen] > span:not([hidden])"));
+  form.querySelector("[value=here]")?.toggleAttribute("hidden", ![...document.querySelectorAll("#absentees [name=unseen]")].some(isOpen));
+  form.querySelector("[data-missing]")?.toggleAttribute("hidden", !form.querySelector("[data-missing] p > span:not([hidden])"));
+}
+
 export function showNotices() {
+  const known = new Set(questions.children);
   showQuestions();
+  showNamed();
   const waiting = [...queues.values()].filter((queue) => queue.presses.length);
   const count = waiting.reduce((sum, queue) => sum + new Set(queue.presses.map((press) => press.cell ?? press.token)).size, 0);
   const isLoggedOut = waiting.some(({ stopped }) => stopped?.isSignedOut);
@@ -115,6 +133,7 @@ export function showNotices() {
   find(panel, "[data-sign-in]").hidden = !isLoggedOut;
   find(panel, "[data-undo]").hidden = !canUndo();
   panel.hidden = !hasWaited && !lessonFields && cells.every((cell) => cell.isShut);
+  [...asked.values()].find(({ element }) => !known.has(element))?.element.scrollIntoView({ block: "nearest" });
   uncoverFocused();
 }
 

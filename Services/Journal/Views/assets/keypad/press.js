@@ -23,7 +23,7 @@ const signs = { absent: "н", here: "✓", back: "✓", late: "оп", erase: "×
  * @type {Record<string, string | undefined>}
  */
 const lists = { absent: "away", here: "unseen", late: "came" };
-/** The keys that say that pupils are in the lesson. They cannot be undone, and an absence corrects them. */
+/** The keys that say that pupils are in the lesson. */
 const sightings = ["present", "here", "back"];
 
 /** @param {string} key */
@@ -65,7 +65,7 @@ export function afterKey(waiting, key, form, token) {
   // The same press again comes from a finger that bounced.
   if (newest?.same === same) return waiting;
   const pupils = key === "undo" ? newest?.pupils ?? [] : body.getAll(lists[key] ?? "pupil");
-  return [...waiting, { token, body: String(body), same, pupils, sign: signs[key] ?? key, isFinal: ["undo", ...sightings].includes(key) }];
+  return [...waiting, { token, body: String(body), same, pupils, sign: signs[key] ?? key, isFinal: ["undo", "present"].includes(key) }];
 }
 
 /**

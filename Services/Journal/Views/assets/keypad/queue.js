@@ -6,7 +6,8 @@
 /** @typedef {{ text: string, meaning?: string, isBad: boolean, isWord: boolean, hasComment: boolean }} Sign */
 /** @typedef {{ isAway: boolean, isUnseen?: boolean, isLate?: boolean }} Named Whether the lines above the class name a pupil. */
 /** @typedef {Named & { id: string, standing: string, comment?: string, signs: Sign[], seen: Field[] }} Pupil */
-/** @typedef {{ text: string, names?: string, key?: string, button?: string, hereButton?: string }} Strip */
+/** @typedef {{ cause: string, names: string }} Cause */
+/** @typedef {{ text: string, names?: string, more?: Cause[], key?: string, button?: string, hereButton?: string }} Strip */
 /** @typedef {{ button: string, fields: Field[] }} Both The answer that keeps the stored entry beside the new one. */
 /** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[], both?: Both }} Question */
 /** @typedef {{ shown: string, note?: string, isBad: boolean, isAbsence: boolean, hasComment: boolean }} Look */

@@ -57,10 +57,12 @@ function showPupil(pupil) {
  * @param {HTMLElement} strip
  * @param {Lesson["strip"]} content
  */
-function showStrip(strip, { text, names, key, button, hereButton }) {
+function showStrip(strip, { text, names, more = [], key, button, hereButton }) {
   strip.classList.toggle("keypad-strip--asks", Boolean(key));
   write(find(strip, "span span"), text);
   write(find(strip, "b"), names ?? "");
+  for (const old of strip.querySelectorAll(".keypad-cause")) old.remove();
+  find(strip, "b").after(...more.map((one) => make("span", { className: "keypad-cause" }, `${one.cause} `, make("b", {}, one.names))));
   Object.assign(find(strip, "button"), { value: key ?? "", textContent: button ?? "", hidden: !key });
   const here = strip.querySelector("[value=here]");
   if (!hereButton) here?.remove();
