@@ -114,6 +114,9 @@ def test_the_list_outlives_an_expired_sign_in_and_not_an_ended_one(visitor, demo
     page.fill("input[name=login]", person["login"])
     page.fill("input[name=password]", person["password"])
     submit(page, "Войти")
+    is_ready = """Promise.all([navigator.serviceWorker.getRegistration("/").then((found) => found?.active),
+        ...["", "/list"].map((end) => caches.match("/access/roll-call" + end, { ignoreVary: true }))]).then((all) => all.every(Boolean))"""
+    wait_for(lambda: page.evaluate(is_ready), "her first page keeps the roll call", seconds=30)
     expect(phone.go("/access/roll-call").get_by_text(KEPT)).to_be_visible()
     session, days = page.evaluate("[rollCall.list.session, Math.round((rollCall.list.sessionEnds - rollCall.list.now) / 864e5)]")
     assert days == 30

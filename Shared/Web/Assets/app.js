@@ -149,7 +149,6 @@ if (isAway) {
 }
 
 // A device that keeps the roll call renews it from every page, and leads to it while one is running or there is no connection.
-const keptRollCall = remembered("roll-call") && !document.getElementById("roll-call") && JSON.parse(remembered("roll-call"));
 let wayToRollCall;
 function leadToRollCall(text) {
   if (!wayToRollCall && !text) return;
@@ -162,12 +161,14 @@ function leadToRollCall(text) {
   wayToRollCall.hidden = !text;
   wayToRollCall.firstChild.textContent = text;
 }
-if (keptRollCall) {
+function followRollCall() {
+  const keptRollCall = JSON.parse(remembered("roll-call"));
   const lead = () => window.caches?.match("/access/roll-call", { cacheName: "roll-call", ignoreVary: true }).then((page) => page && leadToRollCall(keptRollCall.title));
   addEventListener("offline", lead);
   if (isAway || copied) lead();
   else if (document.body.dataset.rollCall) document.head.append(Object.assign(document.createElement("script"), { src: document.body.dataset.rollCall }));
 }
+if (remembered("roll-call") && !document.getElementById("roll-call")) followRollCall();
 
 // Makes what is in `place` equal to what is in `wanted`, and touches nothing that is equal: focus, folds and open questions stay.
 function patch(place, wanted) {
@@ -366,6 +367,12 @@ if (runningRollCall && !copied) {
     if (document.hidden || isSignedOut || !navigator.onLine) return;
     const text = (await readFragment(runningRollCall.dataset.address).catch(() => null))?.trim() ?? said;
     if (text !== said) runningRollCall.innerHTML = said = text;
+    // On somebody's own phone the answer names the school whose roll call it should keep.
+    const offer = runningRollCall.querySelector("template");
+    offer?.remove();
+    if (!offer || remembered("roll-call")) return;
+    remembered("roll-call", JSON.stringify({ ...offer.dataset }));
+    if (remembered("roll-call")) followRollCall();
   };
   ask();
   setInterval(ask, 60000);

@@ -292,11 +292,13 @@
     }
   }
 
+  const register = () => navigator.serviceWorker?.register("/notifier/assets/worker.js", { scope: "/" }).catch(ignore);
+
   /** @type {RollCall["keep"]} */
   async function keep(school, words) {
     remembered(store, JSON.stringify({ school, ...words }));
     if (!navigator.serviceWorker) return false;
-    const registered = navigator.serviceWorker.register("/notifier/assets/worker.js", { scope: "/" }).catch(ignore);
+    const registered = register();
     await keepPage(school).catch(ignore);
     if (await registered) await navigator.serviceWorker.ready;
     const hasAll = (await found(pageAddress))?.headers.get("zvonok-school") === school && (await found(listAddress));
@@ -398,7 +400,9 @@
     await opened().catch(ignore);
     await sync(school);
     const keptAt = Number((await found(pageAddress))?.headers.get("zvonok-kept") ?? 0);
-    if (!trouble && Math.abs(Date.now() - keptAt) > 3600000) await keepPage(school).catch(ignore);
+    if (trouble) return;
+    register();
+    if (Math.abs(Date.now() - keptAt) > 3600000) await keepPage(school).catch(ignore);
   }
 
   // After a sign-in the list comes back by itself, for whoever may have it.

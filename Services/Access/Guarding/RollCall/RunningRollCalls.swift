@@ -17,13 +17,19 @@ struct RunningRollCalls: Page {
     let title: String
     let section: String = ""
     let calls: [Line]
+    /// The school whose roll this device should keep from now on; nil unless the viewer is signed in on her own phone.
+    let keptSchool: UUID?
 }
 
 extension RunningRollCalls {
     init(for visit: Visit, _ database: Database) async throws {
         title = visit.tr("Roll call")
-        calls = try await database.read { tx -> [Line] in
+        // No other session of a member of staff lasts as long as a day.
+        let isOwnPhone: Bool = visit.sessionEnds.map { $0 > visit.now + 86_400 } ?? false
+        (calls, keptSchool) = try await database.read { tx -> ([Line], UUID?) in
             let roles: [RoleHeld] = try Directory.roles(of: visit.viewer.personID, in: tx)
+            let ticking: [UUID] = roles.filter { Permission.callRoll.roles[$0.role] != nil }.map(\.schoolID).sorted()
+            let kept: UUID? = isOwnPhone ? ticking.first(where: visit.viewer.isAt) ?? ticking.first : nil
             let workplaces: Set<UUID> = Set(roles.map(\.schoolID))
             let alarmed: [UUID] = try tx.rows(
                 """
@@ -31,17 +37,17 @@ extension RunningRollCalls {
                 where school_id = any(\(Array(workplaces))) and ended_at is null
                     and greatest(began_at, alternative_began_at) > \(visit.now - RollCall.longest)
                 """, as: UUID.self)
-            guard !alarmed.isEmpty else { return [] }
+            guard !alarmed.isEmpty else { return ([], kept) }
             var lines: [Line] = []
             for school in try Directory.schools(alarmed, in: tx) {
-                let mayTick: Bool = roles.contains { $0.schoolID == school.id && Permission.callRoll.roles[$0.role] != nil }
+                let mayTick: Bool = ticking.contains(school.id)
                 for call in try RollCall.all(at: school.id, in: tx) where call.isRunning(at: visit.now) {
                     let since: String = call.running(at: school, for: visit)
                     let address: String = Routes.address("/access/roll-call", query: ["school": school.id, "building": call.building])
                     lines.append(Line(text: workplaces.count > 1 ? "\(school.name). \(since)" : since, address: mayTick ? address : nil))
                 }
             }
-            return lines
+            return (lines, kept)
         }
     }
 }

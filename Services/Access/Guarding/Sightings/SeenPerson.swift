@@ -87,7 +87,7 @@ extension PresenceRecord {
     /// Returns what has seen somebody, and when: «на уроке в 9:25».
     func words(for visit: Visit) -> String {
         switch kind {
-        case .lesson where isDoubtful == true: visit.tr("not marked absent in the lesson at %@", time.text)
+        case .lesson where isDoubtful == true: visit.tr("may be here: no absence is marked at %@", time.text)
         case .lesson: visit.tr("in a lesson at %@", time.text)
         case .classTeacher: visit.tr("noted by the class teacher at %@", time.text)
         case .purchase: visit.tr("at the canteen's till at %@", time.text)
