@@ -64,7 +64,7 @@ enum WhatIsKept {
             "absence_note", about: ["child_id"], isForGuardians: true,
             shown: { reading, _ in
                 """
-                select t.* from absence_note t where t.child_id = \(reading.person) and (not t.is_let_go
+                select t.* from absence_note t where t.child_id = \(reading.person) and (t.first_lesson is null and t.last_lesson is null
                     or \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.child_id", on: "\(reading.day)::date"))
                     and \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.child_id", on: "t.from_on")))
                 """

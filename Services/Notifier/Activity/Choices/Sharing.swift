@@ -65,9 +65,15 @@ struct Sharing: Sendable, Equatable, Codable {
         return sharing
     }
 
-    /// Reads these readers' bans on collecting. It runs no statement unless one of the notices tells of collecting.
-    static func bans(of readers: [UUID], for notices: [Notice], in tx: borrowing Transaction) throws -> GiverRights {
-        try Directory.rights(ofGivers: notices.contains { $0.pickup != nil || $0.pickupList != nil } ? readers : [], in: tx)
+    /// Whether the reader may know a note. One for a part of a day says when the child is on his way.
+    func shows(_ note: WhenAbsenceIsTold.Lessons) -> Bool { attendance && !isPupil && (note.isWholeDay || mayCollect != false) }
+
+    /// Reads these readers' bans on collecting. It runs no statement unless a notice tells of collecting, or a note of a part of a day.
+    static func bans(of readers: [UUID], for notices: [Notice], notes: [AbsenceNote] = [], in tx: borrowing Transaction) throws
+        -> GiverRights
+    {
+        let isNeeded: Bool = notices.contains { $0.pickup != nil || $0.pickupList != nil } || notes.contains { !$0.lessons.isWholeDay }
+        return try Directory.rights(ofGivers: isNeeded ? readers : [], in: tx)
     }
 
     /// Returns a visible notice without the details that belong to topics closed to the user.

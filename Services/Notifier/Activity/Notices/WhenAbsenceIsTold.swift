@@ -20,14 +20,14 @@ enum WhenAbsenceIsTold {
                 """
                 insert into absence_note as known
                     (id, child_id, from_on, until_on, ended, is_confirmed, first_lesson, last_lesson, away_from, away_until, version,
-                    class_id, school_id, is_let_go)
+                    class_id, school_id)
                 values (\(note.noteID), \(note.personID), \(note.from), \(note.until), \(note.ended), \(note.state == .confirmed),
                     \(note.firstLesson), \(note.lastLesson), \(note.awayFrom), \(note.awayUntil), \(one.version),
-                    \(note.classID), \(note.schoolID), \(note.leavesAt != nil))
+                    \(note.classID), \(note.schoolID))
                 on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, ended = excluded.ended,
                     is_confirmed = excluded.is_confirmed, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
                     away_from = excluded.away_from, away_until = excluded.away_until, version = excluded.version,
-                    class_id = excluded.class_id, school_id = excluded.school_id, is_let_go = excluded.is_let_go
+                    class_id = excluded.class_id, school_id = excluded.school_id
                 where excluded.version > known.version or excluded.version = known.version and known.is_confirmed is null
                 """)
             if stored > 0 { applied.append(one) }
@@ -47,15 +47,12 @@ enum WhenAbsenceIsTold {
         let note: ExcusedHours.Note
         /// Nil for a note of whole days.
         let move: Move?
-        /// Whether staff have let the child go by the note.
-        var isLetGo: Bool?
 
         /// The JSON of the row `note` of `absence_note`.
         static let json: SQL = """
             jsonb_build_object(
                 'note', jsonb_build_object('classID', note.class_id, 'first', note.first_lesson, 'last', note.last_lesson,
                     'from', left(note.away_from::text, 5), 'until', left(note.away_until::text, 5)),
-                'isLetGo', note.is_let_go,
                 'move', case when note.away_from is not null or note.away_until is not null then (
                     select jsonb_build_object('places', unusual.places, 'lessons', array(
                         select jsonb_array_elements(d.lessons) from class_day d
@@ -95,15 +92,6 @@ enum WhenAbsenceIsTold {
         """
         (select jsonb_agg(\(Lessons.json)) from absence_note note
         where note.child_id = \(child) and not note.ended and \(day) between note.from_on and note.until_on)
-        """
-    }
-
-    /// The earliest day on which a note about a child begins, of the seven after a day; null without one.
-    static func firstNotedDay(about child: SQL, inWeekAfter day: Day) -> SQL {
-        """
-        (select min(note.from_on) from absence_note note
-        where note.child_id = \(child) and not note.ended and not note.is_let_go
-            and note.from_on between \(day + 1) and \(day + 7))
         """
     }
 

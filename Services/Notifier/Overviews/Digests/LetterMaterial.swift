@@ -58,7 +58,8 @@ struct LetterMaterial: Sendable {
         }
         let notices: [Notice] = changes.values.joined().map(\.notice)
         let ofDay: [Notice] = if case .day(let material) = days { children.flatMap { material.notices(of: $0.id) } } else { [] }
-        let bans: GiverRights = try Sharing.bans(of: guardians.map(\.personID), for: notices + ofDay, in: tx)
+        let notes: [AbsenceNote] = if case .day(let material) = days { children.flatMap { material.lessons.notes(about: $0) } } else { [] }
+        let bans: GiverRights = try Sharing.bans(of: guardians.map(\.personID), for: notices + ofDay, notes: notes, in: tx)
         let zones: [UUID: SchoolZone] = Dictionary(ownSchools.map { ($0.id, $0.zone) }) { $1 }
         var families: [UUID: [Child]] = [:]
         for (guardian, child, topics) in grants {

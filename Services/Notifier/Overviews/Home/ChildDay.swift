@@ -123,9 +123,9 @@ struct ChildDay: Sendable {
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
             .map(sharing.told)
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
-        let noted: [WhenAbsenceIsTold.Lessons] = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
-        absences = noted.filter { sharing.mayCollect != false || $0.isLetGo != true }
-        comingAbsence = sharing.attendance && !sharing.isPupil ? material.comingAbsence(of: child.id) : nil
+        absences = material.absences(of: child.id).filter { sharing.shows($0) }
+        let coming: ClosedRange<Day> = (material.day + 1)...(material.day + 7)
+        comingAbsence = material.lessons.notes(about: child).filter { sharing.shows($0.lessons) }.map(\.from).filter(coming.contains).min()
         notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
         let written = material.lessons.taught(to: child)
         taught = showsGradebook ? written : []

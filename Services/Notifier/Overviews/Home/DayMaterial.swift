@@ -10,7 +10,6 @@ struct DayMaterial: Sendable {
     private struct Standing: Sendable {
         var state: ChildStanding
         let absences: [WhenAbsenceIsTold.Lessons]
-        let comingAbsence: Day?
         let representatives: [UUID]
         /// The latest confirmation of the school that he attends on the day.
         let gates: PassagesConfirmed?
@@ -25,7 +24,7 @@ struct DayMaterial: Sendable {
     private let earlier: [UUID: [Notice]]
     let lessons: LessonMaterial
     private let standings: [UUID: Standing]
-    /// The viewer's bans on collecting, if a notice depends on them.
+    /// The viewer's bans on collecting, if a notice or a note depends on them.
     private let bans: GiverRights
     private let schools: [SchoolRecord]
     private let zones: [UUID: SchoolZone]
@@ -53,7 +52,9 @@ struct DayMaterial: Sendable {
         let places: [UUID: UUID] = Dictionary(zip(children.map(\.id), attended)) { first, _ in first }
         let standings: [UUID: Standing] = try Self.standings(of: places, on: day, readers: readers, in: tx)
         self.standings = standings
-        bans = try Sharing.bans(of: viewer.map { [$0] } ?? [], for: told + standings.values.flatMap(\.state.notices), in: tx)
+        bans = try Sharing.bans(
+            of: viewer.map { [$0] } ?? [], for: told + standings.values.flatMap(\.state.notices),
+            notes: children.flatMap { lessons.notes(about: $0) }.filter { $0.until >= day }, in: tx)
         let others: [UUID] = children.flatMap { [lessons.school(of: $0)] + lessons.itinerary(of: $0).others.map(\.schoolID) }
         schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended + others)), in: tx)
         classesApart = Set(schools.flatMap(\.buildings).flatMap(\.classIDs))
@@ -71,7 +72,6 @@ struct DayMaterial: Sendable {
                 select * from \(Directory.representatives) r where r.guardian_id = any(\(readers)))
             select wanted.id, array(select guardian_id from legal where child_id = wanted.id) as representatives,
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
-                \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
                 \(ChildStanding.json(of: "wanted.id", on: day)) as standing,
                 \(readers.isEmpty ? KnownCards.json(of: "wanted.id") : "null::jsonb" as SQL) as cards,
                 \(GateWatch.json(of: "wanted.id", at: "wanted.attended", days: day...day)) as watch,
@@ -81,7 +81,7 @@ struct DayMaterial: Sendable {
         ) { row -> (UUID, Standing, ChildStanding.Stored) in
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
             let standing = try Standing(
-                state: ChildStanding(day: day), absences: absences, comingAbsence: row["coming_absence"],
+                state: ChildStanding(day: day), absences: absences,
                 representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value,
                 cards: row["cards", as: JSON<[CardBlock.Card]>?.self]?.value, watch: row["watch", as: JSON<GateWatch>.self].value)
             return try (row["id"], standing, row["standing", as: JSON<ChildStanding.Stored>.self].value)
@@ -104,7 +104,6 @@ struct DayMaterial: Sendable {
     func absences(of child: UUID) -> [WhenAbsenceIsTold.Lessons] { standings[child]?.absences ?? [] }
     /// Those of the letters' readers who are a child's legal representatives.
     func representatives(of child: UUID) -> [UUID] { standings[child]?.representatives ?? [] }
-    func comingAbsence(of child: UUID) -> Day? { standings[child]?.comingAbsence }
     /// Nil while Notifier's copy of the child's cards may be incomplete, and for letters.
     func cards(of child: UUID) -> [CardBlock.Card]? { standings[child]?.cards }
 

@@ -145,6 +145,50 @@ import Testing
         try await expect(entries(of: restricted.id).isEmpty)
     }
 
+    @Test("AF-6: a restricted parent learns of another's note for a part of a day neither at home nor by e-mail", arguments: [0, 1])
+    func partOfDay(daysAhead: Int) async throws {
+        try await school.open()
+        let restricted: Adult = Adult(id: .v7(), name: "Пётр", isRestricted: true)
+        for adult in [father, restricted] { try await enter(adult) }
+        let day: Day = school.day + daysAhead
+        let note: AbsenceNoteChanged = AbsenceNoteChanged(
+            noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: .v7(), from: day, until: day,
+            firstLesson: 4, reason: .doctor, state: .sent, at: school.at(9))
+        let sent: AdultChangedAbsenceNote = AdultChangedAbsenceNote(
+            noteID: note.noteID, personID: school.masha, changedBy: .v7(), step: .sent, from: day, until: day, isPartOfDay: true,
+            at: school.at(9))
+        try await school.database.transaction { [school] tx in
+            try NewsOfLeaving.tell([Received(note)], at: school.at(9), in: tx)
+            try WhenAdultChanges.tell(sent, in: tx)
+        }
+        _ = try await SendFamilyChanges(school.parts).round(at: school.at(10))
+        for adult in [father, restricted] {
+            let home: String = try await school.withClient(at: school.at(10)) { [school] in
+                try await school.get($0, "/notifier/home", adult.id).1
+            }
+            expectEqual(home.contains("absence-in-short"), !adult.isRestricted)
+            try await expectEqual(letters(to: adult.id).isEmpty, adult.isRestricted)
+        }
+    }
+
+    @Test("PR-1: of a child who is let go after his exit, guardians read when he left") func letGoAfterExit() async throws {
+        try await school.open()
+        try await enter(father)
+        let exit: PassageRecorded = PassageRecorded(
+            passageID: .v7(), personID: school.masha, schoolID: school.school, deviceID: .v7(), place: "Вход", direction: .left,
+            occurredAt: school.at(10, 48), receivedAt: school.at(10, 48), day: school.day, repaired: false)
+        let note: AbsenceNoteChanged = AbsenceNoteChanged(
+            noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: .v7(), from: school.day, until: school.day,
+            firstLesson: 4, reason: .other, state: .confirmed, at: school.at(11), leavesAt: TimeOfDay("10:48"), writtenBy: .v7(),
+            isByStaff: true)
+        try await school.database.transaction { [school] tx in
+            try NotifierHearings.tell([Received(exit)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+            try NewsOfLeaving.tell([Received(note)], at: school.at(11), in: tx)
+        }
+        _ = try await SendFamilyChanges(school.parts).round(at: school.at(11, 1))
+        try await expect(letters(to: father.id).contains { $0.text.contains("10:48, школа об этом знает") })
+    }
+
     @Test("JR-18: a parent is told that staff have ended her note because the child has come") func cameBack() async throws {
         try await school.open()
         try await enter(father)

@@ -52,7 +52,13 @@ enum FamilyDeed: Sendable, Equatable, Codable {
     var isOfPickupList: Bool { if case .pickupList = self { true } else { false } }
 
     /// Whether it is kept from a parent who may not take the child.
-    var concernsRelease: Bool { if case .weakened(let what) = self { what.concernsRelease } else { isOfProtection } }
+    var concernsRelease: Bool {
+        switch self {
+        case .weakened(let what): what.concernsRelease
+        case .absenceNote(_, _, _, let isPartOfDay, _): isPartOfDay
+        default: isOfProtection
+        }
+    }
 
     /// The last day that it names.
     var day: Day? {

@@ -11,6 +11,8 @@ struct Weakening: Sendable, Equatable, Codable {
     let otherID: UUID?
     let day: Day?
     let time: TimeOfDay?
+    /// When the child went out, if staff have let him go only afterwards.
+    var leftAt: TimeOfDay?
 
     init(_ report: ReportWeakening) {
         kind = report.kind
@@ -59,7 +61,9 @@ struct Weakening: Sendable, Equatable, Codable {
         case .limitLifted: return words.tr("the daily limit lifted")
         case .cardUnblocked: return words.tr("a blocked card unblocked")
         case .earlyLeavePermitted:
-            return words.tr("allowed to leave school on %@ from %@", day.map { words.format.date($0) } ?? "", time?.text ?? "")
+            let date: String = day.map { words.format.date($0) } ?? ""
+            if let leftAt { return words.tr("the child left school on %@ at %@, and the school knows of it", date, leftAt.text) }
+            return words.tr("allowed to leave school on %@ from %@", date, time?.text ?? "")
         case .adultInvited: return words.tr("another adult invited to see the child's data") + (title.map { ": \($0)" } ?? "")
         case .adultAccessWidened: return words.tr("an invited adult's access widened") + (other.map { ": \($0)" } ?? "")
         case .payoutRequested: return words.tr("a payout of %@ from the account requested", sum)
