@@ -93,6 +93,29 @@ import Testing
         }
     }
 
+    @Test("A note lets a pupil who is inside out only if the guard sees him; a staff entry of missed lessons does neither")
+    func oneRule() async throws {
+        try await school.story { [self] client in
+            try await useRule()
+            try await site.setInside(true, school.masha)
+            let keeper: Browser = try await school.browser(client, school.gateGuard)
+            let id: UUID = .v7()
+            let kinds: [(last: Int?, isByStaff: Bool, letsOut: Bool)] = [(2, true, false), (2, false, true), (nil, true, true)]
+            for (index, kind) in kinds.enumerated() {
+                let note: AbsenceNoteChanged = AbsenceNoteChanged(
+                    noteID: id, version: Int64(index + 1), personID: school.masha, schoolID: school.school, classID: school.schoolClass,
+                    from: school.today, until: school.today, lastLesson: kind.last, reason: .illness, state: .confirmed, at: school.now,
+                    writtenBy: kind.isByStaff ? school.teacher : school.mother, isByStaff: kind.isByStaff)
+                try await site.database.transaction { try WhenHoursChange.store([Received(note)], in: $0) }
+                try await expectEqual(isHeld(at: "10:10"), !kind.letsOut, "\(kind)")
+                try await expectEqual(keeper.get(schoolPath).body.contains("Белова Маша"), kind.letsOut, "\(kind)")
+            }
+            try await expect(!keeper.get(schoolPath).body.contains("уже не в школе"))
+            try await site.setInside(false, school.masha)
+            try await expect(keeper.get(schoolPath).body.contains("уже не в школе"))
+        }
+    }
+
     @Test("Only known lessons of his own hold a pupil, and only in the grades that the school has chosen") func hours() async throws {
         try await school.open()
         try await site.equip()

@@ -5,10 +5,10 @@ import Postgres
 import Web
 
 extension PermissionRow {
-    /// A note for a part of today that takes a pupil out of school after he has come. Access is told no reason for it.
+    /// A note by which a pupil may go out today. Access is told no reason for it.
     private struct LeavingNote: Record {
         let pupil: UUID
-        let firstLesson: Int
+        let firstLesson: Int?
         let note: ExcusedHours.Note
         let places: DayPlaces?
         /// When the first missed lesson begins by today's bells.
@@ -35,7 +35,10 @@ extension PermissionRow {
             if let hours = absence.hours, let from = hours.from {
                 return hours.until.map { visit.tr("today from %@ to %@", from.text, $0.text) } ?? visit.tr("today from %@", from.text)
             }
-            let first: Int = firstLesson
+            guard let first = firstLesson else {
+                if let until = absence.hours?.until { return visit.tr("today until %@", until.text) }
+                return absence.last.map { visit.tr("today until the end of lesson %@", $0) } ?? visit.tr("all day today")
+            }
             // Russian has another preposition before «второго».
             var lessons: String = first == 2 ? visit.tr("today from lesson 2 on") : visit.tr("today from lesson %@ on", first)
             if let last = absence.last {
@@ -43,6 +46,15 @@ extension PermissionRow {
             }
             return starts.map { "\(lessons) (\($0.text))" } ?? lessons
         }
+    }
+
+    /// The condition that the row `n` of `noted_absence` is listed: one for a part of the day always, another once the pupil has come.
+    static func isListed(at school: UUID, on day: Day) -> SQL {
+        """
+        n.school_id = \(school) and n.until_on >= \(day) and n.from_on <= \(day) and not n.ended
+            and (n.first_lesson is not null or n.last_lesson is not null or exists (
+                select from presence p where p.person_id = n.person_id and p.school_id = n.school_id and p.day = \(day) offset 0))
+        """
     }
 
     /// Returns a row for each note by which a parent or staff let one of these pupils out of today's lessons.
@@ -57,7 +69,7 @@ extension PermissionRow {
                     where h.class_id = n.class_id and h.day = n.from_on and (lesson ->> 'number')::integer = n.first_lesson),
                     n.away_from) as starts
             from noted_absence n
-            where n.school_id = \(school) and n.until_on = \(today) and n.first_lesson is not null and \(PupilsDay.noteHolds)
+            where \(isListed(at: school, on: today)) and \(PupilsDay.noteHolds)
             order by n.first_lesson, n.leaves_at, n.id
             """, as: LeavingNote.self)
         let ids: [UUID] = Set(notes.compactMap(\.writtenBy)).sorted()
@@ -66,7 +78,7 @@ extension PermissionRow {
             guard let pupil = pupils.first(where: { $0.id == note.pupil }) else { return nil }
             let role: String =
                 switch note.isByStaff {
-                case true?: visit.tr("permitted by the school")
+                case true?: note.leavesAt == nil ? visit.tr("the school has recorded an absence") : visit.tr("permitted by the school")
                 case false?: visit.tr("by a parent's note of absence")
                 case nil: visit.tr("by a note of absence")
                 }

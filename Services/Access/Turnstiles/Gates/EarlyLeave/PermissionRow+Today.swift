@@ -13,8 +13,7 @@ extension PermissionRow {
         let named: [UUID] = try tx.rows(
             """
             select person_id from leave_permission where school_id = \(school) and day = \(day) and withdrawn_at is null
-            union select person_id from noted_absence
-            where school_id = \(school) and until_on = \(day) and first_lesson is not null and not ended
+            union select person_id from noted_absence n where \(isListed(at: school, on: day))
             union select person_id from trip_place where school_id = \(school) and until_on >= \(day) and from_on <= \(day) and not ended
             """, as: UUID.self)
         guard !named.isEmpty else { return [] }
@@ -25,9 +24,13 @@ extension PermissionRow {
             + rows(LeavePermission.of(school: school, on: day, in: tx), of: pupils, withdrawal: nil, for: visit, in: tx)
             + notes(at: school, of: pupils, for: visit, in: tx)
         let restricted: [UUID: [PersonRecord]] = try Directory.restrictedParents(of: all.compactMap(\.pupil), on: day, in: tx)
+        let gone: [UUID] = try tx.rows(
+            "select person_id from presence where person_id = any(\(named)) and school_id = \(school) and day = \(day) and not is_inside",
+            as: UUID.self)
         let warned: [PermissionRow] = all.map { (row: PermissionRow) -> PermissionRow in
             var shown: PermissionRow = row
             shown.restriction = row.pupil.flatMap { restricted[$0] }.map { RestrictedPickups.warning(against: $0, visit) }
+            shown.isGone = row.pupil.map(gone.contains) ?? false
             return shown
         }
         return try linked(joined(warned, of: pupils, for: visit), for: visit, in: tx)
@@ -40,14 +43,14 @@ extension PermissionRow {
         func pupil(of row: PermissionRow) -> ChildRecord? {
             row.lapse == nil && row.restriction == nil ? row.pupil.flatMap { records[$0] } : nil
         }
-        func key(of row: PermissionRow) -> [String] { [pupil(of: row)?.classID?.text ?? "", row.when, row.source] }
+        func key(of row: PermissionRow) -> [String] { [pupil(of: row)?.classID?.text ?? "", row.when, row.source, "\(row.isGone)"] }
         let alike: [[String]: [ChildRecord]] = Dictionary(grouping: rows, by: key).mapValues { $0.compactMap(pupil) }
         return rows.compactMap { (row: PermissionRow) -> PermissionRow? in
             guard let own = pupil(of: row), let group = alike[key(of: row)], group.count >= fewestJoined else { return row }
             guard own.id == group.first?.id else { return nil }
             return PermissionRow(
                 who: withClass(visit.trn(group.count, "%d pupil", "%d pupils"), of: own), when: row.when, source: row.source,
-                names: group.map(name).sorted().joined(separator: ", "))
+                names: group.map(name).sorted().joined(separator: ", "), isGone: row.isGone)
         }
     }
 }

@@ -26,6 +26,8 @@ struct PermissionRow: Encodable, Sendable, Equatable {
     var pupil: UUID?
     /// The address of the pupil's page; nil where the reader may not open it.
     var pupilPage: String?
+    /// Whether the gates show that its pupils have gone out; only in the guard's list.
+    var isGone: Bool = false
 }
 
 extension PermissionRow {

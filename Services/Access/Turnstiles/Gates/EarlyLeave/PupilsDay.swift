@@ -31,9 +31,12 @@ struct PupilsDay: Sendable, Equatable {
             'from', left(n.away_from::text, 5), 'until', left(n.away_until::text, 5))
         """
 
-    /// The condition that the row `n` of `noted_absence` holds on its day. For a part of a day, its writer must be allowed to take the child.
+    /// The condition that the row `n` of `noted_absence` lets a pupil out, for the gates and the guard's list alike.
+    ///
+    /// For a part of a day, its writer must be allowed to take the child. A staff entry with a last lesson only records what was missed.
     static let noteHolds: SQL = """
-        (not n.ended and (n.first_lesson is null or \(Directory.giverMayRelease("n.written_by", about: "n.person_id", on: "n.from_on"))))
+        (not n.ended and (n.last_lesson is null or n.is_by_staff is not true) and (n.first_lesson is null and n.last_lesson is null
+            or \(Directory.giverMayRelease("n.written_by", about: "n.person_id", on: "n.from_on"))))
         """
 
     /// The hours of a trip on this day; nil where it begins on an earlier day or ends on a later one.
