@@ -65,7 +65,8 @@ enum WhatIsKept {
             hides: ["meals_cancelled_on", "meals_cooked_on", "meals_free_on", "meals_version"], isForGuardians: true,
             shown: { reading, _ in
                 """
-                select t.* from absence_note t where t.person_id = \(reading.person) and (t.leaves_at is null
+                select t.* from absence_note t where t.person_id = \(reading.person)
+                    and (t.first_lesson is null and t.last_lesson is null or t.written_by = \(reading.viewer.personID)
                     or \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.person_id", on: "\(reading.day)::date"))
                     and \(Directory.giverMayRelease("\(reading.viewer.personID)", about: "t.person_id", on: "t.from_on")))
                 """

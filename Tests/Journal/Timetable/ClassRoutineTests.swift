@@ -141,7 +141,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             }
             for (from, until) in [("2026-11-20", "2026-11-20"), ("2026-11-12", "2026-11-14")] {
                 let reason: [String: String] = ["pupil": school.masha.text, "reason": "illness", "from": from, "until": until]
-                try await expectEqual(classTeacher.post(ofClass + "/reasons", reason).location, ofClass + "/today?done=recorded")
+                let answer: String = ofClass + "/today?done=recorded&about=\(school.masha.text)"
+                try await expectEqual(classTeacher.post(ofClass + "/reasons", reason).location, answer)
             }
             let counted: ClassPresence = try await presence()
             expectEqual([counted.here, counted.excused.count, counted.ill, counted.missing.count], [1, 1, 1, 0])

@@ -81,7 +81,7 @@ package struct PupilAtLessons: Page {
     }
 
     private static func words(of note: AbsenceNote, _ visit: Visit) -> String {
-        let words: String = "\(AbsenceWords.reason(note.reason, visit)), \(AbsenceWords.term(of: note, visit))"
+        let words: String = "\(AbsenceWords.reason(of: note, visit)), \(AbsenceWords.term(of: note, visit))"
         return note.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
     }
 

@@ -166,10 +166,10 @@ extension AbsencePage {
             let lapsesAfter = note.isWithdrawn ? nil : note.lapsesAfter
             let isAway: Bool = !note.isWithdrawn && places?.isAway(from: note.term.from, to: note.term.until) == true
             let isLapsed: Bool = isAway || (lapsesAfter != nil && note.heldTerm == nil)
-            let state: Tag = isLapsed ? .wait(visit.tr("not valid")) : AbsenceWords.tag(note.state, visit)
+            let state: Tag = isLapsed ? .wait(visit.tr("not valid")) : AbsenceWords.tag(of: note, visit)
             let away: String? = isAway ? visit.tr("On these days the child is no longer a pupil of the school.") : nil
             return Row(
-                when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
+                when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(of: note, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
                 correction: maySend && !child.hasLeft && stage.mayCorrect
                     ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,

@@ -8,6 +8,7 @@ import Web
 /// Shown in the diary, and as a fragment of the home page and of the attendance page.
 struct NotesInShort: Sendable {
     struct Line: Encodable, Sendable, Equatable {
+        let title: String
         let when: String
         let why: String
         let state: Tag
@@ -54,8 +55,9 @@ struct NotesInShort: Sendable {
     func lines(_ days: ClosedRange<Day>, _ visit: Visit) -> [Line] {
         notes.filter { $0.term.from <= days.upperBound && days.lowerBound <= $0.term.until }.map { note in
             Line(
-                when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit),
-                state: AbsenceWords.tag(note.state, visit), meals: meals?.sentences(of: note, within: days, visit) ?? [],
+                title: note.leavesAt == nil ? visit.tr("Absence note") : visit.tr("Leaving school early"),
+                when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(of: note, visit),
+                state: AbsenceWords.tag(of: note, visit), meals: meals?.sentences(of: note, within: days, visit) ?? [],
                 address: Routes.address("/journal/children/{child}/absence", note.personID, fragment: "notes"))
         }
     }

@@ -17,7 +17,16 @@ enum AbsenceOrigin: Sendable, Equatable {
         let meals: Input<Day> = Input.day("meals")
     }
 
+    /// What the answer to a form says beside its outcome.
+    struct Details: Inputs {
+        let pupil: Input<UUID> = Input.identifier("about")
+        /// The last day and the reason of the absence that his arrival has ended.
+        let dropped: Input<Day> = Input.day("dropped")
+        let reason: Input<AbsenceNoteReason> = Input.choice("why", of: AbsenceNoteReason.allCases)
+    }
+
     static let inputs: Query = Query()
+    static let details: Details = Details()
 
     init(of visit: Visit) {
         self = visit.query(Self.inputs.meals).map { .meals($0) } ?? (visit.isAsked(Self.inputs.list) ? .list : .classPage)
@@ -37,11 +46,16 @@ enum AbsenceOrigin: Sendable, Equatable {
     }
 
     /// - Parameter note: the note that was published last. Canteen's page waits for it, so that it shows the changed order.
-    func back(to schoolClass: UUID, _ done: ClassForms.Done, note: AbsenceNote? = nil) -> Answer {
+    /// - Parameter pupil: whom the answer names.
+    /// - Parameter dropped: the last day that his arrival has dropped.
+    func back(to schoolClass: UUID, _ done: ClassForms.Done, note: AbsenceNote? = nil, pupil: UUID? = nil, dropped: Day? = nil) -> Answer {
+        let query: KeyValuePairs<String, (any AddressValue)?> = [
+            "done": done.rawValue, "about": pupil, "dropped": dropped, "why": dropped == nil ? nil : note?.reason.rawValue,
+        ]
         let last: Day? = note.map { $0.state == .withdrawn ? $0.term.from - 1 : $0.term.until }
         return switch self {
-        case .classPage: .seeOther(Routes.address("/journal/classes/{class}/today", schoolClass, query: ["done": done.rawValue]))
-        case .list: .seeOther(Routes.address("/journal/classes/{class}/absences", schoolClass, query: ["done": done.rawValue]))
+        case .classPage: .seeOther(Routes.address("/journal/classes/{class}/today", schoolClass, query: query))
+        case .list: .seeOther(Routes.address("/journal/classes/{class}/absences", schoolClass, query: query))
         case .meals(let day):
             .seeOther(
                 Routes.address(

@@ -26,27 +26,27 @@ extension AbsencesPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        let (record, today, links) = try await database.read { tx -> (ClassRecord, ClassToday, StaffLinks) in
+        let (record, read, links) = try await database.read { tx -> (ClassRecord, AbsenceBoard.Reading, StaffLinks) in
             guard let record = try Directory.schoolClass(visit.uuid("class"), in: tx) else { throw Problem.notFound }
-            return (record, try ClassToday.of(record, on: visit.today, visit.zone, in: tx), try StaffLinks(visit, pupils: [], in: tx))
+            return (record, try AbsenceBoard.Reading(withComingPupilsOf: record, visit, in: tx), try StaffLinks(visit, pupils: [], in: tx))
         }
         title = visit.tr("Who is absent")
         className = record.name.description
         classPage = links.schoolClass(record)
         section = classPage == nil ? "gradebook" : "class"
-        done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
-        absences = AbsenceBoard(today, of: record.id, shownOn: .list, form)
+        done = ClassForms.Done.answer(read.today, visit)
+        absences = AbsenceBoard(read, of: record.id, shownOn: .list, form)
     }
 
     /// Responds with the board of one day, as a fragment of Canteen's meal order (BS-4).
     static func fragment(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
         let schoolClass: UUID = try visit.uuid("class")
-        let today: ClassToday = try await database.read { tx in
+        let read: AbsenceBoard.Reading = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            return try ClassToday.of(record, on: visit.today, visit.zone, in: tx)
+            return try AbsenceBoard.Reading(withComingPupilsOf: record, visit, in: tx)
         }
         let origin: AbsenceOrigin = .meals(visit.query(day) ?? visit.today)
-        let board: AbsenceBoard = AbsenceBoard(today, of: schoolClass, shownOn: origin, FormRenderer(for: visit, typed: nil))
+        let board: AbsenceBoard = AbsenceBoard(read, of: schoolClass, shownOn: origin, FormRenderer(for: visit, typed: nil))
         let text: String? = pages.render(Fragment(absences: board), template: "class/absences", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
     }

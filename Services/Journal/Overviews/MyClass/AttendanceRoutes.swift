@@ -12,7 +12,7 @@ enum AttendanceRoutes {
         book.get("/journal/my-class", .seeClassPage, about: .anySchool) { try await MyClassPage.answer($0, database) }
         book.page(
             "/journal/classes/{class}/today", .seeClassPage, about: schoolClass,
-            inputs: StaffAbsenceForms.inputs.pupils.and(ClassForms.Done.input)
+            inputs: StaffAbsenceForms.inputs.pupils.and(ClassForms.Done.input).and(AbsenceOrigin.details)
         ) { try await ClassTodayPage(for: $0, database) }
         book.page("/journal/classes/{class}/missed", .seeAttendance, about: schoolClass, inputs: MissedPage.Span.input) {
             try await MissedPage(for: $0, database)
@@ -42,7 +42,7 @@ enum AttendanceRoutes {
         let again: @Sendable (Visit, FieldErrors) async throws -> AbsencesPage = { try await AbsencesPage(for: $0, database, errors: $1) }
         book.page(
             "/journal/classes/{class}/absences", .enterLessons, about: keepers,
-            inputs: StaffAbsenceForms.inputs.pupils.and(ClassForms.Done.input)
+            inputs: StaffAbsenceForms.inputs.pupils.and(ClassForms.Done.input).and(AbsenceOrigin.details)
         ) { try await AbsencesPage(for: $0, database) }
         book.get(
             "/journal/classes/{class}/day-absences", .enterLessons, about: keepers,
@@ -74,6 +74,8 @@ enum AttendanceRoutes {
             inputs: LetGoForms.inputs.and(LetGoForms.fromClassPage.inQuery),
             again: { visit, errors in try await LetGoPage(for: visit, database, errors: errors) }
         ) { try await forms.letGo($0) }
-        book.post("/journal/classes/{class}/release/{note}/withdrawal", .letPupilsGo, about: schoolClass) { try await forms.withdraw($0) }
+        book.post(
+            "/journal/classes/{class}/release/{note}/withdrawal", .letPupilsGo, about: schoolClass, inputs: LetGoForms.together.inQuery
+        ) { try await forms.withdraw($0) }
     }
 }

@@ -22,7 +22,7 @@ struct ClassForms {
             switch self {
             case .confirmed: "Confirmed; the parents see it."
             case .reason: "The reason stands in the register."
-            case .nothing: "Nothing was missed in these days."
+            case .nothing: "No absence in these days lacks this reason. Put «н» in the missed lessons first, then give the reason."
             case .recorded: "The absence is recorded."
             case .shortened: "The absence is shortened. Meals return on the days for which ordering is still open."
             case .withdrawn: "The record is undone."
@@ -30,6 +30,20 @@ struct ClassForms {
             case .letGo: "The guard sees the permission, and the parents are being told."
             case .settled: "It is set right."
             }
+        }
+
+        /// Returns the answer that the address asks for, with the pupil's name, the days dropped and who is at school after all.
+        static func answer(_ today: ClassToday, _ visit: Visit) -> String? {
+            guard let done = visit.query(input) else { return nil }
+            let named: UUID? = visit.query(AbsenceOrigin.details.pupil)
+            let name: String? = today.members.first { $0.id == named }.map { "\($0.listedName)." }
+            let dropped: String? = visit.query(AbsenceOrigin.details.dropped).map { (last: Day) -> String in
+                let days: String = last > visit.today ? visit.format.days(visit.today, last) : visit.format.date(last)
+                return visit.tr("Days dropped: %@. If that was a mistake, the form below is filled in to record them again.", days)
+            }
+            let present: [String] = today.pupils.filter { done == .recorded && $0.child.id == named ?? $0.child.id }
+                .compactMap { child, day in AbsenceBoard.presence(day, visit).map { "\(child.listedName): \($0)." } }
+            return ([name, visit.tr(done.words), dropped].compactMap(\.self) + present).joined(separator: " ")
         }
     }
 

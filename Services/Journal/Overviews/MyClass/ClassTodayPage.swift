@@ -114,7 +114,10 @@ struct ClassTodayPage: Page {
 extension ClassTodayPage {
     init(for visit: Visit, _ database: Database) async throws {
         let schoolClass = try visit.uuid("class")
-        let read: ClassReading = try await database.read { try ClassReading(visit, in: $0) }
+        let (read, board) = try await database.read { tx -> (ClassReading, AbsenceBoard.Reading?) in
+            let read: ClassReading = try ClassReading(visit, in: tx)
+            return (read, read.mayReason ? try AbsenceBoard.Reading(read.today, in: tx) : nil)
+        }
         let today: ClassToday = read.today
         let sight: ClassSight = read.sight
         let time = visit.zone.timeOfDay(of: visit.now)
@@ -122,7 +125,7 @@ extension ClassTodayPage {
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
         classTeachers = LinkedName.list(
             read.classTeachers.map { LinkedName($0.name.initials, profile: read.links.teacher($0.id, at: read.record.schoolID)) })
-        done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
+        done = read.mayReason ? ClassForms.Done.answer(today, visit) : visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         notes = read.notes.map { Self.note($0, of: names[$0.personID] ?? "", read, visit) }
         restrictedNotes = sight < .absences ? [] : today.restricted.map { Self.warning(about: $0, of: names[$0.personID] ?? "", visit) }
@@ -156,7 +159,7 @@ extension ClassTodayPage {
         absent = AbsenceWords.count(today, visit)
         elsewhere = here == nil ? [] : isFree ? [] : Self.elsewhere(places, visit)
         atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
-        absences = read.mayReason ? AbsenceBoard(today, of: schoolClass, shownOn: .classPage, FormRenderer(for: visit, typed: nil)) : nil
+        absences = board.map { AbsenceBoard($0, of: schoolClass, shownOn: .classPage, FormRenderer(for: visit, typed: nil)) }
         links = .ofClass(schoolClass, current: "today", sight: sight, keepsMarks: visit.keepsMarks(at: read.record.schoolID), visit)
         achievements = Self.waitingAchievements(read.achievements, visit)
     }
@@ -266,7 +269,7 @@ extension ClassTodayPage {
             switch found.kind {
             case .markedAbsent where found.passedAt == nil: (visit.tr("here, but marked absent: %@", lessons), visit.tr("Mark as present"))
             case .markedAbsent: (visit.tr("here since %@, but marked absent: %@", time, lessons), visit.tr("Mark as present"))
-            case .leftEarly: (visit.tr("went out at %@, still to come: %@", time, lessons), visit.tr("Released"))
+            case .leftEarly: (visit.tr("went out at %@, with %@ on the timetable after that", time, lessons), visit.tr("Released"))
             case .absentWithoutReason where found.lessons.isEmpty && !day.notes.isEmpty:
                 (visit.tr("has not come in, and the note covers only a part of the day"), visit.tr("Is ill"))
             case .absentWithoutReason where found.lessons.isEmpty: (visit.tr("has not come in, no note"), visit.tr("Is ill"))
@@ -311,8 +314,15 @@ extension ClassTodayPage {
     /// Names a sighting that the class's own register does not show.
     private static func evidence(_ record: PresenceRecord?, _ visit: Visit) -> String {
         guard let record else { return "" }
+        if record.kind == .entry { return visit.tr("time unknown") }
         if record.kind == .purchase { return visit.tr("a purchase at %@", record.time.text) }
         return record.kind == .doorList ? visit.tr("in the extended-day group") : ""
+    }
+
+    private static func missedLessons(of day: PupilDay, _ visit: Visit) -> String? {
+        let missed: [String] = day.labels(of: day.lessons.filter { $0.isMissed == true })
+        return missed.count > 1
+            ? visit.tr("missed lessons: %@", missed.joined(separator: ", ")) : missed.first.map { visit.tr("missed lesson %@", $0) }
     }
 
     /// Returns the detail beside a pupil's name: the time of entry or exit, the missed lessons, or the reason.
@@ -328,12 +338,11 @@ extension ClassTodayPage {
         case .atHome:
             if let own = day.learning?.homePeriod, own.pupilID != nil { return AtHomeWords.sentence(own, visit) }
             if let note = day.notes.first { return AbsenceWords.reason(note.reason, visit) }
-            let missed: [String] = day.labels(of: day.lessons.filter { $0.isMissed == true })
-            return missed.isEmpty ? "" : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
+            return missedLessons(of: day, visit) ?? ""
         case .missing:
-            let missed: [String] = day.labels(of: day.lessons.filter { $0.isMissed == true })
-            let words: String =
-                missed.isEmpty ? visit.tr("has not come in") : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
+            let missed: String? = missedLessons(of: day, visit)
+            let hasNoEntry: Bool = missed == nil || day.discrepancy(at: time)?.lessons.isEmpty == true
+            let words: String = [hasNoEntry ? visit.tr("has not come in") : nil, missed].compactMap(\.self).joined(separator: ", ")
             guard let exit = day.standingExit(at: time) else { return words }
             return "\(visit.tr("passed the gate at %@", day.words(forExitAt: exit, visit))), \(words)"
         case .excused:
@@ -341,7 +350,7 @@ extension ClassTodayPage {
             guard let note = day.notes.first else {
                 return day.lessons.contains { $0.reason == .illness } ? visit.tr("ill") : visit.tr("a valid reason")
             }
-            let words = "\(AbsenceWords.reason(note.reason, visit)), \(AbsenceWords.term(of: note, visit))"
+            let words = "\(AbsenceWords.reason(of: note, visit)), \(AbsenceWords.term(of: note, visit))"
             return note.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
         }
     }

@@ -58,13 +58,17 @@ extension LetGoPage {
             form.field(inputs.day, visit.today), form.field(inputs.from, visit.zone.timeOfDay(of: visit.now)),
             form.field(inputs.reason, .other, among: reasons),
         ]
-        released = pupils.flatMap { (pupil: ChildRecord) -> [Row] in
-            today.notes.filter { $0.personID == pupil.id && $0.leavesAt != nil && $0.term.from >= visit.today }.map { note in
-                Row(
-                    name: pupil.listedName, when: AbsenceWords.term(of: note, visit),
-                    withdrawal: Routes.address("/journal/classes/{class}/release/{note}/withdrawal", record.id, note.id))
-            }
+        let notes: [AbsenceNote] = today.notes.filter { $0.leavesAt != nil && $0.term.from >= visit.today }
+        func row(_ name: String, _ note: AbsenceNote, all: Int? = nil) -> Row {
+            let path: String = Routes.address("/journal/classes/{class}/release/{note}/withdrawal", record.id, note.id, query: ["all": all])
+            return Row(name: name, when: AbsenceWords.term(of: note, visit), withdrawal: path)
         }
+        let groups: [Row] = Dictionary(grouping: notes) { AbsenceWords.term(of: $0, visit) }.sorted { $0.key < $1.key }
+            .compactMap { (_, alike: [AbsenceNote]) -> Row? in
+                guard alike.count > 1, let first = alike.min(by: { $0.personID < $1.personID }) else { return nil }
+                return row(visit.tr("All who leave together (%@)", alike.count), first, all: 1)
+            }
+        released = groups + pupils.flatMap { pupil in notes.filter { $0.personID == pupil.id }.map { row(pupil.listedName, $0) } }
     }
 }
 

@@ -51,7 +51,8 @@ struct StaffAbsenceForms {
                 .run(at: visit.now, visit.zone, in: tx, outbox: outbox)
         }
         let done: ClassForms.Done = outcome.note != nil ? .recorded : outcome.lessons > 0 ? .reason : .nothing
-        return AbsenceOrigin(of: visit).back(to: schoolClass, done, note: outcome.note)
+        return AbsenceOrigin(of: visit).back(
+            to: schoolClass, done, note: outcome.note, pupil: pupils.count == 1 ? outcome.note?.personID : nil)
     }
 
     func shorten(_ visit: Visit) async throws -> Answer {
@@ -76,7 +77,14 @@ struct StaffAbsenceForms {
     }
 
     func arrive(_ visit: Visit) async throws -> Answer {
-        try await end(visit, .came) { [outbox] ending, tx in try ending.arrive(in: tx, outbox: outbox) }
+        let (note, dropped) = try await database.transaction { [outbox] tx in
+            try EndAbsence.named(by: visit, in: tx).arrive(in: tx, outbox: outbox)
+        }
+        let asked: AbsenceOrigin = AbsenceOrigin(of: visit)
+        // Canteen's page cannot offer to restore the coming days.
+        let origin: AbsenceOrigin = asked.day != nil && dropped ?? visit.today > visit.today ? .list : asked
+        let last: Day? = note.term.isWholeDays ? dropped : nil
+        return origin.back(to: try visit.uuid("class"), .came, note: note, pupil: note.personID, dropped: last)
     }
 
     /// Returns the pupils who belong to a class on a day, by the orders that are entered.

@@ -62,15 +62,65 @@ import Testing
         }
     }
 
-    @Test("AF-6: a parent who may not take the child neither reads nor withdraws it, and the other parent can")
-    func parents() async throws {
-        try await open()
+    private func restrictFather() async throws -> UUID {
         let father: UUID = .v7()
         let rights: RightsChanged = RightsChanged(
             personID: father, version: 1, roles: [],
             children: [Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true, until: nil)],
             pickupRestrictions: [PickupRestriction(childID: school.masha, from: try day(2))])
         try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        return father
+    }
+
+    @Test("AF-6: a restricted parent learns nothing of the other's note for a part of the day, and «she has come» ends his own note")
+    func partOfDay() async throws {
+        try await open()
+        let id: UUID = try await restrictFather()
+        try await school.serve { [self] client in
+            let text: AbsenceText = AbsenceText(
+                term: AbsenceTerm(from: try day(20), until: try day(20), firstLesson: 4), reason: .doctor, words: nil)
+            let note: UUID = .v7()
+            try await school.database.transaction { [school] tx in
+                _ = try SendAbsenceNote(id: note, child: school.masha, schoolClass: school.schoolClass, text: text, by: school.mother)
+                    .run(SchoolTimetable.of(school: school.school, in: tx), at: School.noon, in: tx, outbox: school.outbox)
+            }
+            let father: Browser = try await school.reader(id, client, kids: [school.masha])
+            try await expect(!father.get(parentsPage).body.contains(note.text))
+            try await expect(!father.get(parentsPage + "-in-short").body.contains("врач"))
+            try await expectEqual(father.post("\(parentsPage)/\(note.text)/withdrawal").status, .notFound)
+
+            _ = try await father.post(parentsPage, ["reason": "illness", "from": "2026-11-20", "until": "2026-11-25"])
+            let told: [AbsenceNoteChanged] = try await notes()
+            let arrival: String = "\(base)/absence-notes/\(try #require(told.last).noteID.text)/arrival"
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            try await expect(teacher.plainPage(base + "/absences").contains(arrival))
+            _ = try await teacher.post(arrival)
+            try await expect(notes().allSatisfy { $0.mealsUntil == nil })
+        }
+    }
+
+    @Test("A class is let go and called back by one press each, and a pupil who is ill at home is not let go") func wholeClass()
+        async throws
+    {
+        try await open()
+        try await pass(.entered, minutesAgo: 180)
+        try await school.serve { [self] client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            _ = try await teacher.post(address, form(school.schoolClass, from: "12:40"))
+            try await expect(teacher.plainPage(base + "/absences").contains("отпущена с 12:40"))
+            let page: String = try await teacher.get(address).body
+            let all: String = String(try #require(page.firstMatch(of: /action="([^"]+\?all=1)"/)).1)
+            try await expectEqual(teacher.post(all).status, .seeOther)
+            try await expectEqual(notes().map { $0.ended }, [true, true])
+            _ = try await teacher.post(base + "/reasons", ["pupil": school.egor.text, "reason": "illness", "from": "2026-11-20"])
+            try await expectEqual(teacher.post(address, form(school.egor, from: "12:50")).status, .unprocessableContent)
+        }
+    }
+
+    @Test("AF-6: a parent who may not take the child neither reads nor withdraws it, and the other parent can")
+    func parents() async throws {
+        try await open()
+        let father: UUID = try await restrictFather()
         try await school.serve { [self] client in
             let teacher: Browser = try await school.reader(school.classTeacher, client)
             try await expectEqual(teacher.post(address, form(school.schoolClass, from: "12:51")).status, .seeOther)

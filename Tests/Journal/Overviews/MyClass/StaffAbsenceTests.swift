@@ -121,6 +121,60 @@ struct StaffAbsenceTests: AbsenceSuite {
         try await expectEqual(alerts(), [])
     }
 
+    @Test("«She has come» ends the entries that continue the running one, names their days and fills the form in") func chain() async throws
+    {
+        try await open()
+        try await pass(.entered, minutesAgo: 180)
+        try await school.serve { [self] client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            let recorded: String = try await teacher.post(base + "/reasons", entry(until: 22)).location ?? ""
+            try await expect(teacher.plainPage(recorded).contains("Белова Маша: в школе с 9:47"))
+            for (from, until) in [(21, 25), (26, 27), (30, 30)] {
+                _ = try await teacher.post(base + "/reasons", entry(from: from, until: until))
+            }
+            let told: [AbsenceNoteChanged] = try await notes()
+            let answer: String = try await teacher.post(address(#require(told.first).noteID, "arrival")).location ?? ""
+            try await expectEqual(notes().map { $0.ended }, [true, true, true, false])
+            let page: String = try await teacher.plainPage(answer)
+            for text in ["Сняты дни: 20", "value=\"\(school.masha.text)\" checked"] { expect(page.contains(text), "\(text)") }
+            expect(answer.contains("dropped=2026-11-27") && !page.contains("/arrival"))
+        }
+    }
+
+    @Test("«She has come» gives the missed lesson the reason of an unconfirmed note, and a later entry names only that lesson")
+    func unconfirmed() async throws {
+        try await open()
+        try await write([school.masha: "н"], on: 20, number: 3)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            _ = try await mother.post(parentsPage, ["reason": "illness", "from": "2026-11-20", "until": "2026-11-25"])
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            let told: [AbsenceNoteChanged] = try await notes()
+            _ = try await teacher.post(address(#require(told.first).noteID, "arrival"))
+            try await expectEqual(reasons(), ["illness"])
+            try await expect(mother.plainPage(parentsPage).contains("закрыта школой"))
+            _ = try await teacher.post(base + "/reasons", entry())
+            try await expectEqual(notes().filter { !$0.ended }.map { $0.lastLesson }, [3])
+        }
+    }
+
+    @Test("The teacher of a pupil's coming class lists and ends an entry that reaches into his days there") func coming() async throws {
+        try await open()
+        try await school.serve { [self] client in
+            _ = try await school.reader(school.classTeacher, client).post(base + "/reasons", entry(from: 23, until: 25))
+            try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: school.school, classID: otherClass)])
+            let next: Browser = try await school.reader(hire(.classTeacher, leading: otherClass), client)
+            let told: [AbsenceNoteChanged] = try await notes()
+            let hers: String = "/journal/classes/\(otherClass.text)"
+            let undo: String = "\(hers)/absence-notes/\(try #require(told.first).noteID.text)/withdrawal"
+            for page in ["/absences", "/day-absences?day=2026-11-24"] {
+                try await expect(next.get(hers + page).body.contains(undo), "\(page)")
+            }
+            try await expectEqual(next.post(undo).status, .seeOther)
+            try await expectEqual(notes().map { $0.ended }, [true])
+        }
+    }
+
     @Test("BY-08: «is ill» about a pupil who has come since covers the missed lesson alone, and can be undone") func late() async throws {
         try await open()
         try await write([school.masha: "н"], on: 20, number: 3)
@@ -170,7 +224,8 @@ struct StaffAbsenceTests: AbsenceSuite {
             try await expectEqual(head.post(absence ?? "", ["do-\(lesson.text)": "teacher-\(school.stranger.text)"]).status, .seeOther)
             try await expect(substitute.plainPage("/journal/gradebook").contains(base + "/absences"))
             try await expect(substitute.plainPage(base + "/absences").contains("Белова Маша"))
-            try await expectEqual(substitute.post(base + "/reasons?list=1", entry(until: 25)).location, base + "/absences?done=recorded")
+            let answer: String = base + "/absences?done=recorded&about=\(school.masha.text)"
+            try await expectEqual(substitute.post(base + "/reasons?list=1", entry(until: 25)).location, answer)
             let told: [AbsenceNoteChanged] = try await notes()
             try await expectEqual(substitute.post(address(#require(told.first).noteID, "withdrawal")).status, .seeOther)
             try await expectEqual(substitute.get(base + "/today").status, .notFound)

@@ -16,7 +16,7 @@ package struct AbsenceNote: Sendable, Equatable {
     package var reason: AbsenceNoteReason
     /// The parent's own text. It is never published; at the school only staff who may read this child's notes see it.
     package var words: String?
-    var writtenBy: UUID
+    package var writtenBy: UUID
     package var writtenAt: Date
     /// The class teacher who confirmed it.
     var confirmedBy: UUID?
@@ -320,7 +320,9 @@ package struct SendAbsenceNote {
     /// - Returns: whether a note was created; false if one already covers the absence, even the other parent's.
     package func run(_ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Bool {
         try AbsenceNote.lock(child, in: transaction)
-        if let same = try AbsenceNote.saying(text.term, of: child, numberedIn: schoolClass, in: transaction) {
+        if let same = try AbsenceNote.saying(text.term, of: child, numberedIn: schoolClass, in: transaction),
+            try !AbsenceNote.known([same], to: by, today: same.term.from, in: transaction).isEmpty
+        {
             if isConfirmed, let held = try AbsenceNote.locked(same.id, of: child, in: transaction) {
                 try held.confirm(by: by, timetable, at: now, in: transaction, outbox: outbox)
                 try transaction.execute(

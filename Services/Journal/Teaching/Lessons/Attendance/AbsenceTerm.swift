@@ -19,7 +19,7 @@ package struct AbsenceTerm: Sendable, Hashable {
         self.lastLesson = lastLesson
     }
 
-    var isWholeDays: Bool { firstLesson == nil && lastLesson == nil }
+    package var isWholeDays: Bool { firstLesson == nil && lastLesson == nil }
 
     package func takesIn(_ day: Day) -> Bool { from <= day && day <= until }
 

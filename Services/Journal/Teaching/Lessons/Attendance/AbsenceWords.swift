@@ -12,12 +12,7 @@ package enum AbsenceWords {
     package static func term(of note: AbsenceNote, _ visit: Visit) -> String {
         let term: AbsenceTerm = note.term
         guard term.from == term.until else { return visit.format.days(term.from, term.until) }
-        let day =
-            switch visit.today.days(until: term.from) {
-            case 0: visit.tr("today")
-            case 1: visit.tr("tomorrow")
-            default: "\(visit.format.date(term.from, thisYear: visit.today.year)), \(visit.format.weekday(term.from))"
-            }
+        let day: String = day(term.from, visit)
         if let leavesAt = note.leavesAt { return visit.tr("%@, from %@", day, leavesAt.text) }
         switch (note.hoursOfMove?.from, note.hoursOfMove?.until) {
         case (let from?, let until?): return visit.tr("%@, from %@ to %@", day, from.text, until.text)
@@ -37,6 +32,14 @@ package enum AbsenceWords {
         }
     }
 
+    package static func day(_ day: Day, _ visit: Visit) -> String {
+        switch visit.today.days(until: day) {
+        case 0: visit.tr("today")
+        case 1: visit.tr("tomorrow")
+        default: "\(visit.format.date(day, thisYear: visit.today.year)), \(visit.format.weekday(day))"
+        }
+    }
+
     package static func reason(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
         switch reason {
         case .illness: visit.tr("ill")
@@ -47,8 +50,11 @@ package enum AbsenceWords {
         }
     }
 
-    /// The note's reason, or the title of the trip that it stands for.
-    static func reason(of note: AbsenceNote, _ visit: Visit) -> String { note.trip ?? reason(note.reason, visit) }
+    /// The note's reason, the title of the trip that it stands for, or that staff have let the pupil go.
+    package static func reason(of note: AbsenceNote, _ visit: Visit) -> String {
+        guard note.leavesAt != nil else { return note.trip ?? reason(note.reason, visit) }
+        return visit.tr("let go by the school") + (note.reason == .other ? "" : " (\(reason(note.reason, visit)))")
+    }
 
     /// The reason with a capital letter.
     package static func title(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
@@ -69,11 +75,11 @@ package enum AbsenceWords {
         today.gateDataMissingSince(at: visit.zone.timeOfDay(of: visit.now)).map { GateCoverage.words(missingSince: $0, visit) }
     }
 
-    static func tag(_ state: AbsenceNoteState, _ visit: Visit) -> Tag {
-        switch state {
+    static func tag(of note: AbsenceNote, _ visit: Visit) -> Tag {
+        switch note.state {
         case .sent: .wait(visit.tr("sent"))
-        case .confirmed: .plain(visit.tr("confirmed"))
-        case .withdrawn: .plain(visit.tr("taken back"))
+        case .confirmed: .plain(note.leavesAt == nil ? visit.tr("confirmed") : visit.tr("the guard knows"))
+        case .withdrawn: .plain(note.isByTeacher ? visit.tr("ended by the school") : visit.tr("taken back"))
         }
     }
 }

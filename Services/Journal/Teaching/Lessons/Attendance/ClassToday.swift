@@ -20,7 +20,7 @@ package struct ClassToday: Sendable {
     package let timetable: SchoolTimetable
 
     /// How far notes of coming days are shown, in days.
-    private static let ahead = 180
+    static let ahead: Int = 180
     /// For how many days after its last day a note still waits to be confirmed.
     package static let back: Int = 60
 

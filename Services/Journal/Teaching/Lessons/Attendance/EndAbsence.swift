@@ -13,11 +13,15 @@ package struct EndAbsence {
     let now: Date
     let zone: SchoolZone
 
-    /// Locks the note; returns nil unless it is about a pupil of the class, or was written in it for today.
+    /// Locks the note; returns nil unless it is about a pupil of the class, reaches into his coming stay in it,
+    /// or was written in it for today.
     package init?(_ id: UUID, in schoolClass: ClassRecord, by: UUID, at now: Date, _ zone: SchoolZone, _ tx: borrowing Transaction) throws {
         guard let found = try AbsenceNote.rows("id = \(id)", in: tx).first else { return nil }
         let isOfToday: Bool = found.classID == schoolClass.id && found.term.from == zone.day(of: now) && !found.term.isWholeDays
-        guard try isOfToday || Directory.pupils(of: schoolClass.id, in: tx).contains(where: { $0.id == found.personID }) else { return nil }
+        guard
+            try isOfToday || Directory.pupils(of: schoolClass.id, in: tx).contains(where: { $0.id == found.personID })
+                || AbsenceNote.ofComingPupils(of: schoolClass, from: zone.day(of: now), in: tx).contains(where: { $0.id == id })
+        else { return nil }
         try AbsenceNote.lock(found.personID, in: tx)
         guard let note = try AbsenceNote.locked(id, of: found.personID, in: tx) else { return nil }
         self.note = note
@@ -37,18 +41,25 @@ package struct EndAbsence {
         last < note.term.until ? try end(after: last, in: tx, outbox) : note
     }
 
-    /// Ends every note by which the pupil is away now, because he has come. The lessons that he has missed today stay excused.
-    package func arrive(in tx: borrowing Transaction, outbox: Outbox) throws -> AbsenceNote {
+    /// Ends every note by which the pupil is away now, and those that continue them, because he has come.
+    /// The lessons that he has missed today stay excused.
+    ///
+    /// - Returns: also the last of the days that were dropped; nil if nothing was ended.
+    package func arrive(in tx: borrowing Transaction, outbox: Outbox) throws -> (note: AbsenceNote, dropped: Day?) {
         let time: TimeOfDay = zone.timeOfDay(of: now)
         let ofClass: ClassToday = try ClassToday.of(schoolClass, on: today, zone, in: tx)
-        guard let own = ofClass.pupils.first(where: { $0.child.id == note.personID })?.day else { return note }
+        guard let own = ofClass.pupils.first(where: { $0.child.id == note.personID })?.day else { return (note, nil) }
         let running: [AbsenceNote] = own.runningNotes(at: time)
-        guard running.contains(where: { $0.id == note.id }) else { return note }
+        let void: [AbsenceNote] = ofClass.voidNotes(on: today).filter { $0.personID == note.personID }
+        var chain: [AbsenceNote] = running + void
+        guard chain.contains(where: { $0.id == note.id }) else { return (note, nil) }
+        let later: [AbsenceNote] = ofClass.notes.filter { $0.personID == note.personID && $0.term.isWholeDays && $0.term.from > today }
+        for next in later.sorted(by: { $0.term.from < $1.term.from }) where chain.contains(where: next.continues) { chain.append(next) }
         var ended: [AbsenceNote] = []
-        for id in running.map(\.id) {
+        for id in chain.map(\.id) {
             guard let old = try AbsenceNote.locked(id, of: note.personID, in: tx) else { continue }
             let cut: AbsenceNote = try save(old, endingAfter: today - 1, in: tx, outbox)
-            ended.append(old)
+            if !void.contains(where: { $0.id == id }) { ended.append(old) }
             guard !old.isByTeacher else { continue }
             let told: AdultChangedAbsenceNote = AdultChangedAbsenceNote(
                 noteID: id, personID: old.personID, changedBy: by, step: cut.isWithdrawn ? .withdrawn : .corrected, from: cut.term.from,
@@ -63,7 +74,7 @@ package struct EndAbsence {
         } else {
             try RecordSighting.run(of: note.personID, in: schoolClass, isSeen: true, at: now, tx, outbox)
         }
-        return try AbsenceNote.locked(note.id, of: note.personID, in: tx) ?? note
+        return (try AbsenceNote.locked(note.id, of: note.personID, in: tx) ?? note, chain.map(\.term.until).max())
     }
 
     private func end(after last: Day?, in tx: borrowing Transaction, _ outbox: Outbox) throws -> AbsenceNote {
@@ -109,17 +120,28 @@ package struct EndAbsence {
                 id: .v7(at: now), child: old.personID, schoolClass: former ?? schoolClass.id,
                 text: AbsenceText(term: term, reason: old.reason, words: nil), by: by, isConfirmed: true)
             _ = try sending.run(timetable, at: now, in: tx, outbox: outbox)
+            let stored: AbsenceNote? = try AbsenceNote.saying(term, of: old.personID, numberedIn: former ?? schoolClass.id, in: tx)
+            if let stored { try GiveReason(of: stored).run(in: tx, outbox: outbox) }
         }
+    }
+}
+
+extension ClassToday {
+    /// Returns the notes that cancel a day's meals and excuse nothing, because their writers may not take the child.
+    package func voidNotes(on day: Day) -> [AbsenceNote] {
+        restricted.filter { $0.term.isWholeDays && $0.term.takesIn(day) && $0.heldTerm?.takesIn(day) != true }
     }
 }
 
 extension PupilDay {
     /// Returns the stored notes by which he is away at a time: those for the whole day, and those for a part that has begun and goes on.
+    /// A staff entry with a last lesson only records what he has missed.
     package func runningNotes(at time: TimeOfDay) -> [AbsenceNote] {
         notes.filter { (note: AbsenceNote) -> Bool in
             guard isTaught, note.trip == nil else { return false }
             if note.term.isWholeDays { return true }
-            if let leavesAt = note.leavesAt { return leavesAt <= time }
+            if note.isByTeacher, note.term.lastLesson != nil { return false }
+            if let leavesAt = note.leavesAt { if case .here = place(at: time) { return false } else { return leavesAt <= time } }
             let covered: [Lesson] = lessons.filter { covers(note, $0) }
             guard let first = covered.first, let last = covered.last else { return hasUnlistedLessons && note.term.firstLesson == nil }
             return (note.term.firstLesson == nil || first.starts <= time) && time < last.ends

@@ -88,21 +88,23 @@ package struct EnterAbsence {
         return seen
     }
 
-    /// Returns the whole days, or only today's unexplained lessons of a pupil who has been at school too, so that he keeps his meals.
+    /// Returns the whole days, or only today's missed lessons of a pupil who has been at school too, so that he keeps his meals.
     ///
     /// - Parameter own: the pupil's day, if the absence is for today alone.
     private func parts(of own: PupilDay?, at time: TimeOfDay) -> [Part] {
         let whole: Part = Part(term: term, classID: schoolClass.id, replaces: true)
-        guard let own, own.discrepancy(at: time)?.kind == .absentWithoutReason else { return [whole] }
-        let open: [PupilDay.Lesson] = own.lessonsConcerned(at: time)
+        guard let own else { return [whole] }
+        let isUnexplained: Bool = own.discrepancy(at: time)?.kind == .absentWithoutReason
+        let open: [PupilDay.Lesson] =
+            isUnexplained ? own.lessonsConcerned(at: time) : own.lessons.filter { $0.starts <= time && $0.isMissed == true }
         guard let first = open.first else { return [whole] }
         func part(from first: PupilDay.Lesson, to last: PupilDay.Lesson?) -> Part {
             let lessons: AbsenceTerm = AbsenceTerm(
                 from: term.from, until: term.until, firstLesson: first == own.lessons.first ? nil : first.number, lastLesson: last?.number)
-            return Part(term: lessons, classID: first.formerClass ?? schoolClass.id, replaces: false)
+            return Part(term: lessons, classID: first.formerClass ?? schoolClass.id, replaces: !isUnexplained)
         }
         guard case .here = own.place(at: time) else {
-            return own.lessons.contains { $0.isMissed == false } ? [part(from: first, to: nil)] : [whole]
+            return isUnexplained && own.lessons.contains { $0.isMissed == false } ? [part(from: first, to: nil)] : [whole]
         }
         return open.map(\.formerClass).withoutRepeats.compactMap { (former: UUID?) -> Part? in
             let ofClass: [PupilDay.Lesson] = open.filter { $0.formerClass == former }
