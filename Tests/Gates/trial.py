@@ -127,10 +127,11 @@ class Storm:
         # Its share of a Sigur server's log, and a tenth more for what is told twice.
         rounds = 1.1 * gate.untold / (gate.server.batch * POINTS if isinstance(gate, SigurPoint) else gate.batch)
         live = sorted(((chance.uniform(back_at, 1), touch) for touch in self.crowd.live if touch.gate is gate), key=lambda one: one[0])
-        # Half of the controllers lose their power once, and let somebody through before they know the time again.
+        # Half of the controllers lose their power once, and let somebody in before they know the time again.
         # Such a record counts as today's only behind another of today.
         may_restart = isinstance(gate, IronLogic | ZKTeco) and self.crowd.has_stored_today(gate)
-        in_the_dark = chance.choice(live)[1] if live and may_restart and chance.random() < 0.5 else None
+        entries = [touch for _, touch in live if touch.way == "in"]
+        in_the_dark = chance.choice(entries) if entries and may_restart and chance.random() < 0.5 else None
         done, last_round = 0, time.monotonic()
         while not self.has_failed.is_set():
             while live and live[0][0] <= self.progress:
@@ -154,6 +155,9 @@ class Storm:
     def _pass(touch: Touch, in_the_dark: Touch | None) -> None:
         if touch is in_the_dark:
             touch.gate.lose_power()
+        elif touch.way == "out" and isinstance(touch.gate, IronLogic | ZKTeco):
+            # An exit without a time would rightly be put before his entry at another gate.
+            touch.gate.clock_error = datetime.timedelta()
         touch.happen()
 
 

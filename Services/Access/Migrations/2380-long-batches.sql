@@ -9,6 +9,7 @@ create table waiting_batch (
     clock_ahead_seconds bigint,
     -- The offsets in the body of the bracket or comma before each portion, and of the closing bracket.
     cuts bigint[] not null,
+    reading_count bigint not null,
     recorded_portions bigint not null default 0,
     -- The tries of the next portion. Each postpones the following one before it begins, in case it ends the process.
     tries integer not null default 0,

@@ -15,3 +15,4 @@ alter table passage_correction add column was_time_unknown boolean not null defa
 alter table presence add column untimed_since timestamptz;
 -- The card's holder may have gone through: the card is blocked, the gate may have stayed shut, or the day is unknown.
 alter table refusal add column is_doubtful boolean not null default false;
+create index refusal_without_day on refusal (device_id, occurred_at) where is_doubtful and is_time_unknown and not was_let_through;

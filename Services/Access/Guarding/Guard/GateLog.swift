@@ -21,7 +21,7 @@ struct GateLog: Sendable {
         let way: String
         /// Why the card did not open; nil for a passage.
         let refusal: String?
-        /// What a guard changed, and why.
+        /// What a guard changed, and why; or else that the card should not have opened.
         let correction: String?
         let isTakenBack: Bool
         /// The URL to correct the passage, or of a refused pupil's cards; nil for a head, who only reads.
@@ -46,6 +46,14 @@ struct GateLog: Sendable {
         let isDoubtful: Bool
         /// Whether a suspended or expired card was let through, and no passage has come of it.
         let isUncounted: Bool
+
+        /// Whether this tells of a suspended or expired card with which a passage was made.
+        fileprivate func isWarning(about passage: Entry) -> Bool {
+            guard wasLetThrough, !isUncounted, reason == RefusalReason.suspended.rawValue || reason == RefusalReason.expired.rawValue
+            else { return false }
+            return passage.reason == nil && passage.person == person && passage.place == place
+                && abs(passage.occurredAt.timeIntervalSince(occurredAt)) < WayThrough.doubleTouchSeconds
+        }
     }
 
     let school: UUID
@@ -146,7 +154,12 @@ struct GateLog: Sendable {
         let lapsed: [LeavePermission] = try LeavePermission.lapsed(at: school, on: held.map { visit.zone.day(of: $0.occurredAt) }, in: tx)
         let givers: [UUID: PersonRecord] = try Directory.people(lapsed.map(\.givenBy), in: tx)
         let rights: GiverRights = try Directory.rights(ofGivers: lapsed.map(\.givenBy), in: tx)
-        return entries.map { entry in
+        // The touch of a suspended or expired card that counts is one line: its passage, with a warning.
+        let warned: [(warning: Entry, passage: UUID)] = entries.compactMap { warning in
+            entries.first { warning.isWarning(about: $0) }.map { (warning, $0.id) }
+        }
+        return entries.filter { entry in !warned.contains { $0.warning.id == entry.id } }.map { entry in
+            let warning: String? = warned.first { $0.passage == entry.id }.flatMap { Self.refusal(of: $0.warning, for: visit) }
             let person = entry.person.flatMap { people[$0] }
             let day = visit.zone.day(of: entry.occurredAt)
             let direction: String? = entry.direction == .entered ? visit.tr("way in") : entry.direction == .left ? visit.tr("way out") : nil
@@ -171,7 +184,8 @@ struct GateLog: Sendable {
                 way: [direction, entry.place, entry.isTimeUnknown ? visit.tr("time unknown") : nil].compactMap(\.self)
                     .joined(separator: ", "),
                 refusal: refusal,
-                correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) },
+                correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) }
+                    ?? warning,
                 isTakenBack: entry.isTakenBack, address: isGuard ? address : nil,
                 pupilPage: own.map { Routes.address("/identity/people/{person}", $0) })
         }
@@ -185,7 +199,7 @@ struct GateLog: Sendable {
         let effect: String = entry.direction == .left ? visit.tr("The exit does not count") : visit.tr("A roll call will expect the holder")
         if entry.isDoubtful, !entry.wasLetThrough { return visit.tr("It is not certain that anybody went through. %@", effect) }
         guard entry.wasLetThrough else { return visit.tr("Refused. %@", reason) }
-        let opened: String = visit.tr("The gate opened all the same. %@", reason)
+        let opened: String = visit.tr("%@, but the gate opened", reason)
         if entry.isUncounted { return "\(opened). \(visit.tr("The exit does not count"))" }
         return entry.isDoubtful ? "\(opened). \(effect)" : opened
     }

@@ -17,7 +17,7 @@ enum BridgeProblem: Sendable, Equatable {
         case .callTooLarge: "A call of the device was too large for the bridge."
         case .unreadableRecords: "Unreadable records were left out: %@."
         case .outdatedRecords: "Records older than 45 days were left out: %@. If they are new, set the clock."
-        case .oldRecordsWithoutTime: "Old records with a reset clock were left out: %@."
+        case .oldRecordsWithoutTime: "Records with a reset clock were not counted: %@."
         case .accessControlMode: "The terminal is in the mode A&C PUSH instead of T&A PUSH."
         case .unknownTable: "The terminal sends records of an unknown kind. They are not acknowledged."
         case .unknownAccessPoint: "The bridge does not know access point %@: it is not registered, or not in the bridge's file."

@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import Kernel
 
 /// The topics of devices for the AsyncAPI document. Each schema comes from the type that reads the message.
 enum DeviceTopics {
@@ -10,7 +11,7 @@ enum DeviceTopics {
                 description: "One reading, or a batch of them in `readings`. A reading needs `card` or `user`, and one of: `boot` with "
                     + "`seq`, `key`, or `at`. A message has at most \(MessageLimits.mostBytes) bytes and \(MessageLimits.mostReadings) "
                     + "readings.",
-                payload: try AsyncAPI.schema(of: ReadingMessage.Wire.self),
+                payload: try described(AsyncAPI.schema(of: ReadingMessage.Wire.self)),
                 examples: [
                     ["boot": 3, "seq": 17, "at": "2026-11-20T08:09:12+03:00", "card": "188,24910", "direction": "in"],
                     [
@@ -38,6 +39,28 @@ enum DeviceTopics {
                 examples: [["mode": "fire"]]),
         ]
     }
+
+    /// Adds to a reading's schema what its types do not say, since they take any value rather than lose a passage.
+    fileprivate static func described(_ schema: JSONValue) -> JSONValue {
+        guard case .object(var whole) = schema, case .object(var fields)? = whole["properties"] else { return schema }
+        func choice(_ words: [String], _ text: String) -> JSONValue {
+            ["type": "string", "enum": .array(words.map(JSONValue.text)), "description": .text(text)]
+        }
+        fields["at"] = [
+            "type": "string", "format": "date-time",
+            "description": "The device's time in ISO 8601; without an offset, in the school's zone. Any other value counts as no time.",
+        ]
+        fields["direction"] = choice(Direction.words.keys.sorted(), "`in` or `out`, or a synonym. Any other value counts as no direction.")
+        fields["result"] = choice(
+            Reading.Result.sent.map(\.rawValue), "What the gate did: `passed` by default, `abandoned` if it opened and nobody passed.")
+        fields["form"] = choice(CardNumber.Notation.allCases.map(\.rawValue), "The notation of `card`, if not the device's usual one.")
+        whole["properties"] = .object(fields)
+        return .object(whole)
+    }
+}
+
+extension ReadingMessage.Element: SelfDescribing {
+    static func schema() throws -> JSONValue { try DeviceTopics.described(AsyncAPI.schema(of: ReadingMessage.Sent.self)) }
 }
 
 extension ReadingMessage.Word: SelfDescribing {

@@ -49,7 +49,8 @@ struct Translation: Sendable, Equatable {
         return (minutes.max() ?? 0) - (minutes.min() ?? 0)
     }
 
-    /// Leaves out the old records that Access would move to the present. A terminal sends its whole log when it is first connected.
+    /// Leaves out the old records that Access would move to the present, and marks those that may be of today as doubtful.
+    /// A terminal sends its whole log when it is first connected.
     ///
     /// - Parameters:
     ///   - today: the school's.
@@ -62,7 +63,8 @@ struct Translation: Sendable, Equatable {
         if unreadable > 0 { problems.append(.unreadableRecords(unreadable)) }
         if !outdated.isEmpty { problems.append(.outdatedRecords(outdated.count)) }
         if !withoutTime.isEmpty { problems.append(.oldRecordsWithoutTime(withoutTime.count)) }
-        let kept: [Int] = readings.indices.filter { !withoutTime.contains($0) && !outdated.contains($0) }
-        return (kept.map { ages.withoutDay.contains($0) ? readings[$0].inDoubt : readings[$0] }, problems)
+        let lastOld: Int = days.lastIndex { LogAges.age(of: $0, today: today) ?? 0 > 0 } ?? 0
+        let kept: [Int] = readings.indices.filter { !(withoutTime.contains($0) && $0 < lastOld) && !outdated.contains($0) }
+        return (kept.map { ages.withoutDay.contains($0) || withoutTime.contains($0) ? readings[$0].inDoubt : readings[$0] }, problems)
     }
 }

@@ -83,7 +83,7 @@ struct Connection: Encodable, Sendable, Equatable {
         }
         add(visit.tr("User name"), device.brokerUser)
         add(visit.tr("Password"), password)
-        add("MQTT", address(addresses.mqtt))
+        add("MQTT 3.1.1", address(addresses.mqtt))
         add(visit.tr("User over MQTT"), broker.mqttUser(device.brokerUser))
         add(visit.tr("Topic of readings"), "device/\(device.name)/reading, QoS 1")
         add("AMQP", address(addresses.amqp))

@@ -42,6 +42,17 @@ extension DevicePage {
     /// How many messages are shown expanded; the others are collapsed.
     private static let openMessages = 4
 
+    /// Puts the notes of one batch together: it has one for each fault of each portion.
+    private static func byMessage(_ notes: [DeviceMessage]) -> [[DeviceMessage]] {
+        notes.reduce(into: []) { groups, note in
+            if note.isBatch, let last = groups.last?.last, last.isBatch, last.receivedAt == note.receivedAt {
+                groups[groups.count - 1].append(note)
+            } else {
+                groups.append([note])
+            }
+        }
+    }
+
     /// - Parameter notice: what has just been done.
     init(
         for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), password: String? = nil, notice: String? = nil
@@ -63,7 +74,7 @@ extension DevicePage {
             return (
                 device: device, others: try Device.all(of: device.schoolID, in: tx),
                 health: try DeviceHealth.all(of: device.schoolID, at: now, in: tx)[id],
-                messages: try DeviceMessage.last(of: device, in: tx),
+                messages: try DeviceMessage.last(of: device, in: tx), progress: try WaitingBatch.progress(of: id, in: tx),
                 list: list, holders: holders, school: try Directory.school(school, in: tx)
             )
         }
@@ -74,8 +85,9 @@ extension DevicePage {
         name = device.ownName
         make = visit.title(of: device.settings.make)
         seen = visit.lastHeard(read.health)
-        warnings =
-            visit.warnings(about: device, read.health, among: read.others) + [visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
+        let progress: String? = read.progress.map { visit.tr("recording a batch: %@ of %@", "\($0.recorded)", "\($0.all)") }
+        let states: [Tag] = [progress, visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
+        warnings = visit.warnings(about: device, read.health, among: read.others) + states
         isPasswordNew = password != nil
         connection = Connection(of: device, password: password, desk.addresses, desk.broker, visit)
         if device.settings.getsNoCards {
@@ -87,11 +99,12 @@ extension DevicePage {
         var saved: [String] = [visit.tr("The settings are saved."), reader.state]
         if device.settings.keepsList { saved.append(visit.tr("Look again in a minute, to see whether the list leaves cards out.")) }
         done = notice ?? (visit.isAsked(.saved) ? saved.joined(separator: " ") : nil)
-        let all = read.messages.map { visit.shown($0, of: device) }
+        let notes: [[DeviceMessage]] = Self.byMessage(read.messages)
+        let all = notes.map { visit.shown($0, of: device) }
         // Signs of life come so often that only the last of them is shown unfolded.
         var kinds: Set<DeviceMessage.Kind> = []
-        let open = read.messages.indices.filter { index in
-            let message = read.messages[index]
+        let open = notes.indices.filter { index in
+            let message = notes[index][0]
             return message.fault != nil || message.kind == .reading || message.kind == .question || kinds.insert(message.kind).inserted
         }.prefix(Self.openMessages)
         messages = open.map { all[$0] }

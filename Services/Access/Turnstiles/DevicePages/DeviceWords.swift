@@ -44,8 +44,8 @@ extension Visit {
         case .wrongClock: tr("The device's clock is wrong; the time was put right.")
         case .unknownTime: tr("A reading has no plausible time. It keeps its place in the batch, with an unknown time. Check the clock.")
         case .unreadableReading:
-            tr("The readings named here, counted from 0, cannot be read. The others were taken.")
-                + " " + tr("A reading needs «card» or «user». «seq» is a number, «card» and «at» are texts of up to 200 bytes.")
+            tr("The readings named here, counted from 0, cannot be read. Any others were taken.")
+                + " " + tr("A reading needs «card» or «user». «seq» is a number, «card» and «form» are texts of up to 200 bytes.")
         case .unknownResult: tr("The field «result» is none of passed, refused and abandoned.")
         case .unknownDirection: tr("The field «direction» is neither in nor out, so it does not count.")
         case .wrongTopic: tr("Nobody reads this topic, so the message does not count. A topic ends in reading, status or question.")
@@ -62,7 +62,8 @@ extension Visit {
         case .accessControlMode:
             tr("The terminal is in access-control mode (A&C PUSH), so its passages are not taken. Set its «Device Type» to T&A PUSH.")
                 + " " + tr("Save its log and users first: switching may erase them.")
-        case .oldWithoutTime: tr("Readings with a reset clock among those of earlier days were left out.")
+        case .oldWithoutTime:
+            tr("Nothing tells the day of some readings with a reset clock. They are doubtful, or left out if they cannot be of today.")
         }
     }
 
@@ -77,6 +78,11 @@ extension Visit {
                 body = ""
             }
         case .accessControlMode: body = ""
+        case .tooLarge:
+            guard let size = body.prefixMatch(of: #/(\d+) (bytes|readings): /#) else { break }
+            let count: String = String(size.1)
+            fault = (size.2 == "bytes" ? tr("Too many bytes: %@.", count) : tr("Too many readings: %@.", count)) + " " + (fault ?? "")
+            body = String(body[size.range.upperBound...])
         case .noPassword, .unknownCaller:
             let parts = body.split(separator: " ").map { part -> String in
                 guard part.hasPrefix("…") else { return tr("Its address: %@", String(part)) }
@@ -86,7 +92,20 @@ extension Visit {
         default: break
         }
         let time = format.moment(message.receivedAt, now: now)
-        return DevicePage.Message(time: time, kind: title(of: message.kind), body: body, fault: fault)
+        let kind: String = message.isBatch ? tr("batch of readings") : title(of: message.kind)
+        return DevicePage.Message(time: time, kind: kind, body: body, fault: fault)
+    }
+
+    /// Returns what is noted of one batch as one message: each fault once, and the readings that they name before the batch's beginning.
+    func shown(_ notes: [DeviceMessage], of device: Device) -> DevicePage.Message {
+        let all: [DevicePage.Message] = notes.reversed().map { shown($0, of: device) }
+        guard all.count > 1 else { return all[0] }
+        var said: Set<String> = [""]
+        let faults: [String] = all.compactMap(\.fault).filter { said.insert($0).inserted }
+        let places: [String] = all.map { String($0.body.prefix { $0 != "{" }) }.filter { said.insert($0).inserted }
+        return DevicePage.Message(
+            time: all[0].time, kind: all[0].kind, body: (places + [String(all[0].body.drop { $0 != "{" })]).joined(separator: "\n"),
+            fault: faults.isEmpty ? nil : faults.joined(separator: " "))
     }
 
     func lastHeard(_ health: DeviceHealth?) -> String {

@@ -28,7 +28,7 @@ struct DeviceMessage: Sendable, Equatable {
         case wrongPassword, wrongAddress, noPassword, unknownCaller
         /// A reading made with a reset clock came among readings of earlier days.
         case oldWithoutTime
-        /// Some readings of a batch cannot be read, and the others were taken.
+        /// Some readings of a batch cannot be read. Any others were taken.
         case unreadableReading
         /// A stored reading has no plausible time.
         case unknownTime
@@ -44,6 +44,9 @@ struct DeviceMessage: Sendable, Equatable {
     /// The first bytes of the message, as text.
     let body: String
     let fault: Fault?
+
+    /// Whether it is a batch of readings, as far as its text tells.
+    var isBatch: Bool { kind == .reading && (body.hasPrefix("readings[") || body.contains(#""readings""#) || fault == .tooLarge) }
 
     /// How many messages are stored for each kind and fault, so that heartbeats do not push out a faulty one.
     static let mostOfOneSort = 5
@@ -66,8 +69,9 @@ struct DeviceMessage: Sendable, Equatable {
     /// Stores messages with one statement that locks nothing.
     /// Each counts as a sign of life, unless its sender was refused.
     static func note(_ messages: [DeviceMessage], in transaction: borrowing Transaction) throws {
-        let kept = Dictionary(grouping: messages.filter { !$0.device.hasZero }) { [$0.device, $0.kind.rawValue, $0.fault?.rawValue] }
-            .values.flatMap { $0.suffix(mostOfOneSort) }
+        let named: [(offset: Int, element: DeviceMessage)] = messages.enumerated().filter { !$1.device.hasZero }
+        let kept: [DeviceMessage] = Dictionary(grouping: named) { [$1.device, $1.kind.rawValue, $1.fault?.rawValue] }
+            .values.flatMap { $0.suffix(mostOfOneSort) }.sorted { $0.offset < $1.offset }.map(\.element)
         guard !kept.isEmpty else { return }
         try transaction.execute(
             """

@@ -36,6 +36,7 @@ struct RegisterDevice {
         let mqttTopic: String
         /// At 0 a passage may be lost; to 2 the broker answers as to 1, which a device takes for a failure.
         let mqttQoS: Int
+        var mqttVersion: String = "3.1.1"
         let exchange: String
         let routingKey: String
     }

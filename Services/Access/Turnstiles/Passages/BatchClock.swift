@@ -20,8 +20,8 @@ struct BatchClock: Sendable {
     private let delay: RecordReadings.Delay?
     private var places: [Int: Place] = [:]
     private var withoutDay: Set<Int> = []
-    /// The indices of the readings that are left out, because they are old and nothing tells their day.
-    private(set) var skipped: Set<Int> = []
+    /// The indices of the readings that are left out, because they are of some day before today.
+    private var skipped: Set<Int> = []
 
     /// - Parameter deviceTimes: of all readable readings of the batch, in their order.
     init(_ deviceTimes: [Date?], sentAt: Date?, isStored: Bool, receivedAt: Date, zone: SchoolZone, delay: RecordReadings.Delay? = nil) {
@@ -33,11 +33,14 @@ struct BatchClock: Sendable {
         let times: [Date?] = plausibleTimes(of: deviceTimes)
         guard times.contains(nil) else { return }
         let ages: LogAges = ages(of: deviceTimes, plausible: times, in: zone)
-        skipped = ages.oldWithoutTime
-        withoutDay = ages.withoutDay
+        withoutDay = ages.withoutDay.union(ages.oldWithoutTime)
         for run in LogAges.gaps(in: times) {
             let isFollowed: Bool = run.upperBound < times.count
             let latest: Date = (isFollowed ? times[run.upperBound] : nil) ?? receivedAt
+            // A reset clock still counts days.
+            let dayBefore: Date = (deviceTimes[run.upperBound - 1] ?? .distantPast) - 86_400
+            let isPast: Bool = zone.day(of: latest) < zone.day(of: receivedAt)
+            skipped.formUnion(run.filter { ages.oldWithoutTime.contains($0) && (isPast || deviceTimes[$0] ?? dayBefore < dayBefore) })
             let previous: Date? = run.lowerBound > 0 ? times[run.lowerBound - 1] : nil
             let earliest: Date = max(zone.start(of: zone.day(of: latest)), previous.flatMap { $0 <= latest ? $0 : nil } ?? .distantPast)
             let leads: [TimeInterval] = Self.leads(of: deviceTimes[run], within: latest.timeIntervalSince(earliest), isFollowed: isFollowed)
@@ -55,6 +58,9 @@ struct BatchClock: Sendable {
         return RecordReadings.Arrival(
             reading: reading, receivedAt: receivedAt, sentAt: sentAt, isStored: isStored, place: places[index], delay: delay)
     }
+
+    /// Whether nothing tells the day of a reading, so that it is doubtful or left out.
+    func lacksDay(at index: Int) -> Bool { withoutDay.contains(index) }
 
     /// Returns how long before the end of their room consecutive readings without a plausible time stand.
     ///

@@ -7,7 +7,8 @@ import Postgres
 /// A guard gives a passage another direction or time of its day, takes it back, or lets it count again. No later reading undoes that.
 struct CorrectPassage: Sendable {
     enum Change: Sendable, Equatable {
-        case set(Direction, TimeOfDay)
+        /// Without a time the passage keeps its own.
+        case set(Direction, TimeOfDay?)
         case takeBack
     }
 
@@ -40,7 +41,9 @@ struct CorrectPassage: Sendable {
         case .takeBack: next.isEnded = true
         case .set(let direction, let time):
             (next.direction, next.isEnded) = (direction, false)
-            if time != zone.timeOfDay(of: was.occurredAt) { (next.occurredAt, next.isTimeUnknown) = (zone.date(was.day, time), false) }
+            if let time, was.isTimeUnknown || time != zone.timeOfDay(of: was.occurredAt) {
+                (next.occurredAt, next.isTimeUnknown) = (zone.date(was.day, time), false)
+            }
             guard next.occurredAt <= max(now, was.occurredAt) else { throw Refused.notYet }
         }
         var settling = SettlePassages(zones: [school: zone])

@@ -4,10 +4,10 @@ import Kernel
 /// The readings of a message, or of one portion of it, ready to be recorded.
 struct DatedReadings: Sendable {
     private(set) var arrivals: [RecordReadings.Arrival] = []
-    /// The positions in the whole message of the readings that cannot be read.
-    private(set) var unreadable: [Int] = []
-    /// Whether old readings without a time were left out.
-    private(set) var isShortened: Bool = false
+    /// With their positions in the whole message.
+    private(set) var unreadable: [ReadingMessage.Unreadable] = []
+    /// Whether some readings are doubtful or left out, because nothing tells their day.
+    private(set) var lacksDays: Bool = false
 
     init() {}
 
@@ -21,8 +21,8 @@ struct DatedReadings: Sendable {
             reading.position += sent
             return clock.arrival(of: reading, at: readable + index)
         }
-        unreadable = read.unreadable.map { $0 + sent }
-        isShortened = arrivals.count < read.readings.count
+        unreadable = read.unreadable.map { $0.moved(by: sent) }
+        lacksDays = read.readings.indices.contains { clock.lacksDay(at: readable + $0) }
     }
 }
 

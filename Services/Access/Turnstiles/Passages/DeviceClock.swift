@@ -15,7 +15,7 @@ enum DeviceClock {
 
     /// When it happened, and whether the device's own time had to be set right.
     struct Verdict: Equatable, Sendable {
-        let occurredAt: Date
+        var occurredAt: Date
         let isRepaired: Bool
         /// How many seconds the clock is ahead; nil when it is in order or says nothing.
         let aheadSeconds: Int64?
@@ -47,7 +47,7 @@ enum DeviceClock {
         let oldest = isStored ? oldestStored : tolerance
         guard ahead <= tolerance, ahead >= -oldest else {
             return Verdict(
-                occurredAt: receivedAt, isRepaired: true, aheadSeconds: seconds(ahead),
+                occurredAt: receivedAt, isRepaired: true, aheadSeconds: sentAt == nil ? seconds(ahead) : nil,
                 isTimeUnknown: isStored && !(0...longestDrift).contains(ahead))
         }
         return Verdict(occurredAt: min(deviceTime, receivedAt), isRepaired: false, aheadSeconds: nil)

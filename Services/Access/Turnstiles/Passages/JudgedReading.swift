@@ -19,7 +19,7 @@ struct JudgedReading {
     let reading: Reading
     let device: Device
     let receivedAt: Date
-    let clock: DeviceClock.Verdict
+    var clock: DeviceClock.Verdict
     let day: Day
     let isStored: Bool
     /// The moment as of which the card is judged; for a live reading our own clock, which best places a recent block.

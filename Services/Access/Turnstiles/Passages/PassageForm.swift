@@ -11,7 +11,7 @@ struct PassageForm {
         let direction = Input.choice("direction", .tr("Entry or exit"), of: [Direction.entered, .left]) {
             $0 == .entered ? .tr("Entry") : .tr("Exit")
         }
-        let time = Input.time("at", .tr("At what time"))
+        let time = Input.time("at", .tr("At what time")).optional
         let reason = Input.line(
             "reason", .tr("Why it is corrected"), maximumLength: 200,
             hint: .tr("It is kept with your name. The family sees that the guard has corrected it.")
@@ -58,8 +58,8 @@ struct PassageForm {
         let school = RouteSubject.school(parameter: "school")
         let path = "/access/schools/{school}/passages/{passage}"
         book.page(path, .watchGate, about: school, inputs: PassagePage.done) { try await PassagePage(for: $0, database) }
-        // A passage is taken back without its direction and time.
-        let fields: any Inputs = Self.inputs.and(Self.inputs.direction.conditional, Self.inputs.time.conditional)
+        // A passage is taken back without its direction.
+        let fields: any Inputs = Self.inputs.and(Self.inputs.direction.conditional)
         book.form(path, .watchGate, about: school, inputs: fields, again: { try await PassagePage(for: $0, database, errors: $1) }) {
             try await form.save($0)
         }

@@ -69,7 +69,7 @@ extension PassagePage {
         back = Routes.address("/access/schools/{school}/inside", school)
         action = Self.address(school: school, passage: id)
         direction = form.field(PassageForm.inputs.direction, passage.direction)
-        time = form.field(PassageForm.inputs.time, visit.zone.timeOfDay(of: passage.occurredAt))
+        time = form.field(PassageForm.inputs.time, passage.isTimeUnknown ? nil : visit.zone.timeOfDay(of: passage.occurredAt))
         reason = form.field(PassageForm.inputs.reason)
         corrections = read.corrections.enumerated().reversed().map { place, one in
             let was = said(one.wasDirection, one.wasAt, isUnknown: one.wasTimeUnknown)

@@ -34,6 +34,9 @@ struct Reading: Sendable, Equatable {
         case abandoned
         /// Somebody may have gone through.
         case doubtful
+
+        /// What a device may send.
+        static let sent: [Result] = [.passed, .refused, .abandoned]
     }
 
     /// A field that was not understood and counts as absent.
@@ -47,8 +50,17 @@ struct ReadingMessage: Sendable, Equatable {
     let sentAt: Date?
     /// Whether the readings waited in the device, so that they are old without its clock being wrong.
     let isStored: Bool
-    /// The indices of the sent readings that cannot be read, and that `readings` lacks.
-    let unreadable: [Int]
+    /// The sent readings that `readings` lacks.
+    let unreadable: [Unreadable]
+
+    /// A reading of a batch that cannot be read.
+    struct Unreadable: Sendable, Equatable {
+        let position: Int
+        /// The field that is missing or of another type, if it is one.
+        let field: String?
+
+        func moved(by count: Int) -> Unreadable { Unreadable(position: position + count, field: field) }
+    }
 
     /// Why nothing can be understood of a message. The body is kept all the same.
     enum Refused: Error, Equatable {
@@ -57,6 +69,8 @@ struct ReadingMessage: Sendable, Equatable {
         case wrongFields
         case noReading
         case noCard
+        /// No reading of a batch can be read.
+        case noneReadable([Unreadable])
         /// A text in it is longer than any name, card or time, or has the character 0.
         case noText
         /// The body says it comes from another device than the one that signed in.
@@ -80,17 +94,32 @@ struct ReadingMessage: Sendable, Equatable {
     /// One reading as it is sent.
     struct Sent: Decodable, Sendable {
         let seq: Int64?
-        let at: String?
+        let at: Word?
         let card: String?
         let form: String?
-        let direction: String?
+        let direction: Lenient<String>?
         let result: Word?
         let key: Word?
         let user: Word?
         let question: Word?
         let doubtful: Lenient<Bool>?
 
-        var texts: [String?] { [at, card, key?.text, user?.text, question?.text] }
+        var texts: [String?] { [at?.text, card, key?.text, user?.text, question?.text] }
+    }
+
+    /// An element of a batch, which may be anything.
+    struct Element: Decodable, Sendable {
+        /// Nil if it is no object, or has a field of another type.
+        var sent: Sent?
+        var wrongField: String?
+
+        init(_ sent: Sent) { self.sent = sent }
+
+        init(from decoder: any Decoder) {
+            do { sent = try Sent(from: decoder) } catch DecodingError.typeMismatch(_, let context) {
+                wrongField = context.codingPath.last.flatMap { $0.intValue == nil ? $0.stringValue : nil }
+            } catch {}
+        }
     }
 
     struct Wire: Decodable {
@@ -99,8 +128,7 @@ struct ReadingMessage: Sendable, Equatable {
         let device: String?
         let boot: Int64?
         let sentAt: String?
-        /// Nil for a reading that is no object, or has a field of another type.
-        let readings: [Sent?]
+        let readings: [Element]
         let isBatch: Bool
 
         init(from decoder: any Decoder) throws {
@@ -108,8 +136,8 @@ struct ReadingMessage: Sendable, Equatable {
             device = try fields.decodeIfPresent(String.self, forKey: .device)
             boot = try fields.decodeIfPresent(Int64.self, forKey: .boot)
             sentAt = try fields.decodeIfPresent(String.self, forKey: .sentAt)
-            let batch = try fields.decodeIfPresent([Lenient<Sent>].self, forKey: .readings)
-            readings = try batch?.map(\.value) ?? [Sent(from: decoder)]
+            let batch = try fields.decodeIfPresent([Element].self, forKey: .readings)
+            readings = try batch ?? [Element(Sent(from: decoder))]
             isBatch = batch != nil
         }
     }
@@ -137,27 +165,29 @@ struct ReadingMessage: Sendable, Equatable {
         guard Self.areTexts([wire.device, wire.sentAt]) else { throw .noText }
         if let claimed = wire.device, claimed != device { throw .tampered(claims: claimed) }
         var readings: [Reading] = []
-        var faults: [(position: Int, why: Refused)] = []
-        for (position, one) in wire.readings.enumerated() {
+        var unreadable: [Unreadable] = []
+        for (position, element) in wire.readings.enumerated() {
             do throws(Refused) {
-                guard let one else { throw .wrongFields }
+                guard let one = element.sent else { throw .wrongFields }
                 var reading: Reading = try Self.reading(one, from: device, boot: wire.boot, zone: zone, cards: cards)
                 reading.position = position
                 readings.append(reading)
             } catch {
-                faults.append((position, error))
+                guard wire.isBatch else { throw error }
+                unreadable.append(Unreadable(position: position, field: error == .noCard ? "card" : element.wrongField))
             }
         }
-        guard !readings.isEmpty else { throw faults.first?.why ?? .noReading }
+        guard !readings.isEmpty else { throw unreadable.isEmpty ? .noReading : .noneReadable(unreadable) }
         self.readings = readings
-        unreadable = faults.map(\.position)
+        self.unreadable = unreadable
         sentAt = wire.sentAt.flatMap { DeviceClock.time($0, in: zone) }
         isStored = wire.isBatch
     }
 
-    /// Names readings of a batch for the device's page: `readings[3], readings[7]: `.
-    static func places(_ positions: [Int]) -> String {
-        positions.prefix(10).map { "readings[\($0)]" }.joined(separator: ", ") + (positions.count > 10 ? ", …: " : ": ")
+    /// Names readings of a batch for the device's page: `readings[3].seq, readings[7]: `.
+    static func places(_ all: [Unreadable]) -> String {
+        let named: [String] = all.prefix(10).map { "readings[\($0.position)]" + ($0.field.map { ".\($0)" } ?? "") }
+        return named.joined(separator: ", ") + (all.count > 10 ? ", …: " : ": ")
     }
 
     private static func areTexts(_ texts: [String?]) -> Bool {
@@ -171,19 +201,19 @@ struct ReadingMessage: Sendable, Equatable {
         let card = one.card?.isEmpty == false ? one.card : nil
         guard let text = card ?? one.user?.text else { throw .noCard }
         let notation = one.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) }
-        let result: Reading.Result? = [.passed, .refused, .abandoned].first { $0.rawValue == one.result?.text?.lowercased() }
+        let result: Reading.Result? = Reading.Result.sent.first { $0.rawValue == one.result?.text?.lowercased() }
         var reading = Reading(
             device: device, key: key(of: one, text, boot: boot, result ?? .passed),
-            deviceTime: one.at.flatMap { DeviceClock.time($0, in: zone) }, card: card.flatMap { cards($0, notation) }, cardText: text,
-            direction: one.direction.flatMap(Direction.init(sent:)), person: nil, user: card == nil ? text : nil,
+            deviceTime: one.at?.text.flatMap { DeviceClock.time($0, in: zone) }, card: card.flatMap { cards($0, notation) }, cardText: text,
+            direction: one.direction?.value.flatMap(Direction.init(sent:)), person: nil, user: card == nil ? text : nil,
             result: result == .refused && one.doubtful?.value == true ? .doubtful : result ?? .passed, question: one.question?.text)
         if one.form != nil, notation == nil { reading.slips.insert(.unknownNotation) }
         if one.at != nil, reading.deviceTime == nil { reading.slips.insert(.unreadableTime) }
         if one.result != nil, result == nil { reading.slips.insert(.unknownResult) }
-        if reading.direction == nil, !["", "unknown"].contains(one.direction?.lowercased() ?? "") {
+        if reading.direction == nil, let sent = one.direction, !["", "unknown"].contains(sent.value?.lowercased()) {
             reading.slips.insert(.unknownDirection)
         }
-        reading.hasRepeatKey = (boot != nil && one.seq != nil) || one.key?.text != nil || one.at != nil
+        reading.hasRepeatKey = (boot != nil && one.seq != nil) || one.key?.text != nil || one.at?.text != nil
         return reading
     }
 
@@ -191,6 +221,6 @@ struct ReadingMessage: Sendable, Equatable {
         if let boot, let sequence = one.seq { return "\(boot)/\(sequence)" }
         if let key = one.key?.text { return key }
         // A card may be refused and let through within one second.
-        return "\(card)@\(one.at ?? "")" + (result == .passed ? "" : " \(result.rawValue)")
+        return "\(card)@\(one.at?.text ?? "")" + (result == .passed ? "" : " \(result.rawValue)")
     }
 }

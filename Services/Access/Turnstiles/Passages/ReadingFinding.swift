@@ -1,24 +1,35 @@
 import Foundation
 
-/// What was wrong with a message of readings, if anything, for its device's page.
+/// One thing that was wrong with a message of readings, for its device's page.
 struct ReadingFinding {
-    private(set) var fault: DeviceMessage.Fault?
+    let fault: DeviceMessage.Fault?
     /// Which readings of a batch it was. It stands before the body, of which only the beginning is kept.
     private var place: String = ""
 
-    /// - Parameter faultOfArrival: what recording has found, by the index among the message's arrivals.
-    init(_ read: Result<DatedReadings, ReadingMessage.Refused>, faultOfArrival: (Int) -> DeviceMessage.Fault?) {
+    /// Returns one finding for each kind of fault, the gravest last; for a sound message, one without a fault.
+    ///
+    /// - Parameters:
+    ///   - sent: how many readings the message has before this portion.
+    ///   - faultOfArrival: what recording has found, by the index among the message's arrivals.
+    static func all(
+        in read: Result<DatedReadings, ReadingMessage.Refused>, afterSent sent: Int = 0, faultOfArrival: (Int) -> DeviceMessage.Fault?
+    ) -> [ReadingFinding] {
         switch read {
-        case .failure(let refused): fault = refused.fault
-        case .success(let dated) where !dated.unreadable.isEmpty:
-            fault = .unreadableReading
-            place = ReadingMessage.places(dated.unreadable)
-        case .success(let dated) where dated.isShortened: fault = .oldWithoutTime
+        case .failure(.noneReadable(let all)):
+            return [ReadingFinding(fault: .unreadableReading, place: ReadingMessage.places(all.map { $0.moved(by: sent) }))]
+        case .failure(let refused): return [ReadingFinding(fault: refused.fault)]
         case .success(let dated):
-            guard let first = dated.arrivals.indices.first(where: { faultOfArrival($0) != nil }) else { return }
-            let reading: Reading = dated.arrivals[first].reading
-            fault = faultOfArrival(first)
-            if dated.arrivals.count > 1 || reading.position > 0 { place = "readings[\(reading.position)] \(reading.cardText): " }
+            var found: [ReadingFinding] = []
+            if !dated.unreadable.isEmpty {
+                found.append(ReadingFinding(fault: .unreadableReading, place: ReadingMessage.places(dated.unreadable)))
+            }
+            if dated.lacksDays { found.append(ReadingFinding(fault: .oldWithoutTime)) }
+            for (index, reading) in dated.arrivals.map(\.reading).enumerated() {
+                guard let fault = faultOfArrival(index), !found.contains(where: { $0.fault == fault }) else { continue }
+                let isOfSeveral: Bool = dated.arrivals.count > 1 || reading.position > 0
+                found.append(ReadingFinding(fault: fault, place: isOfSeveral ? "readings[\(reading.position)] \(reading.cardText): " : ""))
+            }
+            return found.isEmpty ? [ReadingFinding(fault: nil)] : found.reversed()
         }
     }
 
@@ -33,6 +44,7 @@ extension ReadingMessage.Refused {
         switch self {
         case .notJSON, .wrongFields: "not readable as JSON"
         case .noReading: "no reading in it"
+        case .noneReadable: "no readable reading in it"
         case .noCard: "a reading without a card"
         case .noText: "a text in it is too long or has the character 0"
         case .tampered(let claims): "tampered: it claims to be \(claims)"
@@ -48,6 +60,7 @@ extension ReadingMessage.Refused {
         case .wrongFields: .wrongFields
         case .noReading: .noReading
         case .noCard: .noCard
+        case .noneReadable: .unreadableReading
         case .noText: .noText
         case .tampered: .tampered
         }

@@ -84,6 +84,8 @@ struct RecordReadings {
         result.unknownDevices = arrivals.count - all.count
         guard !all.isEmpty else { return result }
         try JudgedReading.findHolders(&all, in: transaction)
+        let isImport: Bool = today != nil && arrivals.allSatisfy { $0.delay == nil }
+        let overtaken: Set<UUID> = try isImport ? [] : StoredNeighbours.place(&all, senders, in: transaction)
         for one in all { result.faults[one.index] = one.fault }
         let (new, withUntimed) = try unrepeated(all, in: transaction)
         result.repeats = all.count - new.count
@@ -91,6 +93,7 @@ struct RecordReadings {
 
         try Refusal.record(new.compactMap(\.refusal), in: transaction)
         var (settling, touches) = (SettlePassages(today: today, zones: senders.zones), 0)
+        settling.overtaken = overtaken
         for one in new {
             switch one.outcome {
             case .passage:

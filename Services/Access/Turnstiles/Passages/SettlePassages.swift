@@ -15,6 +15,8 @@ struct SettlePassages {
     var today: Day?
     /// The schools' time zones that the caller knows; others are looked up.
     var zones: [UUID: SchoolZone] = [:]
+    /// Passages without a time that a known entry follows. They are published as history too.
+    var overtaken: Set<UUID> = []
     private var spans: [UUID: ClosedRange<Date>] = [:]
     /// The swipes that this transaction has stored, by person, and the places of their devices.
     private var newTouches: [UUID: [Touch]] = [:]
@@ -170,7 +172,7 @@ struct SettlePassages {
         try Passage.insert(new, in: tx)
         try Passage.replace(writes.changed, in: tx)
         try Presence.save(writes.presence, in: tx)
-        let isHistory = { (passage: Passage) in today.map { passage.day < $0 } ?? false }
+        let isHistory = { (passage: Passage) in overtaken.contains(passage.id) || passage.day < today ?? passage.day }
         try outbox.publish(history: new.filter(isHistory).map(\.recorded), in: tx)
         try outbox.publish(new.filter { !isHistory($0) }.map(\.recorded), in: tx)
         try outbox.publish(history: writes.changed.filter(isHistory).map(\.changed), in: tx)

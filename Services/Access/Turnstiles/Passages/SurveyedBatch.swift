@@ -61,9 +61,10 @@ struct SurveyedBatch: Sendable {
         let arrivals: [RecordReadings.Arrival] = (try? read.get().arrivals) ?? []
         let recording: RecordReadings = RecordReadings(arrivals: arrivals, today: senders.zone(of: device).day(of: now) - 1)
         let result: RecordReadings.Result = try recording.run(from: senders, in: tx, outbox: outbox)
-        let finding: ReadingFinding = ReadingFinding(read) { result.faults[$0] }
+        let findings: [ReadingFinding] = ReadingFinding.all(in: read, afterSent: offsets[portion].sent) { result.faults[$0] }
         if let device {
-            if finding.fault != nil { try DeviceMessage.note([finding.message(body, from: device.name, at: batch.receivedAt)], in: tx) }
+            try DeviceMessage.note(
+                findings.filter { $0.fault != nil }.map { $0.message(body, from: device.name, at: batch.receivedAt) }, in: tx)
             GateNews.note([device.schoolID], in: tx)
         }
         try batch.finish(portion, outcome: outcome, in: tx)

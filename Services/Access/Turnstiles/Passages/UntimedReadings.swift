@@ -95,7 +95,13 @@ enum UntimedReadings {
 
     /// Whether `boot` and `seq` show that a reading is the later of two.
     private static func isCounted(_ key: String, after other: String) -> Bool {
-        let counts: [[Int64]] = [key, other].map { $0.split(separator: "/").compactMap { Int64($0) } }
-        return counts.allSatisfy { $0.count == 2 } && counts[1].lexicographicallyPrecedes(counts[0])
+        guard let own = counts(in: key) else { return false }
+        return counts(in: other)?.lexicographicallyPrecedes(own) == true
+    }
+
+    /// Returns `boot` and `seq`; nil for a key of another kind.
+    static func counts(in key: String) -> [Int64]? {
+        let counts: [Int64] = key.split(separator: "/").compactMap { Int64($0) }
+        return counts.count == 2 ? counts : nil
     }
 }

@@ -27,11 +27,22 @@ struct WaitingBatch: Sendable {
         let outage: Outage? = try Outage.recent(at: message.firstReceivedAt, in: tx)
         try tx.execute(
             """
-            insert into waiting_batch (device_id, device_name, received_at, outage_began, clock_ahead_seconds, cuts, body)
+            insert into waiting_batch (device_id, device_name, received_at, outage_began, clock_ahead_seconds, cuts, reading_count, body)
             values (\(device.id), \(name), \(message.firstReceivedAt), \(outage?.began), \(device.clockAheadSeconds), \(outline.cuts),
-                \(Bytes(message.body)))
+                \(outline.count), \(Bytes(message.body)))
             """)
-        try DeviceMessage.note([DeviceMessage(device: name, kind: .reading, receivedAt: message.receivedAt, body: message.body)], in: tx)
+        try DeviceMessage.note(
+            [DeviceMessage(device: name, kind: .reading, receivedAt: message.firstReceivedAt, body: message.body)], in: tx)
+    }
+
+    /// Returns how many readings of a device's waiting batches are recorded, and how many they have; nil if none waits.
+    static func progress(of device: UUID, in tx: borrowing Transaction) throws -> (recorded: Int, all: Int)? {
+        try tx.rows(
+            """
+            select sum(recorded_portions * \(BatchOutline.portion))::bigint, sum(reading_count)::bigint from waiting_batch
+            where device_id = \(device) group by device_id
+            """, as: Int.self, Int.self
+        ).first.map { ($0.0, $0.1) }
     }
 
     /// Returns those of some devices that have a waiting batch.
@@ -47,7 +58,7 @@ struct WaitingBatch: Sendable {
                 due_at = now() + make_interval(secs => least(\(longestLease), \(lease) * 2 ^ least(tries, 10)))
             where id in (
                 select id from waiting_batch where due_at <= now() and id in (select min(id) from waiting_batch group by device_id)
-                for update skip locked)
+                order by due_at limit 100 for update skip locked)
             returning id, device_id, device_name, received_at, outage_began, clock_ahead_seconds, cuts
             """, as: WaitingBatch.self)
     }

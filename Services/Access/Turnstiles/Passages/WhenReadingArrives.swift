@@ -100,15 +100,14 @@ enum WhenReadingArrives {
     /// - Parameter faults: by the index among the arrivals of all messages.
     private static func note(_ heard: [Heard], faults: [Int: DeviceMessage.Fault], in transaction: borrowing Transaction) throws {
         var offset: Int = 0
-        let findings: [ReadingFinding] = heard.map { one in
+        let findings: [(of: Heard, found: ReadingFinding)] = heard.flatMap { one in
             defer { offset += (try? one.read.get().arrivals.count) ?? 0 }
-            return ReadingFinding(one.read) { faults[offset + $0] }
+            return ReadingFinding.all(in: one.read) { faults[offset + $0] }.map { (one, $0) }
         }
-        let last = Dictionary(grouping: heard.indices) { [heard[$0].name, findings[$0].fault?.rawValue] }.values
-            .flatMap { $0.suffix(DeviceMessage.mostOfOneSort) }
+        let last: [Int] = Dictionary(grouping: findings.indices) { [findings[$0].of.name, findings[$0].found.fault?.rawValue] }.values
+            .flatMap { $0.suffix(DeviceMessage.mostOfOneSort) }.sorted()
         try DeviceMessage.note(
-            last.map { findings[$0].message(heard[$0].message.body, from: heard[$0].name, at: heard[$0].message.receivedAt) },
-            in: transaction)
+            last.map { findings[$0] }.map { $1.message($0.message.body, from: $0.name, at: $0.message.receivedAt) }, in: transaction)
     }
 }
 

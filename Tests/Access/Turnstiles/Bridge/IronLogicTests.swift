@@ -90,13 +90,15 @@ import Testing
         expectEqual(BridgeProblem.unreadableRecords(4).text, "Пропущено нечитаемых записей: 4.")
     }
 
-    @Test("a log that begins with a reset clock is old at first contact, after a silence, and if it spreads over hours")
+    @Test("a log that begins with a reset clock is doubtful at first contact, after a silence, and if it spreads over hours")
     func resetClockFirst() async throws {
         let site = site()
         func kept(_ times: String...) async throws -> Int {
             let reply = try await site.client.say(events(times.map { event(4, "2000-01-01 \($0):00") }))
             expectEqual(taken(reply), times.count)
-            return site.readings().count
+            let sent: [BridgedReading] = site.readings()
+            expectEqual(sent.count, times.count)
+            return sent.count { $0.doubtful == nil }
         }
         try await expectEqual(kept("08:05"), 0)
         for _ in 0..<8 {

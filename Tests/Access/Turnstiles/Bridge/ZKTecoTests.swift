@@ -96,15 +96,17 @@ import Testing
         #expect(site.statuses.contains { $0.problem?.contains("со сброшенными часами") == true })
     }
 
-    @Test("a reset clock is old before an old record or when it has run for days, and new long after an old log")
+    @Test("a reset clock is old before an old record, doubtful when it has run for days, and new long after an old log")
     func resetClock() async throws {
-        let cases: [(days: [String], kept: [Int?])] = [
-            (["2000-01-01", "2026-11-30"], [2]), (["2000-01-01", "2000-01-05"], []), (["2000-01-01"], [1]),
+        let cases: [(days: [String], kept: [Int?], doubtful: [Int?])] = [
+            (["2000-01-01", "2026-11-30"], [2], []), (["2000-01-01", "2000-01-05"], [], [1, 2]), (["2000-01-01"], [1], []),
         ]
-        for (days, kept) in cases {
+        for (days, kept, doubtful) in cases {
             let lines = days.enumerated().map { "\($0 + 1)\t\($1) 07:00:0\(kept.count + days.count)\t0\n" }
             try await site.client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", lines.joined())
-            expectEqual(site.readings().map(\.user), kept)
+            let sent: [BridgedReading] = site.readings()
+            expectEqual(sent.filter { $0.doubtful == nil }.map(\.user), kept)
+            expectEqual(sent.filter { $0.doubtful == true }.map(\.user), doubtful)
             site.pass(seconds: 3600)
         }
     }

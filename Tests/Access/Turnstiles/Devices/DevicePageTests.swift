@@ -82,6 +82,7 @@ import Testing
                 (#"{\#(card),"key":"a","direction":"вход"}"#, "должно быть in или out"),
                 (#"{\#(card),"seq":1,"direction":"unknown"}"#, "только первое считывание"),
                 (#"{"readings":[{\#(card),"key":"b"},{"card":"FFFFFFFFFF","key":"c"}]}"#, "readings[1] FFFFFFFFFF"),
+                (#"{"readings":[{"card":5},{"key":"d"}]}"#, "readings[0].card, readings[1].card: "),
                 (#"{\#(card),"at":"\#((Date() + 10_800).iso8601)"}"#, "часы спешат на 3\u{a0}ч"),
                 (#"{\#(card),"at":"\#((Date() - 9000 * 86_400).iso8601)"}"#, "часы отстают на 9000\u{a0}дн."),
             ]
@@ -163,7 +164,7 @@ import Testing
                 try DeviceMessage.note([problem], in: tx)
             }
             let page = try await installer.get("/access/devices/\(gate.id.text)").body
-            #expect(page.contains(#"<p class="wrong">Пропущено старых записей со сброшенными часами: 19.</p>"#))
+            #expect(page.contains(#"<p class="wrong">Не засчитано записей со сброшенными часами: 19.</p>"#))
             #expect(page.contains("серийного номера: …001") && page.contains("другой школы"))
             #expect(!page.contains("&quot;problem&quot;") && !page.contains("не может войти"))
         }

@@ -133,10 +133,22 @@ import Testing
         try await receive([older])
         try await expectEqual(counts("passage", "waiting_batch"), [1, 2])
         try await expect(areDataMissing(at: now))
+        let device: UUID = try #require(try await site.database.rows("select device_id from waiting_batch", as: UUID.self).first)
+        try await expectEqual(site.database.read { try WaitingBatch.progress(of: device, in: $0)?.all }, 451)
         try await expectEqual(job.round(at: now), 4)
-        try await expectEqual(counts("passage", "waiting_batch", "device_message where body like 'readings[301]: %'"), [451, 0, 1])
+        try await expectEqual(counts("passage", "waiting_batch", "device_message where body like 'readings[301].%'"), [451, 0, 1])
         try await expectEqual(site.database.rows("select count(*) from raw_reading where body = \(Bytes(long.body))", as: Int.self), [1])
         try await expect(!areDataMissing(at: now + 60))
+    }
+
+    @Test("BY-09: after a power cut in the night the entry is doubtful, and the day's data are missing") func powerCut() async throws {
+        try await open()
+        let card: String = SchoolWithLibrary.gateCard(0)
+        let yesterday: String = #"{"seq":1,"at":"\#((now - 86_400).iso8601)","card":"\#(card)","direction":"out"}"#
+        try await receive([message([yesterday, #"{"seq":2,"at":"2000-01-01T00:30:00","card":"\#(card)","direction":"in"}"#])])
+        let doubtful: String = "refusal where is_doubtful and direction = 'entered' and day = '2026-11-20'"
+        try await expectEqual(counts("passage", doubtful, "device where clock_ahead_seconds is not null"), [1, 1, 0])
+        try await expect(areDataMissing(at: now + 3600))
     }
 
     @Test("many short batches of one device are bounded like a long one") func flood() async throws {
@@ -215,6 +227,7 @@ import Testing
         for _ in 0..<2 { try await site.database.transaction { try note(large, $0) } }
         let health: [UUID: DeviceHealth] = try await site.database.read { try DeviceHealth.all(of: site.school, at: now, in: $0) }
         expectEqual(health.values.map(\.fault), [.tooLarge])
+        try await expectEqual(counts("device_message where body like '100300 readings: %'"), [2])
         try await expect(areDataMissing(at: now + 3600))
         guard isReplayed else {
             // By the second checkpoint of the next day the gates have had their time to reconnect.
@@ -224,7 +237,7 @@ import Testing
         let again: RawMessage = RawMessage(
             routingKey: large.routingKey, body: large.body, receivedAt: now + 7200, firstReceivedAt: now, isReplayed: true)
         try await receive([again])
-        try await expectEqual(counts("parked_batch", "waiting_batch"), [0, 1])
+        try await expectEqual(counts("parked_batch", "waiting_batch", "device_message where fault = 'tooLarge'"), [0, 1, 0])
         let waiting: WaitingBatch = try #require(try await WaitingBatch.claim(in: site.database).first)
         let surveyed: SurveyedBatch = try #require(try await SurveyedBatch(waiting, in: site.database))
         for _ in 0..<2 { _ = try await site.database.transaction { try surveyed.recordNextPortion(at: now, in: $0, outbox: site.outbox) } }

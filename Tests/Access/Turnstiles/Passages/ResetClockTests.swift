@@ -68,6 +68,31 @@ import Testing
         try await expectEqual(gate.count("refusal where is_doubtful and is_time_unknown"), 1)
     }
 
+    @Test(
+        "BY-09: an exit at the end of a backlog stands before a live entry that it may have preceded, and alerts nobody",
+        arguments: ["gate-1", "gate-2"], [false, true])
+    func liveFirst(entrance: String, isOneTransaction: Bool) async throws {
+        try await gate.open()
+        try await gate.database.transaction { [gate] tx in
+            _ = try RegisterDevice(school: gate.school, name: "gate-2", place: "Двор", direction: nil).run(in: tx, outbox: gate.outbox)
+        }
+        let noon: Date = SchoolZone.moscow.start(of: today - 1) + 12 * 3600
+        let live: RawMessage = RawMessage(routingKey: "device.\(entrance).reading", body: gate.touch(3, at: noon).body, receivedAt: noon)
+        let messages: [RawMessage] = [live, batch([reading(2, at: Self.reset, "out")], at: noon + 30)]
+        for some in isOneTransaction ? [messages] : messages.map({ [$0] }) { try await gate.receive(some) }
+        try await expectEqual(passages(on: today - 1).map(\.direction), [.left, .entered])
+        try await expectEqual(gate.count("presence where is_inside"), 1)
+        try await expectEqual(gate.count("outbox where type = '\(PassageRecorded.name)' and not is_backlog"), 1)
+    }
+
+    @Test("a reading that its device has counted next is a neighbour, whoever made it") func nextByCount() async throws {
+        try await gate.open()
+        let noon: Date = SchoolZone.moscow.start(of: today - 1) + 12 * 3600
+        try await gate.receive([gate.touch(3, at: noon, card: "4123456789")])
+        try await gate.receive([batch([reading(2, at: Self.reset, "in")], at: noon + 3600)])
+        try await expectEqual(passages(on: today - 1).map { (noon - 1..<noon).contains($0.occurredAt) }, [true])
+    }
+
     @Test("a clock that was reset twice does not turn the order round") func twice() {
         let now: Date = Date(timeIntervalSince1970: 1_795_000_000)
         let shown: [Date?] = [now - 3600, Self.reset + 500, Self.reset + 60]
@@ -106,7 +131,18 @@ import Testing
             try await expect(mother.get("/access/attendance").body.contains("в школе, время входа неизвестно"))
             let noted: [String] = try await gate.database.rows(
                 "select body from device_message where fault = 'unreadableReading'", as: String.self)
-            expectEqual(noted.map { $0.hasPrefix("readings[0], readings[1], readings[2]: ") }, [true])
+            expectEqual(noted.map { $0.hasPrefix("readings[0].seq, readings[1], readings[2].card: ") }, [true])
+            try await expectEqual(gate.count("device_message where fault = 'unknownTime'"), 1)
+            let ids: [UUID] = try await gate.database.rows("select id from passage", as: UUID.self)
+            let stored: [Passage] = try await gate.database.read { try Passage.these(ids, in: $0) }
+            let entry: Passage = try #require(stored.first)
+            let address: String = PassagePage.address(school: school.school, passage: entry.id)
+            let estimate: String = SchoolZone.moscow.timeOfDay(of: entry.occurredAt).text
+            for (typed, outcome) in [("", "unchanged"), (estimate, "corrected")] {
+                let form: [String: String] = ["direction": "entered", "at": typed, "reason": "Видел сам"]
+                try await expectEqual(keeper.post(address, form).location, address + "?done=\(outcome)")
+            }
+            try await expectEqual(gate.count("passage where is_time_unknown"), 0)
         }
     }
 }

@@ -145,10 +145,16 @@ import Testing
             let reasons: [String] = ["под вопросом: вход по заблокированной карте, 0:00", "под вопросом: неподтверждённый вход, 0:00"]
             expectEqual(list.groups.first?.people.filter { $0.seen != nil }.compactMap(\.reason), reasons)
             let log: String = try await keeper.get("/access/schools/\(school.school.text)/log").body
-            for words in ["Карта заблокирована. На перекличке владельца будут ждать", "Проход под вопросом. Выход не засчитан"] {
+            let blocked: String = "Карта заблокирована, но турникет открылся. На перекличке владельца будут ждать"
+            for words in [blocked, "Проход под вопросом. Выход не засчитан"] {
                 expect(log.contains(words), "\(words)")
             }
             expectEqual(log.ranges(of: "Выход не засчитан").count, 3)
+            try await school.deliver([["card": SchoolWithLibrary.gateCard(2), "at": "\(school.today) 00:01:10", "direction": "in"]])
+            let longer: String = try await keeper.get("/access/schools/\(school.school.text)/log").body
+            for added in ["<li id=\"line-", "но турникет открылся"] {
+                expectEqual(longer.ranges(of: added).count, log.ranges(of: added).count + 1, "\(added)")
+            }
         }
     }
 

@@ -108,6 +108,9 @@ import Testing
             read.map(\.key) == ["a", "0012345678@x abandoned", "0012345678@"] && read.map(\.result) == [.refused, .abandoned, .passed])
         expect(read.map(\.user) == ["17", nil, nil] && read[0].card == nil && read[0].question == "5")
         expectEqual(read.map(\.slips), [[], [.unreadableTime], [.unknownNotation, .unknownResult]])
+        let numbers: Data = Data(#"{"readings":[{"card":"1","at":1796805965,"direction":1}]}"#.utf8)
+        let typed: ReadingMessage = try ReadingMessage(numbers, from: "gate")
+        expectEqual(typed.readings.map(\.slips), [[.unreadableTime, .unknownDirection]])
         #expect(throws: ReadingMessage.Refused.wrongFields) { try ReadingMessage(Data(#"{"card":5}"#.utf8), from: "gate") }
     }
 }

@@ -106,7 +106,7 @@ import Web
             try await school.tellPassage(of: school.masha, .left, isTimeUnknown: true)
             let page: String = try await head.plainPage(base + "/today")
             expect(page.contains("class-here\">1 <small>") && page.contains("в неизвестное время"))
-            expect(!page.contains("8:47"))
+            expect(page.contains("время неизвестно") && !page.contains("8:47"))
         }
     }
 
