@@ -31,16 +31,22 @@ extension Notice {
 }
 
 extension Words {
-    /// «Заблокированная карта открыла турникет 20 ноября: вход в 8:10 (главный вход). Она может быть у постороннего».
+    /// «Заблокированная карта открыла турникет 20 ноября: вход в 8:10 (главный вход). Карта может быть у постороннего: …».
     func line(_ use: BlockedCardUse, on day: Day) -> String {
         let what: String = passage(use.direction, at: use.time) + inBrackets(use.place)
-        return tr("The blocked card opened a gate on %@: %@. A stranger may have it", format.date(day), what)
+        return tr("The blocked card opened a gate on %@: %@.", format.date(day), what) + " " + adviceOnBlockedCard
     }
+
+    var adviceOnBlockedCard: String { tr("A stranger may have the card: ring the school.") }
 
     /// The day is named, because the withdrawal may come on a later one.
     func line(_ withdrawn: WithdrawnPassage, on day: Day) -> String {
-        let what: String = passage(withdrawn.isEntry ? .entered : .left, at: withdrawn.time)
-        return tr("The alert of a passage on %@ was false: %@", format.date(day), what)
+        let way: String = withdrawn.isEntry ? tr("The entry") : tr("The exit")
+        let what: String = withdrawn.time.map { tr("%@ at %@", way, $0.text) } ?? way
+        // Access itself withdraws an exit that a finder of the card may have made.
+        return withdrawn.isEntry
+            ? tr("%@ was recorded by mistake, and the guard has cancelled it (%@)", what, format.date(day))
+            : tr("%@ was recorded by mistake, and is cancelled (%@)", what, format.date(day))
     }
 
     private func passage(_ direction: PassageDirection, at time: TimeOfDay?) -> String {

@@ -80,6 +80,11 @@ struct KidBrief: Encodable, Sendable {
 }
 
 extension KidBrief {
+    private static func blockedCardUse(_ day: ChildDay, _ words: Words) -> Flag? {
+        guard day.notices.contains(where: { $0.blockedCardUse != nil }) else { return nil }
+        return Flag(title: words.tr("The blocked card has opened a gate") + ".", text: words.adviceOnBlockedCard, more: nil)
+    }
+
     /// Creates the summary of a child's day.
     ///
     /// - Parameter dayInWords: the timeline's description for screen readers.
@@ -113,7 +118,7 @@ extension KidBrief {
                 address: Routes.address("/ledger/children/{child}/statement", id))
         }
         showsGlance = !marks.isEmpty || purse != nil
-        let first: [Flag] = [Self.pickup(day, words), Self.homeDays(day, words)].compactMap(\.self)
+        let first: [Flag] = [Self.blockedCardUse(day, words), Self.pickup(day, words), Self.homeDays(day, words)].compactMap(\.self)
         let last: [Flag] = [Self.change(day, words)].compactMap(\.self) + Self.changedMeals(day, words)
         remark = Self.remark(day, words)
         otherFlags = first + last

@@ -162,6 +162,24 @@ import Web
         try await expectEqual(school.database.rows("select ended from staff_errand", as: Bool.self), [true])
     }
 
+    @Test("AF-8: the alarm of an exit whose time is unknown names no time") func untimedAlarm() async throws {
+        try await school.open()
+        let role: RoleHeld = RoleHeld(schoolID: school.school, role: .subjectTeacher)
+        let exit: PassageChanged = PassageChanged(
+            passageID: .v7(), version: 1, personID: school.masha, schoolID: school.school, place: "вход", direction: .left,
+            occurredAt: school.at(15), day: school.day, isTimeUnknown: true)
+        let alarm: ExitAlarmChanged = ExitAlarmChanged(
+            alarmID: .v7(), version: 1, personID: school.masha, schoolID: school.school, groupID: .v7(), day: school.day,
+            passedAt: school.at(15), teacherIDs: [school.mother])
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(RightsChanged(personID: school.mother, version: 2, roles: [role], children: []))], in: tx)
+            try WhenPassageChanges.react(to: [Received(exit)], at: exit.occurredAt, in: tx)
+            try WhenChildWalksOut.remember(Received(alarm), in: tx)
+        }
+        _ = try await SendErrands(school.parts).round(at: school.at(23))
+        try await expectEqual(letters().map { $0.contains("выход через турникет в неизвестное время") }, [true])
+    }
+
     @Test("AF-8: a walk of twelve makes two messages, and a third names the child who has not come back") func walk() async throws {
         try await school.open()
         let children: [UUID] = (0..<11).map { _ in .v7() } + [school.masha]

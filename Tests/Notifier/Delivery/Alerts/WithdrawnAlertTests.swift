@@ -56,7 +56,7 @@ import Testing
         try await school.database.transaction { [school] in
             try AlertChoices.choose([(school.masha, .passages, .email, true)], for: school.mother, in: $0)
         }
-        let withdrawal: String = "было ошибочным: вход, время неизвестно"
+        let withdrawal: String = "записан по ошибке, охрана его отменила (20\u{A0}ноября)"
         let steps: [(version: Int64, ended: Bool, isRefuted: Bool, letter: String?)] = [
             (1, false, false, ", время неизвестно"), (2, true, false, nil), (3, false, false, nil), (4, true, true, withdrawal),
             (4, true, true, nil), (5, false, false, "Вошла в школу"),
@@ -86,6 +86,7 @@ import Testing
         expectEqual(notices.map(\.kind), [.absence])
         let page: String = try await home(of: school.mother)
         expect(page.contains("Заблокированная карта открыла турникет") && !page.contains("в школе с"))
+        expect(page.contains("турникет.</b> Карта может быть у постороннего: позвоните в школу."))
         try await expect(!home(of: school.masha).contains("открыла турникет"))
     }
 

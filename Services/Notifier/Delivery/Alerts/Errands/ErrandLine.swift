@@ -17,10 +17,21 @@ struct ErrandLine: Sendable, Equatable {
     struct Names: Sendable {
         fileprivate let people: [UUID: PersonRecord]
         fileprivate let classes: [UUID: String]
+        /// The alarms of exits whose time is unknown.
+        fileprivate let untimed: [UUID]
 
         init(for errands: [StaffErrand], in tx: borrowing Transaction) throws {
             people = try Directory.people(errands.compactMap(\.childID), in: tx)
             classes = Dictionary(try Directory.classes(errands.compactMap(\.classID), in: tx).map { ($0.id, $0.name.text) }) { $1 }
+            let alarms: [StaffErrand] = errands.filter { $0.kind == .exitAlarm }
+            untimed =
+                try alarms.isEmpty
+                ? []
+                : tx.rows(
+                    """
+                    select e.id from staff_errand e join notice n on (n.child_id, n.day, n.happened_at) = (e.child_id, e.day, e.until)
+                    where e.id = any(\(alarms.map(\.id))) and n.kind = 'left' and n.facts ->> 'isTimeUnknown' = 'true'
+                    """, as: UUID.self)
         }
     }
 
@@ -136,7 +147,7 @@ struct ErrandLine: Sendable, Equatable {
     private static func alarm(_ errands: [StaffErrand], _ words: Words, _ names: Names) -> (title: String, text: String) {
         let exits: [String] = errands.map { errand in
             let name: String = errand.childID.flatMap { names.people[$0]?.listedName } ?? words.tr("A child of your group")
-            let time: String = errand.until.map(words.format.time) ?? ""
+            let time: String = names.untimed.contains(errand.id) ? words.tr("an unknown time") : errand.until.map(words.format.time) ?? ""
             if errand.isRepeatedAlarm { return words.tr("%@: passed the gate at %@, and has still not come back.", name, time) }
             return words.tr("%@: passed the gate at %@.", name, time)
         }
