@@ -233,7 +233,7 @@ extension World {
                     "person": world.child, "work": work, "note": note, "link": link, "volume": volume, "pupil": world.child,
                     "lesson": lesson, "absence": absence, "line": line, "handover": handover, "release": release,
                     "file": attached, "result": debt, "period": homePeriod, "child": world.child, "assignment": task, "upload": upload,
-                    "school": world.school, "teacher": colleague,
+                    "school": world.school, "teacher": colleague, "class": world.ownClass,
                 ]
             }
         }
