@@ -133,7 +133,7 @@ private struct PlayedMorning {
             if state.hasPrefix("В школе") || state.hasPrefix("Сейчас в школе") { byOwnPage.append(pupil) }
         }
         compare(.isHere(on: .pupil), with: byOwnPage)
-        let list = try await head.json("/access/inside")["list"] as? Object
+        let list = try await head.json("/access/schools/\(school.school.text)/inside")["list"] as? Object
         let inside = numbers(of: objects(list?["groups"]).flatMap { objects($0["people"]) }, by: "name")
         compare(.isHere(on: .guardsDesk), with: inside)
         let counted = (try await head.json("\(school.journal)/today")["presence"] as? Object)?["here"] as? Int
