@@ -142,12 +142,19 @@ create table reading (
     -- as they are.
     direction text,
     is_time_repaired boolean not null default false,
+    -- The card that was read, which decides whether an exit with a suspended or expired card counts.
+    card_id uuid,
+    -- In place of direction, for a suspended or expired card. An older Access would count every reading that has a direction.
+    lapsed_direction text,
+    -- The device's clock was lost. occurred_at then only keeps the order, and is the latest moment that is possible.
+    is_time_unknown boolean not null default false,
     primary key (device_id, key),
     constraint reading_direction_known check (direction in ('entered', 'left', 'unknown'))
 );
 create index reading_of_person on reading (person_id, occurred_at) where person_id is not null;
 create index reading_received on reading (received_at);
 create index reading_unknown_card on reading (device_id, received_at) where outcome = 'unknownCard';
+create index reading_without_time on reading (device_id, received_at) where is_time_unknown;
 
 -- One row is one passage of a known person into or out of a school, read by a device or entered by a guard.
 create table passage (
@@ -164,6 +171,8 @@ create table passage (
     version bigint not null default 0,
     -- A guard has set its direction and time; passage_correction says who and why.
     is_corrected boolean not null default false,
+    -- As in reading.
+    is_time_unknown boolean not null default false,
     constraint passage_direction_known check (direction in ('entered', 'left', 'unknown'))
 );
 -- The few passages that were changed after they had been recorded, which consumers fetch when they catch up.
@@ -181,7 +190,9 @@ create table presence (
     last_reading_at timestamptz not null,
     last_device_id uuid not null,
     -- Until when an entry keeps somebody inside after its day is over, as a night watchman's does; null: until midnight.
-    stays_until timestamptz
+    stays_until timestamptz,
+    -- Equal to since if the time of that passage is unknown. An older Access changes only since.
+    untimed_since timestamptz
 );
 create index presence_inside on presence (school_id, day) where is_inside;
 
@@ -601,7 +612,12 @@ create table noted_absence (
     away_from time,
     away_until time,
     -- The class whose lessons a note names. Null in older notes, which go by their hours only on the day of a move.
-    class_id uuid
+    class_id uuid,
+    -- Set where staff have let the pupil go: the time from which he may leave.
+    leaves_at time,
+    -- Who has written the note, and whether as a member of staff. Null until Journal has published them.
+    written_by uuid,
+    is_by_staff boolean
 );
 create index noted_absence_by_age on noted_absence (until_on);
 create index noted_absence_of_person on noted_absence (person_id, until_on);
@@ -640,10 +656,14 @@ create table refusal (
     was_let_through boolean not null default false,
     -- It is the answer to an online question.
     was_asked boolean not null default false,
+    is_time_unknown boolean not null default false,
+    -- The card's holder may have gone through: the card is blocked, the gate may have stayed shut, or the day is unknown.
+    is_doubtful boolean not null default false,
     constraint refusal_direction_known check (direction in ('entered', 'left'))
 );
 create index refusal_of_person on refusal (person_id) where person_id is not null;
 create index refusal_of_school on refusal (school_id, day, occurred_at);
+create index refusal_without_day on refusal (device_id, occurred_at) where is_doubtful and is_time_unknown and not was_let_through;
 
 -- Passages that count no more, with the columns of passage. With is_corrected a guard has taken it back; without, a late reading has shown
 -- it to be a second touch of another passage.
@@ -659,6 +679,7 @@ create table ended_passage (
     repaired boolean not null,
     version bigint not null default 0,
     is_corrected boolean not null default false,
+    is_time_unknown boolean not null default false,
     constraint passage_direction_known check (direction in ('entered', 'left', 'unknown'))
 );
 create index ended_passage_of_person on ended_passage (person_id, day);
@@ -685,6 +706,7 @@ create table passage_correction (
     reason text not null,
     made_by uuid not null,
     made_at timestamptz not null,
+    was_time_unknown boolean not null default false,
     primary key (passage_id, number),
     constraint correction_direction_known check (direction in ('entered', 'left'))
 );
@@ -921,6 +943,8 @@ create table roll_call_sighted (
     kind text not null,
     -- When he was seen, in seconds since the school's midnight.
     second integer not null,
+    -- Whether nobody had named him as present, and only his cell in a register was empty.
+    is_doubtful boolean not null default false,
     primary key (school_id, start_id, person_id),
     foreign key (school_id, start_id) references roll_call_start (school_id, id) on delete cascade
 );
@@ -979,6 +1003,36 @@ create table own_list_card (
 );
 create index own_list_card_of_list on own_list_card (list_id);
 create index own_list_card_to_do on own_list_card (list_id) where opens is distinct from should_open;
+
+-- ---- Migrations/2380-long-batches.sql ---------------------------------------------------------------------------------------------------
+
+-- One row is a long batch of readings that is being recorded in portions. Its body then moves to raw_reading.
+create table waiting_batch (
+    id bigint generated always as identity primary key,
+    device_id uuid not null references device (id),
+    -- The name under which it was sent.
+    device_name text not null,
+    received_at timestamptz not null,
+    -- What was known at its arrival: the start of an outage of Access, and the error of the device's clock.
+    outage_began timestamptz,
+    clock_ahead_seconds bigint,
+    -- The offsets in the body of the bracket or comma before each portion, and of the closing bracket.
+    cuts bigint[] not null,
+    reading_count bigint not null,
+    recorded_portions bigint not null default 0,
+    -- The tries of the next portion. Each postpones the following one before it begins, in case it ends the process.
+    tries integer not null default 0,
+    due_at timestamptz not null default now(),
+    body bytea not null
+);
+create index waiting_batch_of_device on waiting_batch (device_id, id);
+
+-- One row is a recent message of readings that was too large, and that the operator has not replayed from the dead letters.
+create table parked_batch (
+    id uuid primary key,
+    device_id uuid not null references device (id),
+    received_at timestamptz not null
+);
 
 -- ---- Turnstiles/Gates/Lists/note_list_change.sql ----------------------------------------------------------------------------------------
 -- Notes in list_change whatever may change an allow-list, whoever writes it: also a command, or an older copy of the service.

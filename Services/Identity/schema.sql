@@ -47,6 +47,8 @@ create table school (
     gradebook_address text,
     -- True for a caterer, who has staff but no classes, pupils or modules.
     is_caterer boolean not null default false,
+    -- Whether its staff may stay signed in on their own phones for 30 days.
+    allows_own_phones boolean not null default true,
     constraint school_code_once unique (code),
     constraint school_caterer_stands_alone check (not is_caterer or not is_municipality and municipality_id is null),
     constraint school_gradebook_is_whole check ((gradebook_name is null) = (gradebook_address is null)),
@@ -304,7 +306,9 @@ create table session (
     -- The browser that a session was opened in: signed out there, it is known no more.
     device_hash bytea,
     -- When the password or a code was last given inside the session.
-    proved_at timestamptz
+    proved_at timestamptz,
+    -- Until when a session on its owner's phone lasts without being used; null for any other.
+    own_phone_until timestamptz
 );
 -- What housekeeping deletes when its time is over.
 create index session_by_end on session (least(ended_at, expires_at));

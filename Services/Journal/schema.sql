@@ -91,6 +91,10 @@ create table lesson (
     all_present_at timestamptz,
     -- The most points that the first work can bring, if the teacher types points into its column; null if she types marks.
     maximum_points integer,
+    -- When a teacher first said, since the lesson began, who is absent: by «Все были», or by an absence that she entered herself.
+    register_called_at timestamptz,
+    -- Whether the call also counts as present those who had passed no gate. That holds for the calls up to release 1.2.0.
+    is_call_conclusive boolean not null default false,
     constraint lesson_minutes_sensible check (homework_minutes > 0),
     constraint lesson_points_sensible check (maximum_points >= 2 and maximum_points <= 999) not valid,
     constraint lesson_tenths_sensible check (tenths >= 0 and tenths <= 100),
@@ -141,7 +145,6 @@ create trigger reminders_of_new_lessons after insert on lesson
 create trigger sums_of_changed_lesson after update on lesson
     for each row when (old.weight is distinct from new.weight or old.tenths is distinct from new.tenths or old.number is distinct from
     new.number or old.school_id is distinct from new.school_id) execute function stale_sums_of_lesson('id');
-alter table lesson enable always trigger sums_of_changed_lesson;
 
 -- One row is the current state of one pupil's mark for one attempt at one part of one work in a lesson; a removed mark keeps its row, with
 -- `ended` set.
@@ -241,6 +244,8 @@ create table attendance (
     note_id uuid,
     -- A copy of `lesson.day`, which triggers keep current, so that a pupil's attendance can be found by date.
     lesson_day date not null,
+    -- When the teacher last said of this pupil that he is in the lesson. An absence clears it.
+    seen_at timestamptz,
     constraint attendance_one_per_pupil_and_lesson unique (lesson_id, person_id),
     constraint attendance_known check (state in ('present', 'absent', 'late', 'excused')),
     constraint attendance_minutes_sensible check (late_minutes >= 1 and late_minutes <= 90),
@@ -803,6 +808,8 @@ create table absence_note (
     meals_free_on date[],
     -- Set if the writer may not take the child from school: the note excuses nothing after lapses_after, but cancels meals until this day.
     meals_until date,
+    -- Set where staff have let the pupil go: the time from which he may leave. The note names his lessons from then on.
+    leaves_at time,
     constraint absence_note_ends_after_it_begins check (until_on >= from_on),
     constraint absence_note_lessons_in_order check (last_lesson >= first_lesson),
     constraint absence_note_part_of_one_day check (from_on = until_on or first_lesson is null and last_lesson is null),
@@ -830,7 +837,9 @@ create table gate_passage (
     -- building.
     device_id uuid,
     building_id uuid,
-    is_by_hand boolean not null default false
+    is_by_hand boolean not null default false,
+    -- The gate's clock was lost. passed_at then only keeps the order, and is the latest moment that is possible.
+    is_time_unknown boolean not null default false
 );
 -- A page asks in which buildings a gate has worked today, and reads one passage of each.
 create index gate_passage_of_building on gate_passage (school_id, day, coalesce(building_id, '00000000-0000-0000-0000-000000000000'))
@@ -3397,7 +3406,7 @@ create index sighting_of_school on sighting (school_id, day);
 
 -- ---- Migrations/1600-sightings.sql ------------------------------------------------------------------------------------------------------
 
--- From Canteen: when somebody bought something at a till, which shows that he was at school. It is kept for two weeks.
+-- From Canteen: when somebody bought or sold something at a till, which shows that he was at school. It is kept for two weeks.
 create table till_purchase (
     id uuid primary key,
     school_id uuid not null,
@@ -3585,6 +3594,20 @@ create table class_planned_hours (
     primary key (school_id, year, class_id),
     check (half_hours > 0)
 );
+
+-- ---- Migrations/2350-called-registers.sql -----------------------------------------------------------------------------------------------
+
+-- When a teacher first wrote in a lesson at school while it ran, which puts her on a roll call. It is kept for two weeks.
+create table teacher_sighting (
+    school_id uuid not null,
+    day date not null,
+    person_id uuid not null,
+    lesson_id uuid not null,
+    seen_at timestamptz not null,
+    lesson_ends_at timestamptz not null,
+    primary key (school_id, day, person_id, lesson_id)
+);
+create index teacher_sighting_of_person on teacher_sighting (person_id);
 
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 
