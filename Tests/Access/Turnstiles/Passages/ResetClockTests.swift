@@ -82,7 +82,8 @@ import Testing
         for some in isOneTransaction ? [messages] : messages.map({ [$0] }) { try await gate.receive(some) }
         try await expectEqual(passages(on: today - 1).map(\.direction), [.left, .entered])
         try await expectEqual(gate.count("presence where is_inside"), 1)
-        try await expectEqual(gate.count("outbox where type = '\(PassageRecorded.name)' and not is_backlog"), 1)
+        let isLive: String = "convert_from(body, 'UTF8')::jsonb -> 'republished' is null"
+        try await expectEqual(gate.count("outbox where type = '\(PassageRecorded.name)' and \(isLive)"), 1)
     }
 
     @Test("a reading that its device has counted next is a neighbour, whoever made it") func nextByCount() async throws {
