@@ -70,3 +70,6 @@ extension ReadingMessage.Word: SelfDescribing {
 extension Lenient: SelfDescribing {
     static func schema() throws -> JSONValue { try AsyncAPI.schema(of: Value.self) }
 }
+
+extension RefusedCall.Reason: DescribedEnum {}
+extension GateMode.Mode: DescribedEnum {}

@@ -1,4 +1,3 @@
-import Events
 import Foundation
 import Kernel
 
@@ -29,7 +28,7 @@ struct GateStatus: Codable, Sendable, Equatable {
 
 /// A call that the bridge has not let in.
 struct RefusedCall: Codable, Sendable, Equatable {
-    enum Reason: String, DescribedEnum {
+    enum Reason: String, Codable, Sendable, CaseIterable {
         case wrongPassword, wrongAddress
         /// Reasons for which the calling device is not known.
         case noPassword, unknownCaller
@@ -92,7 +91,7 @@ struct GateList: Codable, Sendable, Equatable {
 
 /// `gate.<name>.mode`.
 struct GateMode: Codable, Sendable, Equatable {
-    enum Mode: String, DescribedEnum {
+    enum Mode: String, Codable, Sendable, CaseIterable {
         case normal
         /// Everybody passes.
         case fire
