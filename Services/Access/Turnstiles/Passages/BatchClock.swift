@@ -23,14 +23,19 @@ struct BatchClock: Sendable {
     /// The indices of the readings that are left out, because they are of some day before today.
     private var skipped: Set<Int> = []
 
-    /// - Parameter deviceTimes: of all readable readings of the batch, in their order.
-    init(_ deviceTimes: [Date?], sentAt: Date?, isStored: Bool, receivedAt: Date, zone: SchoolZone, delay: RecordReadings.Delay? = nil) {
+    /// - Parameters:
+    ///   - deviceTimes: of all readable readings of the batch, in their order.
+    ///   - isOrderProven: whether that order is certain enough to overrule a time that `sentAt` has corrected.
+    init(
+        _ deviceTimes: [Date?], isOrderProven: Bool = true, sentAt: Date?, isStored: Bool, receivedAt: Date, zone: SchoolZone,
+        delay: RecordReadings.Delay? = nil
+    ) {
         self.sentAt = sentAt
         self.isStored = isStored
         self.receivedAt = receivedAt
         self.delay = delay
         guard isStored else { return }
-        let times: [Date?] = plausibleTimes(of: deviceTimes)
+        let times: [Date?] = plausibleTimes(of: deviceTimes, isOrderProven: isOrderProven)
         guard times.contains(nil) else { return }
         let ages: LogAges = ages(of: deviceTimes, plausible: times, in: zone)
         withoutDay = ages.withoutDay.union(ages.oldWithoutTime)
@@ -48,6 +53,12 @@ struct BatchClock: Sendable {
                 places[index] = Place(anchor: isFollowed ? deviceTimes[run.upperBound] : nil, lead: lead)
             }
         }
+    }
+
+    /// Whether the device has counted some readings, and has sent them in the order of its count.
+    static func areInOrder(_ readings: [Reading]) -> Bool {
+        let counts: [[Int64]] = readings.compactMap { UntimedReadings.counts(in: $0.key) }
+        return counts.count == readings.count && zip(counts, counts.dropFirst()).allSatisfy { $0.lexicographicallyPrecedes($1) }
     }
 
     /// Returns a reading with all that is needed to date it apart from its batch; nil if it is left out.
@@ -77,7 +88,7 @@ struct BatchClock: Sendable {
     }
 
     /// Returns the time of each reading; nil where it is implausible, or is an estimate that contradicts the order of the batch.
-    private func plausibleTimes(of deviceTimes: [Date?]) -> [Date?] {
+    private func plausibleTimes(of deviceTimes: [Date?], isOrderProven: Bool) -> [Date?] {
         var times: [Date?] = []
         var estimated: Set<Int> = []
         var lastCertain: Date = .distantPast
@@ -87,7 +98,7 @@ struct BatchClock: Sendable {
             // A clock may have been reset twice, and `sentAt` corrects only the times since the last reset.
             let isEstimate: Bool =
                 verdict.isRepaired && (time == receivedAt || abs(time.timeIntervalSince(shown ?? time)) > DeviceClock.oldestStored)
-            if isEstimate { estimated.insert(index) } else { lastCertain = time }
+            if isEstimate, isOrderProven { estimated.insert(index) } else { lastCertain = time }
             times.append(verdict.isTimeUnknown || time < lastCertain ? nil : time)
         }
         var next: Date = receivedAt

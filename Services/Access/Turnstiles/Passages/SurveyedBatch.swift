@@ -21,6 +21,8 @@ struct SurveyedBatch: Sendable {
         var offsets: [(sent: Int, readable: Int)] = []
         var sent: Int = 0
         var sentAt: Date?
+        var last: [Reading] = []
+        var isOrderProven: Bool = true
         var refusal: ReadingMessage.Refused?
         for portion in batch.portions {
             guard let body = try await database.read({ try batch.body(of: portion, in: $0) }) else { return nil }
@@ -30,6 +32,8 @@ struct SurveyedBatch: Sendable {
                 let read: ReadingMessage = try senders.read(body, from: batch.deviceName)
                 times += read.readings.map(\.deviceTime)
                 sentAt = read.sentAt
+                isOrderProven = isOrderProven && BatchClock.areInOrder(last + read.readings)
+                last = (last + read.readings).suffix(1)
             } catch {
                 refusal = refusal ?? error
             }
@@ -40,7 +44,8 @@ struct SurveyedBatch: Sendable {
         self.offsets = offsets
         outcome = (times.isEmpty ? refusal?.reason : nil) ?? "readings"
         clock = BatchClock(
-            times, sentAt: sentAt, isStored: true, receivedAt: batch.receivedAt, zone: senders.zone(of: senders.devices[batch.deviceName]),
+            times, isOrderProven: isOrderProven, sentAt: sentAt, isStored: true, receivedAt: batch.receivedAt,
+            zone: senders.zone(of: senders.devices[batch.deviceName]),
             delay: isLate ? batch.delay : RecordReadings.Delay(outage: nil, aheadSeconds: nil))
     }
 

@@ -76,8 +76,8 @@ enum WhenReadingArrives {
         Result { () throws(ReadingMessage.Refused) -> DatedReadings in
             let read: ReadingMessage = try senders.read(message.body, from: name)
             let clock: BatchClock = BatchClock(
-                read.readings.map(\.deviceTime), sentAt: read.sentAt, isStored: read.isStored, receivedAt: message.firstReceivedAt,
-                zone: senders.zone(of: senders.devices[name]))
+                read.readings.map(\.deviceTime), isOrderProven: BatchClock.areInOrder(read.readings), sentAt: read.sentAt,
+                isStored: read.isStored, receivedAt: message.firstReceivedAt, zone: senders.zone(of: senders.devices[name]))
             // The decoder also reads UTF-16, in which a long batch has no outline.
             guard read.readings.count <= BatchOutline.portion else { throw .notJSON }
             return DatedReadings(read, by: clock)

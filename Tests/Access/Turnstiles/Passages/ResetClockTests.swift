@@ -103,6 +103,18 @@ import Testing
         expectEqual(places, [nil, BatchClock.Place(anchor: Self.reset + 60, lead: 0.001), nil])
     }
 
+    @Test("a shuffled batch of a clock that is decades off keeps every reading at its corrected time") func shuffled() async throws {
+        try await gate.open()
+        var dice = SeededGenerator(seed: 23_911)
+        let (arrival, error) = (SchoolZone.moscow.start(of: today - 1) + 20 * 3600, -9000.0 * 86_400)
+        let times = (0..<12).map { arrival - Double(12 - $0) * 5 * 3600 }
+        let readings = times.enumerated().map { reading($0, at: $1 + error, $0.isMultiple(of: 2) ? "in" : "out") }.shuffled(using: &dice)
+        let body = #"{"boot":1,"sentAt":"\#((arrival + error).iso8601)","readings":[\#(readings.joined(separator: ","))]}"#
+        try await gate.receive([gate.message(body, at: arrival)])
+        let recorded = try await gate.database.rows("select occurred_at from passage where not is_time_unknown order by 1", as: Date.self)
+        expectEqual(recorded, times)
+    }
+
     @Test("a terminal's stored log keeps such a mark between two of one day") func storedLog() async throws {
         try await gate.open()
         let day: Day = today - 2
