@@ -101,7 +101,8 @@ enum UntimedReadings {
 
     /// Returns `boot` and `seq`; nil for a key of another kind.
     static func counts(in key: String) -> [Int64]? {
-        let counts: [Int64] = key.split(separator: "/").compactMap { Int64($0) }
-        return counts.count == 2 ? counts : nil
+        let parts: [Substring] = key.split(separator: "/", omittingEmptySubsequences: false)
+        let counts: [Int64] = parts.compactMap { Int64($0) }
+        return parts.count == 2 && counts.count == 2 ? counts : nil
     }
 }

@@ -94,6 +94,13 @@ import Testing
         try await expectEqual(passages(on: today - 1).map { (noon - 1..<noon).contains($0.occurredAt) }, [true])
     }
 
+    @Test("the numbers inside a terminal's key are no count of its readings") func keysWithoutCount() {
+        expectEqual(UntimedReadings.counts(in: "3/18"), [3, 18])
+        for key in ["2000-01-01 00:00:05/0/17", "2000-01-01 00:00:05/16/000000123456", "3//18"] {
+            expectNil(UntimedReadings.counts(in: key))
+        }
+    }
+
     @Test("a clock that was reset twice does not turn the order round") func twice() {
         let now: Date = Date(timeIntervalSince1970: 1_795_000_000)
         let shown: [Date?] = [now - 3600, Self.reset + 500, Self.reset + 60]
