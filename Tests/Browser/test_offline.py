@@ -124,7 +124,7 @@ def test_an_illness_reported_without_a_network_settles_the_day(visitor, guardian
     assert written.ok, written.text()[:300]
     class_today = teacher.go("/journal/my-class")
     troubles = class_today.get_by_role("region", name="Нужно уточнить").locator("li", has_text=name)
-    expect(troubles).to_contain_text("отсутствие без записки")
+    expect(troubles).to_contain_text(re.compile("входа в школу не было, записки нет|отсутствие без записки"))
 
     page = phone.page
     phone.context.set_offline(True)

@@ -374,7 +374,8 @@ if (runningRollCall && !copied) {
     remembered("roll-call", JSON.stringify({ ...offer.dataset }));
     if (remembered("roll-call")) followRollCall();
   };
-  ask();
+  // The table of marks shares the section of a teacher's first page. Opened by a link, it asks only after the first minute.
+  if (!document.querySelector(".grid-state") || performance.getEntriesByType("navigation")[0]?.redirectCount) ask();
   setInterval(ask, 60000);
   for (const event of ["online", "visibilitychange"]) addEventListener(event, ask);
 }
