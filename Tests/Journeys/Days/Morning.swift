@@ -147,7 +147,9 @@ struct Morning: Sendable {
             return acts.last == .allPresent || acts.last == .callsRegister ? (isIll ? nil : true) : nil
         case .isOnRoll:
             if hasGoneOut || isSeen { return !hasGoneOut }
-            if isIll || hasAbsence { return isLastAbsent && isWatched[pupil] ? false : nil }
+            // An empty cell has put him on the roll, and one who then misses a lesson may still be in the building.
+            if acts.first == .allPresent, !isIll, isWatched[pupil] { return true }
+            if isIll || hasAbsence { return isLastAbsent && isWatched[pupil] && !absences.contains(false) ? false : nil }
             return isCalled || !isWatched[pupil] ? true : nil
         case .isHinted:
             if hasGoneOut || isSeen { return hasGoneOut }
