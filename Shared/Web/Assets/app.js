@@ -365,7 +365,7 @@ if (runningRollCall && !copied) {
   let said = "";
   const ask = async () => {
     if (document.hidden || isSignedOut || !navigator.onLine) return;
-    const text = (await readFragment(runningRollCall.dataset.address).catch(() => null))?.trim() ?? said;
+    const text = (await readFragment(runningRollCall.dataset.source).catch(() => null))?.trim() ?? said;
     if (text !== said) runningRollCall.innerHTML = said = text;
     // On somebody's own phone the answer names the school whose roll call it should keep.
     const offer = runningRollCall.querySelector("template");
