@@ -5,6 +5,7 @@ import HTTPTypes
 import Lists
 import Messaging
 import Postgres
+import Service
 import Web
 
 /// Every address of Canteen and who may use it.
@@ -115,6 +116,7 @@ struct CanteenRoutes {
         let export = ExportCanteen(database: database)
         book.file("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "canteen", in: database)
+        CanteenService.protections.add(to: &book, database)
         book.askAgain(before: .get, "/canteen/schools/{school}/export.zip")
         return book
     }

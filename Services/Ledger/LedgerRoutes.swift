@@ -87,6 +87,7 @@ struct LedgerRoutes {
         addReceipts(to: &book)
         addLeaversAndExport(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
+        LedgerService.protections.add(to: &book, database)
         book.get("/ledger/kept", .seeOwnAccount, about: .anySchool) { try await WhatIsKept.file(ofStaff: $0, database) }
         book.askAgain(before: .get, "/ledger/schools/{school}/export.zip")
         book.askAgain(

@@ -25,7 +25,7 @@ enum WhenConsentIsDecided {
     }
 
     /// What has been written and not sent yet stands on a consent too; the next letter tells the rest.
-    private static func takeBack(_ missing: [UUID], in tx: borrowing Transaction) throws {
+    static func takeBack(_ missing: [UUID], in tx: borrowing Transaction) throws {
         guard !missing.isEmpty else { return }
         let readers = try missing.map { (child: $0, readers: try Directory.everybodyLetIn(to: [$0], in: tx)) }
         let consents = try LetterConsents(of: missing + readers.flatMap(\.readers), in: tx)

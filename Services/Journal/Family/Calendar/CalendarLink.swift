@@ -38,7 +38,7 @@ package struct CalendarLink: Sendable, Equatable {
         return secret
     }
 
-    static func end(_ id: UUID, of child: UUID, for person: UUID, in transaction: borrowing Transaction) throws {
+    package static func end(_ id: UUID, of child: UUID, for person: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("update calendar_link set ended = true where id = \(id) and child_id = \(child) and person_id = \(person)")
         try forgetEvents(ofEndedLinksOf: person, in: transaction)
     }

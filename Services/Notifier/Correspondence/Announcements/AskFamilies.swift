@@ -76,9 +76,14 @@ struct AskFamilies: Sendable {
         _ id: UUID, at now: Date, note: (@Sendable (Words) -> String)? = nil, in tx: borrowing Transaction
     ) throws {
         guard let before = try Question.locked(id, in: tx), !before.isCancelled else { return }
+        try Self.markCancelled(id, in: tx)
+        try tellOfChange(after: before, heading: { $0.tr("Called off: %@", $1) }, note: note, at: now, in: tx)
+    }
+
+    /// Cancels the question without telling anybody.
+    static func markCancelled(_ id: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("update question set is_cancelled = true where announcement_id = \(id)")
         try FamilyChange.retire(about: id, in: tx)
-        try tellOfChange(after: before, heading: { $0.tr("Called off: %@", $1) }, note: note, at: now, in: tx)
     }
 
     /// Withdraws the question without a word, and its unsent letters with it.

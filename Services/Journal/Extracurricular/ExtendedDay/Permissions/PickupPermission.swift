@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -63,6 +64,17 @@ package struct PickupPermission: Sendable {
             on conflict (id) do update set withdrawn_by = \(withdrawnBy), withdrawn_at = \(withdrawnAt)
             """)
         if content.ownPhone == nil { try outbox.publish(event, in: tx) }
+    }
+
+    /// Withdraws the permissions that an act names, each in the name of whoever withdrew it.
+    package static func withdraw(by act: ProtectiveAct, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        for (id, guardian) in try act.details(as: [String: UUID?].self) {
+            for var permission in try rows("id = \(UUID(uuidString: id)) and withdrawn_at is null", in: tx) {
+                permission.withdrawnAt = act.at
+                permission.withdrawnBy = guardian
+                try permission.save(in: tx, outbox)
+            }
+        }
     }
 
     private var event: PickupPermissionChanged {

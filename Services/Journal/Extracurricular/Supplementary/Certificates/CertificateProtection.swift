@@ -17,7 +17,7 @@ enum PresenceCheck: String, Sendable, CaseIterable {
 }
 
 /// What a family has chosen about enrolments on an organisation's initiative. It needs no certificate.
-struct CertificateProtection: Sendable, Equatable {
+package struct CertificateProtection: Sendable, Equatable {
     let presence: PresenceCheck
     let codeWordHash: String?
     /// The child's name as on the certificate; nil unless the family has typed it.
@@ -52,6 +52,26 @@ struct CertificateProtection: Sendable, Equatable {
             """
         ) { try $0["born_on", as: Day?.self] }
         return known ?? nil
+    }
+
+    private struct Restriction: Decodable {
+        let by: UUID
+        /// That of the hash of the family's code word; nil if the family has forbidden enrolment.
+        let digest: String?
+    }
+
+    /// Forbids enrolment after a restore, unless the backup asks for the code word that the family has now.
+    package static func forbid(by act: ProtectiveAct, in transaction: borrowing Transaction) throws {
+        let restriction: Restriction = try act.details(as: Restriction.self)
+        let child: UUID = try act.person()
+        let laxer: (String?, Day?)? = try transaction.first(
+            """
+            select full_name, born_on from child_certificate where person_id = \(child)
+                and (presence = 'name' or presence = 'codeWord' and md5(code_word_hash) is distinct from \(restriction.digest))
+            """, as: String?.self, Day?.self)
+        guard let (name, born) = laxer else { return }
+        try CertificateProtection(presence: .forbidden, codeWordHash: nil, fullName: name, born: born)
+            .save(child, by: restriction.by, at: act.at, in: transaction)
     }
 
     func save(_ child: UUID, by guardian: UUID, at now: Date, in transaction: borrowing Transaction) throws {

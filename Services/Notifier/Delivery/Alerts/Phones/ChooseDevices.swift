@@ -70,12 +70,8 @@ struct ChooseDevices: Sendable {
     func end(_ visit: Visit) async throws -> Answer {
         let device = try visit.uuid("device")
         let person = visit.viewer.personID
-        try await database.transaction { tx in
-            let ended = try tx.rows(
-                "delete from push_device where id = \(device) and person_id = \(person) returning address", as: String.self)
-            guard !ended.isEmpty else { throw Problem.notFound }
-            try LostDevices.withdrawLetters(about: ended, of: person, in: tx)
-        }
+        let isEnded: Bool = try await database.transaction { try PushDevice.end(device, of: person, in: $0) }
+        guard isEnded else { throw Problem.notFound }
         return .seeOther("/notifier/subscription?saved=off")
     }
 }

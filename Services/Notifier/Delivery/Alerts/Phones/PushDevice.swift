@@ -116,6 +116,16 @@ struct PushDevice: Sendable, Equatable {
         return true
     }
 
+    /// Deletes a person's subscription, and returns whether he had it.
+    @discardableResult
+    static func end(_ id: UUID, of person: UUID, in tx: borrowing Transaction) throws -> Bool {
+        let ended: [String] = try tx.rows(
+            "delete from push_device where id = \(id) and person_id = \(person) returning address", as: String.self)
+        guard !ended.isEmpty else { return false }
+        try LostDevices.withdrawLetters(about: ended, of: person, in: tx)
+        return true
+    }
+
     /// Deletes the subscriptions of ended sessions, which the directory remembers for a day only, and those that are long gone.
     static func sweep(in database: Database) async throws {
         // The batches are small, because a week of pings goes with each subscription.

@@ -1,0 +1,34 @@
+-- These triggers record the acts that LedgerService.protections applies again after a restore.
+
+-- A limit that is raised again may still be below the backup's, so its acts stay, with the new sum.
+create function record_limit_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('limit', new.limit_after, 'by', new.by_id);
+begin
+    if new.limit_after is null then
+        perform cancel_protection('daily-limit-lowered', new.account_id::text);
+    elsif new.limit_after > new.limit_before then
+        perform amend_protection('daily-limit-lowered', new.account_id::text, facts);
+    else
+        perform record_protection('daily-limit-lowered', id::text, person_id, null, school_id, facts)
+        from meals_account where id = new.account_id;
+    end if;
+    return null;
+end
+$$;
+create trigger protects after insert on limit_change for each row execute function record_limit_protection();
+
+-- A new key is two acts: a restore revokes the old one again, and names the new one, which it does not bring back.
+create function record_partner_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('title', new.name);
+begin
+    perform cancel_protection('partner-key-issued', new.name);
+    if old.revoked_at is null then perform record_protection('partner-key-revoked', new.name, null, null, null, facts); end if;
+    if new.revoked_at is null then perform record_protection('partner-key-issued', new.name, null, null, null, facts); end if;
+    return null;
+end
+$$;
+create trigger protects after update on partner for each row
+    when (old.revoked_at is null and new.revoked_at is not null or old.password_hash <> new.password_hash)
+    execute function record_partner_protection();
