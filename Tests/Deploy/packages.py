@@ -75,7 +75,7 @@ def test_the_machine_is_as_the_manual_says(story: Story) -> None:
     assert set(first.run("rabbitmqctl -s list_users | cut -f1").split()) == {*SERVICES, "admin", "observer"}
     sockets = subprocess.run([*first.in_network, "ss", "-Hltn"], capture_output=True, text=True, check=True).stdout
     addresses = [line.split()[3].rpartition(":") for line in sockets.splitlines()]
-    assert {int(port) for host, _, port in addresses if not host.startswith(("127.", "[::1]"))} == {80, 443, 4369, 5671, 8883}
+    assert {int(port) for host, _, port in addresses if not host.startswith(("127.", "[::1]"))} == {80, 443, 5671, 8883}
     assert first.run("grep -l admin: /etc/zvonok/*.yaml").split() == ["/etc/zvonok/access.yaml"]
     assert first.run("find /etc/zvonok /var/backups/zvonok -type f -perm /077").split() == ["/etc/zvonok/tls/proxy.pem"]
     story.type(". /usr/share/zvonok/commands.sh")
@@ -255,14 +255,18 @@ def test_backups_are_encrypted_from_now_on(story: Story) -> None:
     story.type("zvonok-setup --encrypt-backups", values={"PUBLIC_KEY": public_key})
     assert story.type("zvonok-backup all").count(".dump.age") == 6
     assert story.type("zvonok-drill all --private-key").count(".dump.age restores") == 6
+    restore_steps.prove_the_saved_keys(story)
 
 
 def test_encrypted_backups_leave_the_machine(story: Story) -> None:
     watch_steps.copy_backups_away(story)
 
 
-def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) -> None:
-    restore_steps.restore_dumps_after_a_night(story)
+@pytest.mark.parametrize("recover", [restore_steps.rebuild_from_the_remote, restore_steps.restore_dumps_after_a_night])
+def test_a_machine_is_lost_with_its_keys_and_the_curator_passes_the_second_step_on_the_new_one(
+    story: Story, page: Page, recover: Callable[[Story], None],
+) -> None:
+    recover(story)
     page.context.clear_cookies()
     story.sign_in(page, story.login)
     assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url

@@ -1,4 +1,4 @@
-"""Steps of `deploy/test Packages`: the WAL archive, a replaced machine, and a staging copy."""
+"""Steps of `deploy/test Packages`: the WAL archive, a lost machine, and a staging copy."""
 
 import re
 import subprocess
@@ -9,6 +9,7 @@ from story import Story
 # isort: split
 from stack.layout import SERVICES
 from upgrade_steps import Terminal, balance
+from watch_steps import log_in_to_the_storage
 
 UNITS = " ".join(f"zvonok-{service}" for service in SERVICES)
 
@@ -19,18 +20,51 @@ def refusal(machine: Machine, line: str) -> str:
     return done.stdout
 
 
-def replace_machine(story: Story) -> str:
-    """Of all that zvonok-setup made or was given, only /etc/zvonok, the dumps and the archive are left. Returns what the setup says."""
+def lose_machine(story: Story) -> None:
+    """Of all that zvonok-setup made or was given, only the backups and the WAL archive are left."""
     story.first.run(f"""
         systemctl stop {UNITS} rabbitmq-server postgresql
         pg_dropcluster 15 main; rm -rf /etc/postgresql/15/main; pg_createcluster 15 main
         rm -r /var/lib/rabbitmq/mnesia/* /var/lib/zvonok /etc/rabbitmq/zvonok* /etc/rabbitmq/conf.d /etc/nginx/sites-*/zvonok-setup
-        rm -rf /etc/rabbitmq/enabled_plugins /etc/systemd/system/zvonok-* /etc/systemd/enabled/zvonok-* /etc/ssl/school /etc/pgbackrest""")
-    return story.type("zvonok-setup --certificate /etc/zvonok/tls")
+        rm -rf /etc/rabbitmq/enabled_plugins /etc/systemd/system/zvonok-* /etc/systemd/enabled/zvonok-* /etc/ssl/school /etc/pgbackrest
+        rm -r /etc/zvonok/*""")
+
+
+def lose_machine_with_its_backups(story: Story) -> None:
+    lose_machine(story)
+    story.first.run("rm -r /var/backups/zvonok/*")
+    log_in_to_the_storage(story)
+
+
+def prove_the_saved_keys(story: Story) -> None:
+    """The curator has a second step, which a wrong key in the backup would not open."""
+    first, drill = story.first, "zvonok-drill identity --private-key - </media/safe/zvonok.key"
+    config = first.path("/etc/zvonok/identity.yaml")
+    in_use = config.read_text()
+    config.write_text(in_use.replace("  key: ", "  key: mistyped"))
+    first.run("zvonok-backup identity")
+    config.write_text(in_use)
+    assert "do not open the secrets" in refusal(first, drill)
+    first.run("zvonok-backup identity")
+    assert "they open its secrets" in first.run(drill)
+
+
+def rebuild_from_the_remote(story: Story) -> None:
+    first, keys = story.first, "cd /etc/zvonok; sha256sum *.yaml *.pem tls/*"
+    before = first.run(keys)
+    assert "has a school" in refusal(first, "zvonok-rebuild safe:zvonok --private-key /media/safe/zvonok.key")
+    story.type("zvonok-backup all")
+    lose_machine_with_its_backups(story)
+    print(story.type("zvonok-rebuild"))
+    assert first.run(keys) == before and story.sql("select count(*) from journal.submission_content") == "1"
+    assert "ok    remote" in first.attempt("zvonok-watch").stdout
+    assert first.attempt("grep -rl AGE-SECRET-KEY-1 /etc /root /run/units /tmp /var/backups /var/lib/zvonok /var/log /var/tmp").stdout == ""
 
 
 def restore_dumps_after_a_night(story: Story) -> None:
-    replace_machine(story)
+    lose_machine(story)
+    story.type("age -d")
+    story.type("zvonok-setup --certificate /etc/zvonok/tls")
     story.type("zvonok-backup all")
     assert "has no school" in refusal(story.first, "zvonok-restore all --private-key /media/safe/zvonok.key")
     story.type("zvonok-restore all --private-key", values={" all ": " all --skip-empty "})
@@ -45,9 +79,14 @@ def restore_to_a_minute_on_a_new_machine(story: Story) -> None:
     story.sql(f"select pg_sleep_until('{moment}')")
     numbers.append(terminal.pay(2))
 
-    assert "zvonok-restore --to latest" in replace_machine(story)
+    # No backup was made since the archive got its passphrase, and the archive's disk is not mounted at first.
+    lose_machine_with_its_backups(story)
+    story.first.run("mkdir /media/wal; mv /var/lib/pgbackrest/* /media/wal")
+    assert "with --ignore-archive" in refusal(story.first, "zvonok-rebuild safe:zvonok --private-key /media/safe/zvonok.key")
+    story.first.run("mv /media/wal/* /var/lib/pgbackrest")
     assert "has a WAL archive" in refusal(story.first, "zvonok-restore all")
-    said = story.type("zvonok-restore --to latest")
+    said = story.type("zvonok-rebuild")
+    assert "To bring them here: zvonok-restore --to latest" in said
     print(said)
     assert re.findall(r"The restore reached (.*),", said)[0] >= moment and balance(story) == before + 2000_00
     report = refusal(story.first, "zvonok-watch")

@@ -90,7 +90,7 @@ def test_a_backup_without_services_names_the_missing_files(tmp_path: Path, monke
         arguments.chosen(["all"], here)
     lines = str(refusal.value).splitlines()
     assert f"- ledger: the program {tmp_path}/bin/ledger" in lines
-    assert f"- access: the program {tmp_path}/bin/access and the configuration {tmp_path}/access.yaml" in lines
+    assert f"- access: the program {tmp_path}/bin/access and the configuration {here.configs}/access.yaml" in lines
 
 
 def test_the_remote_gets_what_it_lacks_and_loses_only_files_that_no_dump_names(tmp_path: Path) -> None:

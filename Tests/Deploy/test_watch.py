@@ -29,15 +29,16 @@ DAY = 86_400
 
 
 class InFolder(Installation):
-    """A machine with Notifier alone, whose remote `safe:` is a folder."""
+    """A machine with Notifier alone, whose remote `safe:` is a folder. Its keys count as copied there."""
 
     def __init__(self, root: Path) -> None:
-        self.configs, self.backups, self.staging_mark, self.storage = root, root / "backups", root / "staging", root / "storage"
+        self.configs, self.backups, self.staging_mark, self.storage = root / "etc", root / "backups", root / "staging", root / "storage"
         self.folder = BackupFolder(self.backups, "notifier", self.public_keys)
         self.folder.path.mkdir(parents=True)
-        self.public_keys.touch()
+        write_file(self.public_keys, "")
         write_file(off_site.rclone_config(self), f"[safe]\ntype = alias\nremote = {self.storage}\n")
         write_file(off_site.setting_file(self), "safe:\n")
+        write_file(off_site.Copies.file(self, "keys"), json.dumps({"remote": "safe:", "newest": time.time()}))
 
     def program(self, service: str) -> Path:
         return Path("/bin/false")
@@ -83,7 +84,7 @@ def test_only_encrypted_dumps_leave_and_nothing_on_the_remote_is_lost(here: InFo
     assert second == first | {new.name: new.read_bytes(), replaced: same_size} and machine.remote(here).is_ok
 
     here.choose("--backup-remote", "safe:other")
-    assert machine.remote(here) == machine.Finding(False, "no backup of notifier has left", 0)
+    assert machine.remote(here) == machine.Finding(False, f"no backup of notifier has left, so {machine.NO_REBUILD}", 0)
 
 
 def test_a_failed_copy_is_reported_and_made_up_for(here: InFolder) -> None:

@@ -95,6 +95,7 @@ def expect_mail_about_the_proxy(story: Story, next_letter: Callable[[], dict]) -
     story.type("zvonok-watch --test-mail")
     report = next_report()
     assert all(line in report for line in ("FAULT remote: no backup leaves", "ok    proxy", "ok    certificate", "ok    ledger")), report
+    assert "not encrypted" in report and "cannot be rebuilt" in report, report
     story.first.run("systemctl stop nginx; systemctl start zvonok-watch-mail nginx")
     assert "FAULT proxy" in next_report()
     proxy_is_ok = "select is_ok from identity.machine_check where name = 'proxy'"
@@ -103,13 +104,18 @@ def expect_mail_about_the_proxy(story: Story, next_letter: Callable[[], dict]) -
     assert story.sql(proxy_is_ok) == "t"
 
 
+def log_in_to_the_storage(story: Story) -> None:
+    """A folder stands in for the storage."""
+    answers = {"conf config": "conf config create safe alias remote=/media/remote"}
+    story.type("rclone --config /etc/zvonok/rclone/rclone.conf config", values=answers)
+
+
 def copy_backups_away(story: Story) -> None:
-    """Backups must be encrypted. A folder stands in for the storage."""
+    """Backups must be encrypted."""
     first = story.first
     story.type("apt install -y rclone")
     assert "there is no remote" in first.attempt("zvonok-setup --backup-remote safe:zvonok").stdout
-    answers = {"conf config": "conf config create safe alias remote=/media/remote"}
-    story.type("rclone --config /etc/zvonok/rclone/rclone.conf config", values=answers)
+    log_in_to_the_storage(story)
     story.sql("""
         insert into journal.submission_file (id, task_id, school_id, person_id, name, size, is_kept, changed_at)
         select id, id, id, id, 'photo', 5, true, now() from journal.directory_school;
@@ -117,10 +123,10 @@ def copy_backups_away(story: Story) -> None:
     story.type("zvonok-setup --backup-remote")
     assert "only encrypted backups leave" in first.attempt("zvonok-setup --encrypt-backups none").stdout
     assert "ok    remote" in story.type("zvonok-watch", values={"zvonok-watch": "zvonok-watch || true"})
-    encrypted = "cd /var/backups/zvonok; sha256sum */*.age */files/*/*"
+    encrypted = "cd /var/backups/zvonok; sha256sum */*.dump.age */files/*/*"
     dumps = first.run(encrypted)
-    assert sorted(first.run("cd /media/remote/zvonok; find * -type f ! -name '*.files' | xargs sha256sum").splitlines()) == sorted(
-        dumps.splitlines())
+    on_remote = first.run("cd /media/remote/zvonok; find * -type f ! -name '*.files' ! -path 'keys/*' | xargs sha256sum")
+    assert sorted(on_remote.splitlines()) == sorted(dumps.splitlines())
     # A file is usually older than the dumps that name it.
     first.run("touch -d '60 days ago' /media/remote/zvonok/journal/files/*/*")
     first.run("cd /var/backups/zvonok; rm -r */*.age journal/files $(ls journal/*.files | tail -1)")

@@ -1,5 +1,6 @@
 """Backup, drill and restore on a machine that has only public keys."""
 
+import shutil
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -62,6 +63,22 @@ def test_the_drill_opens_the_newest_backup_or_makes_one(site: Site, backup: Path
     said = site.deploy("drill", "access", "--folder", tmp_path)
     (made,) = set(backup.parent.glob("*.age")) - {backup}
     assert f"{made} restores" in said and outcome(site, "access", "drill") == ["f", "t"]
+
+
+def test_keys_that_are_not_saved_fail_the_backup_and_the_drill(site: Site, backup: Path, tmp_path: Path) -> None:
+    config, drill = site.layout.config / "ledger.yaml", ("drill", "ledger", "--folder", tmp_path, "--private-key", tmp_path / "first")
+    site.deploy("backup", "ledger", "--folder", tmp_path)
+    assert "they open its secrets" in site.deploy(*drill)
+    in_use = config.read_text()
+    try:
+        config.write_text("secrets: [")
+        assert "failed for keys" in site.refused("backup", "access", "--folder", tmp_path)
+    finally:
+        config.write_text(in_use)
+    shutil.rmtree(tmp_path / "keys")
+    assert "cannot be rebuilt" in site.refused(*drill)
+    site.deploy("backup", "ledger", "--folder", tmp_path)
+    site.deploy(*drill)
 
 
 def test_a_restore_without_the_key_or_of_a_cut_file_changes_nothing(site: Site, backup: Path, tmp_path: Path) -> None:

@@ -36,7 +36,8 @@ def test_a_backup_counts_while_the_remote_is_away_and_leaves_later(site: Site, t
     finally:
         for name in files:
             (config / name).unlink()
-    assert {file.name for file in storage.glob("*/*")} == {file.name for file in tmp_path.glob("access/*.age")}
+    assert {file.name for file in storage.glob("access/*")} == {file.name for file in tmp_path.glob("access/*.age")}
+    assert [file.name for file in storage.glob("keys/*")] == [max(tmp_path.glob("keys/*.age")).name]
 
 
 def test_the_report_is_made_without_database_and_broker(site: Site) -> None:

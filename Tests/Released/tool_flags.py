@@ -9,7 +9,7 @@ from installation import ROOT, StoredData
 #: By the name under which the package zvonok-tools installs each.
 TOOLS = {
     **{f"zvonok-{name}": ROOT / "deploy" / name for name in ("topology", "archive", "backup", "drill", "restore", "watch")},
-    **{name: ROOT / "deploy" / "zvonok_tools" / "setup" / name for name in ("zvonok-setup", "zvonok-certificate")},
+    **{name: ROOT / "deploy" / "zvonok_tools" / "setup" / name for name in ("zvonok-setup", "zvonok-certificate", "zvonok-rebuild")},
 }
 
 

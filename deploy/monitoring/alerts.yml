@@ -275,7 +275,7 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: The last backups have not left the machine.
+          summary: The last backups or the keys have not left the machine, so it cannot be rebuilt.
           manual: off-site.md#when-copying-fails
 
       - alert: WalArchiveFailing

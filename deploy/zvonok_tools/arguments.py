@@ -1,10 +1,12 @@
 """What the command lines of backup, drill and restore have in common."""
 
 import argparse
+import getpass
 import sys
 from collections.abc import Callable
 from pathlib import Path
 
+from . import encryption
 from .installation import SERVICES, Installation
 from .system import ERRORS, Failed
 
@@ -23,8 +25,16 @@ def parser_for(description: str | None, installation: Installation, needs_servic
     return parser
 
 
-def add_private_key(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--private-key", type=Path, metavar="FILE", help="opens encrypted backups: the file that age-keygen wrote")
+def private_key(text: str) -> Path:
+    if text != "-":
+        return Path(text)
+    key = getpass.getpass("The private key, AGE-SECRET-KEY-1…: ").encode() if sys.stdin.isatty() else sys.stdin.buffer.read()
+    return encryption.held_in_memory(key)
+
+
+def add_private_key(parser: argparse.ArgumentParser, is_required: bool = False) -> None:
+    about = "opens encrypted backups: the file that age-keygen wrote, or `-` to read the key from the standard input and store it nowhere"
+    parser.add_argument("--private-key", type=private_key, metavar="FILE", required=is_required, help=about)
 
 
 def chosen(names: list[str], installation: Installation) -> list[str]:

@@ -1,12 +1,13 @@
 """Backs up services while they run: one dump of each schema, read through before it counts.
 
 Journal's handed-in files are stored once, beside its dumps.
-Where zvonok-setup --backup-remote has named a remote, the encrypted dumps are then copied there.
+Encrypted backups include /etc/zvonok, encrypted too.
+Where zvonok-setup --backup-remote has named a remote, the encrypted files are then copied there.
 """
 
 import time
 
-from . import arguments, off_site
+from . import arguments, off_site, saved_keys
 from .dumps import BackupFolder
 from .installation import Installation, of_this_machine
 from .schema import Schema
@@ -33,9 +34,17 @@ def main() -> None:
     if options.keep_days < 1:
         parser.error("--keep-days is 1 or more")
 
-    def task(service: str) -> None:
-        folder = BackupFolder(options.folder, service, installation.public_keys)
+    def task(name: str) -> None:
+        if name == saved_keys.FOLDER:
+            saved_keys.save(installation, options.folder)
+            return
+        folder = BackupFolder(options.folder, name, installation.public_keys)
         back_up(installation, folder, options.keep_days)
         off_site.send(installation, folder)
 
-    arguments.for_each(arguments.chosen(options.services, installation), task)
+    services = arguments.chosen(options.services, installation)
+    try:
+        # The keys are saved first, so that no dump is without them, and sent last, so that a slow remote delays no dump.
+        arguments.for_each([saved_keys.FOLDER, *services], task)
+    finally:
+        off_site.send_keys(installation, options.folder)

@@ -2,6 +2,7 @@
 
 The scratch database is called like the real one, with _drill at the end, and is emptied afterwards. The services go on undisturbed.
 An encrypted backup needs --private-key. Without it the drill makes a new backup, and restores the dump that it has just encrypted.
+With the key it also proves that the saved copy of /etc/zvonok opens the secrets in the backup.
 """
 
 import contextlib
@@ -10,14 +11,18 @@ from pathlib import Path
 
 from psycopg2.extensions import make_dsn
 
-from . import arguments, encryption, handed_in
+from . import arguments, encryption, handed_in, saved_keys
 from .dumps import BackupFolder, Dump
 from .installation import Installation, of_this_machine
+from .saved_keys import SavedKeys
 from .schema import Schema, parsed, query, without_password
 from .system import ERRORS, Failed, say
 
 #: A command that fails when a service's data is wrong: books that do not add up, secrets that the configured keys do not open.
 DATA_CHECKS = {"ledger": "verify", "identity": "reseal-secrets"}
+#: The services that seal secrets, and the settings with which they open them, each with the variable that overrides it.
+SEALING_SERVICES = ("identity", "ledger")
+SEALING_KEYS = {"secrets.key": "SECRETS_KEY", "secrets.previousKey": "SECRETS_PREVIOUS_KEY"}
 
 
 def data_checks(service: str) -> list[str]:
@@ -59,6 +64,26 @@ def dump_to_drill(live: Schema, folder: BackupFolder, private_key: Path | None) 
     return folder.new_dump(live, folder.service)
 
 
+def prove_saved_keys(installation: Installation, scratch: Schema, root: Path, private_key: Path) -> None:
+    """Fails unless the newest saved keys open the secrets in the scratch schema. Keys that open nothing there must be those in use."""
+    service = scratch.name
+    if not (archives := saved_keys.archives(root)):
+        raise Failed(f"{root / saved_keys.FOLDER} has no saved keys, so the machine cannot be rebuilt; zvonok-backup saves them")
+    saved = SavedKeys.opened(archives[-1], private_key)
+    settings, in_use = saved.settings(installation, service), installation.settings(service)
+    if service in SEALING_SERVICES:
+        keys = {variable: settings.get(key, "") for key, variable in SEALING_KEYS.items()}
+        try:
+            installation.run(service, "reseal-secrets", environment=keys | {"POSTGRES_URL": scratch.conninfo})
+        except Failed as error:
+            raise Failed(f"the keys in {saved.path} do not open the secrets of the backup: {error}") from None
+    differing = [str(file) for file in [installation.archive_settings, *saved_keys.named_files(in_use)] if not saved.is_current(file)]
+    differing += [key for key in ["gosuslugi.snilsKey"] if settings.get(key) != in_use.get(key)]
+    if differing:
+        raise Failed(f"{saved.path} lacks today's {', '.join(differing)}; zvonok-backup saves the keys again")
+    say(f"{service}: {saved.path} has its keys" + (", and they open its secrets" if service in SEALING_SERVICES else ""))
+
+
 def drill(installation: Installation, folder: BackupFolder, private_key: Path | None) -> None:
     service = folder.service
     live = Schema(service, installation.setting(service, "postgres.url"))
@@ -75,8 +100,12 @@ def drill(installation: Installation, folder: BackupFolder, private_key: Path | 
                 handed_in.verify(scratch, dump.path, private_key)
             scratch.analyze()
             # `migrate` refuses a schema that this program cannot work with.
-            for command in ["migrate", *data_checks(service)]:
-                installation.run(service, command, environment={"POSTGRES_URL": scratch.conninfo})
+            installation.run(service, "migrate", environment={"POSTGRES_URL": scratch.conninfo})
+            # Before the checks of the data, which seal the secrets again with the key in use.
+            if private_key and encryption.is_encrypted(dump.path) and not installation.is_staging:
+                prove_saved_keys(installation, scratch, folder.path.parent, private_key)
+            for check in data_checks(service):
+                installation.run(service, check, environment={"POSTGRES_URL": scratch.conninfo})
         finally:
             scratch.empty()
         seconds = time.monotonic() - began

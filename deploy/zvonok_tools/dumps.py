@@ -18,6 +18,17 @@ from .system import Failed, run, write_file
 STAMP = r"\d{8}T\d{6}Z"
 
 
+def stamp_of(file: Path) -> str:
+    """Returns the time in a backup's name. Such texts sort as the times do."""
+    return file.name.rpartition("-")[2].partition(".")[0]
+
+
+def identifiers_in(plain: Path, service: str, table: str) -> set[str]:
+    """Returns the identifiers in the first column of a dump's table; none if the dump has no such table."""
+    rows = run("pg_restore", "--data-only", "--schema", service, "--table", table, "--file", "-", plain)
+    return set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE))
+
+
 @dataclass
 class Dump:
     path: Path
@@ -43,6 +54,8 @@ class Dump:
             contents = run("pg_restore", "--list", plain, environment={"LC_ALL": "C"})
             run("pg_restore", "--file", os.devnull, plain)
         except Failed as error:
+            if "unsupported version" in str(error):
+                raise Failed(f"{path} was made by a newer client of PostgreSQL; install one as new to read it: {error}") from None
             raise Failed(f"{path} is no readable dump: {error}") from None
         schemas = re.findall(r"^\d+; \d+ \d+ SCHEMA - (\S+)", contents, re.MULTILINE)
         if service not in schemas:
@@ -50,8 +63,7 @@ class Dump:
         made = re.search(r"Archive created at (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)", contents)
         if not made or f" TABLE DATA {service} migration " not in contents:
             raise Failed(f"{path} holds no data of {service}")
-        rows = run("pg_restore", "--data-only", "--schema", service, "--table", "directory_school", "--file", "-", plain)
-        schools = set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE))
+        schools = identifiers_in(plain, service, "directory_school")
         table = f"{service} {handed_in.CONTENTS} "
         has_files_apart = f" TABLE {table}" in contents and f" TABLE DATA {table}" not in contents
         return Dump(path, plain, datetime.datetime.fromisoformat(made[1]), schools, has_files_apart)
@@ -169,7 +181,7 @@ class BackupFolder:
     def prune(self, days: int, spared: Path) -> None:
         """Deletes what is older than the last `days` days that have a backup. A time without backups therefore deletes nothing."""
         def day(file: Path) -> str:
-            return file.name.rpartition("-")[2][:8]
+            return stamp_of(file)[:8]
 
         first_kept = sorted({day(file) for file in self.backups()})[-days:][0]
         for file in self.backups() + self.named("before-(restore|upgrade)"):

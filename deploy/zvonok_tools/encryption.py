@@ -3,6 +3,7 @@
 import contextlib
 import math
 import os
+import re
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,6 +20,24 @@ def nameless_file(folder: Path | None = None) -> Iterator[Path]:
     """A file that other programs can open but no folder lists: even a killed command leaves no readable dump behind."""
     with tempfile.TemporaryFile(dir=folder or os.environ.get("TMPDIR", "/var/tmp")) as file:
         yield Path("/proc/self").resolve() / "fd" / str(file.fileno())
+
+
+@contextlib.contextmanager
+def file_in_memory() -> Iterator[Path]:
+    """A file that other programs can open and that lies on no disk."""
+    with open(os.memfd_create("zvonok"), "rb") as file:
+        yield Path("/proc/self").resolve() / "fd" / str(file.fileno())
+
+
+def held_in_memory(key: bytes) -> Path:
+    """Returns a file in memory that has this key until the command ends."""
+    descriptor = os.memfd_create("zvonok")
+    os.write(descriptor, key)
+    return Path("/proc/self").resolve() / "fd" / str(descriptor)
+
+
+def is_private_key(path: Path) -> bool:
+    return bool(re.search(rb"(?m)^AGE-SECRET-KEY-1", path.read_bytes()))
 
 
 def is_encrypted(path: Path) -> bool:
@@ -42,6 +61,13 @@ def encrypt(plain: Path, target: Path, public_keys: Path) -> None:
     run("age", "--encrypt", "--recipients-file", public_keys, "--output", target, plain)
 
 
+def decrypt(path: Path, plain: Path, private_key: Path) -> None:
+    try:
+        run("age", "--decrypt", "--identity", private_key.absolute(), "--output", plain, path.absolute())
+    except Failed as error:
+        raise Failed(f"{path} is damaged, or {private_key} is not its key: {error}") from None
+
+
 @contextlib.contextmanager
 def decrypted(path: Path, private_key: Path | None) -> Iterator[Path]:
     """The file itself unless it is encrypted."""
@@ -51,10 +77,7 @@ def decrypted(path: Path, private_key: Path | None) -> Iterator[Path]:
     if not private_key:
         raise Failed(f"{path} is encrypted: name the file of its key with --private-key")
     with nameless_file() as plain:
-        try:
-            run("age", "--decrypt", "--identity", private_key.absolute(), "--output", plain, path)
-        except Failed as error:
-            raise Failed(f"{path} is damaged, or {private_key} is not its key: {error}") from None
+        decrypt(path, plain, private_key)
         yield plain
 
 

@@ -16,6 +16,7 @@ from typing import Any
 import yaml
 
 from .programs import Programs
+from .schema import Schema
 from .system import Failed, ProgramFailed, run, succeeds, wait_for
 
 SERVICES = ["identity", "ledger", "canteen", "access", "journal", "notifier"]
@@ -34,6 +35,18 @@ def flattened(tree: dict[str, Any], prefix: str = "") -> Iterator[tuple[str, str
             yield from flattened(value, f"{prefix}{key}.")
         else:
             yield f"{prefix}{key}", value
+
+
+def settings_in(text: str, file: Path) -> dict[str, str]:
+    """What a service's configuration says, by keys like `postgres.url`. `file` names it in an error."""
+    try:
+        # This loader leaves every value the text that it is.
+        tree = yaml.load(text, yaml.BaseLoader)
+    except yaml.MarkedYAMLError as error:
+        # Its own text quotes the line, which may hold a password.
+        line = error.problem_mark.line + 1 if error.problem_mark else 1
+        raise Failed(f"{file}:{line}: {error.problem}") from None
+    return dict(flattened(tree)) if isinstance(tree, dict) else {}
 
 
 class Installation:
@@ -73,20 +86,15 @@ class Installation:
         return [service for service in SERVICES if self.program(service).exists() and self.config(service).exists()]
 
     def settings(self, service: str) -> dict[str, str]:
-        """What the service's file says, by keys like `postgres.url`."""
-        try:
-            # This loader leaves every value the text that it is.
-            tree = yaml.load(self.config(service).read_text(encoding="utf-8"), yaml.BaseLoader)
-        except yaml.MarkedYAMLError as error:
-            # Its own text quotes the line, which may hold a password.
-            line = error.problem_mark.line + 1 if error.problem_mark else 1
-            raise Failed(f"{self.config(service)}:{line}: {error.problem}") from None
-        return dict(flattened(tree)) if isinstance(tree, dict) else {}
+        return settings_in(self.config(service).read_text(encoding="utf-8"), self.config(service))
 
     def setting(self, service: str, key: str) -> str:
         if value := self.settings(service).get(key):
             return value
         raise Failed(f"{self.config(service)} has no {key}")
+
+    def schema(self, service: str) -> Schema:
+        return Schema(service, self.setting(service, "postgres.url"))
 
     def virtual_host(self, service: str) -> str:
         return urllib.parse.unquote(urllib.parse.urlsplit(self.setting(service, "rabbitmq.url")).path[1:]) or "/"
@@ -95,10 +103,13 @@ class Installation:
         """The words that start the service's program, so that it gets these variables of the caller's environment."""
         return [self.program(service)]
 
+    def version(self, service: str) -> list[int]:
+        return numbers_of(run(*self.command(service), "--version"))
+
     def is_too_old(self, service: str) -> bool:
         """Whether the program fails to name the previous release or a later one as its version."""
         try:
-            return numbers_of(run(*self.command(service), "--version")) < numbers_of(PREVIOUS_RELEASE)
+            return self.version(service) < numbers_of(PREVIOUS_RELEASE)
         except ProgramFailed:
             return True
 

@@ -1,20 +1,21 @@
-"""Copies of encrypted dumps on a remote of rclone, with their lists and stored files.
+"""Copies of encrypted dumps on a remote of rclone, with their lists, stored files and keys.
 
 Nothing there is overwritten, and no dump is deleted. A stored file is deleted once no dump names it, on the remote or here.
 """
 
+import contextlib
 import datetime
 import fcntl
 import json
 import re
 import shutil
 import tempfile
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-from . import encryption, file_store
-from .dumps import BackupFolder
+from . import encryption, file_store, saved_keys
+from .dumps import BackupFolder, stamp_of
 from .installation import Installation
 from .system import ERRORS, Failed, ProgramFailed, run, say, write_file
 
@@ -47,14 +48,14 @@ def rclone(installation: Installation, *words: str | Path) -> str:
 def refuse_unknown(installation: Installation, remote: str) -> None:
     # The text is not quoted: rclone's other spellings of a remote may hold a password.
     if not (named := re.fullmatch(r"(\w[\w. -]*:).*", remote)):
-        raise Failed("--backup-remote takes a remote of rclone with a folder, like safe:zvonok")
+        raise Failed("name a remote of rclone with a folder, like safe:zvonok")
     if named[1] not in rclone(installation, "listremotes").splitlines():
         raise Failed(f"there is no remote «{named[1]}»; make it with: rclone --config {rclone_config(installation)} config")
 
 
 @dataclass
 class Copies:
-    """What is known of one service's copies on a remote."""
+    """What is known of the copies of one service, or of the keys, on a remote."""
 
     remote: str
     #: The dumps that were read back from the remote and found equal.
@@ -79,21 +80,32 @@ class Copies:
 
 
 def made_at(dump: Path) -> float:
-    return datetime.datetime.strptime(dump.name.rpartition("-")[2].partition(".")[0], "%Y%m%dT%H%M%S%z").timestamp()
+    return datetime.datetime.strptime(stamp_of(dump), "%Y%m%dT%H%M%S%z").timestamp()
 
 
 @dataclass
 class RemoteFolder:
-    """One service's folder on the remote. Names are relative to it, as they are to `local`."""
+    """The folder of one service, or of the keys, on the remote. Names are relative to it, as they are to `local`."""
 
     installation: Installation
     local: Path
     address: str
 
+    @staticmethod
+    def of(installation: Installation, remote: str, local: Path) -> "RemoteFolder":
+        return RemoteFolder(installation, local, remote + ("" if remote.endswith((":", "/")) else "/") + local.name)
+
     def sizes(self) -> dict[str, int]:
         # On most storages a folder that does not exist cannot be listed.
         rclone(self.installation, "mkdir", self.address)
-        lines = rclone(self.installation, "lsf", self.address, "--recursive", "--files-only", "--format=sp").splitlines()
+        return self.listed()
+
+    def listed(self) -> dict[str, int]:
+        """Returns the size of each file, and changes nothing."""
+        try:
+            lines = rclone(self.installation, "lsf", self.address, "--recursive", "--files-only", "--format=sp").splitlines()
+        except ProgramFailed as error:
+            raise Failed(f"{self.address} cannot be listed: {error}") from None
         return {name: int(size) for size, _, name in (line.partition(";") for line in lines)}
 
     def for_only(self, names: Collection[str], *words: str | Path) -> None:
@@ -104,6 +116,12 @@ class RemoteFolder:
             chosen.writelines(f"{name}\n" for name in sorted(names))
             chosen.flush()
             rclone(self.installation, *words, "--files-from-raw", chosen.name)
+
+    def fetch(self, names: Collection[str]) -> None:
+        self.local.mkdir(mode=0o700, parents=True, exist_ok=True)
+        self.for_only(names, "copy", self.address, self.local, "--ignore-times")
+        for name in names:
+            (self.local / name).chmod(0o600)
 
     def check(self, names: Collection[str]) -> None:
         # Many remotes have no checksums, and rclone would compare only sizes there.
@@ -164,7 +182,7 @@ def send_missing(installation: Installation, folder: BackupFolder, copies: Copie
     dumps = list(filter(may_leave, folder.named("before-[a-z]+") + backups))
     if folder.newest() not in dumps:
         raise Failed("the newest backup is not encrypted, and only encrypted ones leave the machine: see zvonok-setup --encrypt-backups")
-    remote = RemoteFolder(installation, folder.path, copies.remote + ("" if copies.remote.endswith((":", "/")) else "/") + folder.service)
+    remote = RemoteFolder.of(installation, copies.remote, folder.path)
     sizes = remote.sizes()
     copies.checked = [dump.name for dump in dumps if dump.name in copies.checked and dump.name in sizes]
     # A file that was compared for an earlier dump is not downloaded again.
@@ -179,23 +197,42 @@ def send_missing(installation: Installation, folder: BackupFolder, copies: Copie
     remote.delete_unnamed_files(sizes, dumps)
 
 
-def send(installation: Installation, folder: BackupFolder) -> None:
-    """Copies what the remote lacks, if one is set, and records the outcome for zvonok-watch."""
-    if (remote := setting(installation)) in ("", NONE):
-        return
-    record = Copies.file(installation, folder.service)
+@contextlib.contextmanager
+def recorded(installation: Installation, name: str, remote: str) -> Iterator[Copies]:
+    """Gives the record of a folder's copies, and stores it with the outcome for zvonok-watch."""
+    record = Copies.file(installation, name)
     record.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     # Not the folder's lock: a restore must not wait for an upload.
     with open(record.with_suffix(".lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        copies = Copies.load(installation, folder.service, remote)
+        copies = Copies.load(installation, name, remote)
         copies.failure = "it was interrupted"
         try:
             refuse_unknown(installation, remote)
-            send_missing(installation, folder, copies)
+            yield copies
             copies.failure = ""
         except ERRORS as error:
             copies.failure = str(error).strip().splitlines()[-1]
             raise Failed(f"the copy off the machine failed: {error}") from None
         finally:
             write_file(record, json.dumps(asdict(copies)))
+
+
+def send(installation: Installation, folder: BackupFolder) -> None:
+    """Copies what the remote lacks of a service's backups, if a remote is set."""
+    if (remote := setting(installation)) not in ("", NONE):
+        with recorded(installation, folder.service, remote) as copies:
+            send_missing(installation, folder, copies)
+
+
+def send_keys(installation: Installation, root: Path) -> None:
+    """Copies the newest saved keys below `root`, if a remote is set. Each backup saves new ones, so they never expire there."""
+    if (remote := setting(installation)) in ("", NONE):
+        return
+    with recorded(installation, saved_keys.FOLDER, remote) as copies:
+        if not (archives := list(filter(may_leave, saved_keys.archives(root.absolute())))):
+            raise Failed("no keys are saved, and only encrypted ones leave the machine: see zvonok-setup --encrypt-backups")
+        folder = RemoteFolder.of(installation, remote, archives[-1].parent)
+        folder.copy_and_check({archives[-1].name})
+        copies.newest = made_at(archives[-1])
+        say(f"{saved_keys.FOLDER}: copied to {folder.address}/{archives[-1].name} and compared")

@@ -59,15 +59,16 @@ def succeeds(*command: str | Path) -> bool:
     return subprocess.run(command, capture_output=True, check=False).returncode == 0
 
 
-def write_file(path: Path, text: str, mode: int = 0o600, group: str | None = None) -> None:
+def write_file(path: Path, content: str | bytes, mode: int = 0o600, group: str | None = None) -> None:
     """Replaces a file at once; nobody can read it before it has its mode."""
-    if not path.parent.exists():
-        path.parent.mkdir()
-        path.parent.chmod(0o755)
+    for folder in reversed(path.parents):
+        if not folder.exists():
+            folder.mkdir()
+            folder.chmod(0o755)
     partial = path.with_name(f".{path.name}.partial")
     partial.unlink(missing_ok=True)
-    with os.fdopen(os.open(partial, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="utf-8") as file:
-        file.write(text)
+    with os.fdopen(os.open(partial, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+        file.write(content.encode() if isinstance(content, str) else content)
         file.flush()
         os.fsync(file.fileno())
     if group:

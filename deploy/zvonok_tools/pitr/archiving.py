@@ -56,7 +56,9 @@ def prepare(installation: Installation, is_asked: bool) -> str:
         archive = Archive.of(installation)
         if not archive.settings.exists():
             archive.create_settings(HANDMADE_CONFIG)
-            say(f"  wrote {archive.settings} with the archive's passphrase: copy {installation.configs} to its safe place again")
+            say(f"  wrote {archive.settings} with the archive's passphrase")
+            if not installation.public_keys.exists():
+                say(f"  backups are not encrypted, so they lack it: copy {installation.configs} to its safe place again")
         switch_on(archive, may_begin=is_asked)
     except Failed as error:
         if is_asked:

@@ -1,10 +1,10 @@
-"""The remote for copies of backups, the operator's addresses, and the timers of zvonok-watch."""
+"""The saved keys, the remote for copies of backups, the operator's addresses, and the timers of zvonok-watch."""
 
 import argparse
 
-from .. import off_site
+from .. import off_site, saved_keys
 from ..installation import Installation
-from ..system import Failed, run, say, succeeds, write_file
+from ..system import ERRORS, Failed, run, say, succeeds, write_file
 from ..watch import command as watch
 from ..watch import mail
 
@@ -45,15 +45,27 @@ def make_first_copies(installation: Installation) -> None:
     """Through the units: what would fail at night fails now."""
     for service in installation.services():
         if not succeeds("systemctl", "start", f"zvonok-backup@{service}.service"):
-            failure = off_site.Copies.load(installation, service, off_site.setting(installation)).failure
-            raise Failed(f"no backup of {service} has left the machine: {failure or f'see the log of zvonok-backup@{service}.service'}")
+            copies = [off_site.Copies.load(installation, name, off_site.setting(installation)) for name in (service, saved_keys.FOLDER)]
+            failure = next((known.failure for known in copies if known.failure), f"see the log of zvonok-backup@{service}.service")
+            raise Failed(f"no whole backup of {service} has left the machine: {failure}")
     say(f"Backups are copied to {off_site.setting(installation)}.")
+
+
+def save_keys(installation: Installation) -> None:
+    """A new key or passphrase must not wait for the night. A failure does not undo the setup, and the next backup tries again."""
+    try:
+        saved_keys.save(installation, installation.backups)
+        off_site.send_keys(installation, installation.backups)
+    except ERRORS as error:
+        say(f"  {installation.configs} is not safe as it is now; remove the cause and run zvonok-setup again: {error}")
 
 
 def start(installation: Installation, options: argparse.Namespace) -> None:
     run("systemctl", "enable", "--now", "zvonok-watch.timer", "zvonok-watch-mail.timer")
     if options.backup_remote and off_site.setting(installation) != off_site.NONE:
         make_first_copies(installation)
+    else:
+        save_keys(installation)
     for name, finding in watch.check_machine(installation).items():
         if not finding.is_ok:
             say(f"  {name}: {finding.text}")

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from .. import off_site, tls
+from .. import off_site, saved_keys, tls
 from ..installation import SERVICES, Installation
 from ..pitr import health
 from ..setup import broker, choices
@@ -20,6 +20,7 @@ LEAST_FREE_SHARE = 0.15
 CERTIFICATE_NOTICE_SECONDS = 14 * 86400
 #: A day, the timer's random delay, and time for the work.
 BACKUP_AGE_SECONDS = 27 * 3600
+NO_REBUILD = "the machine cannot be rebuilt from its backups"
 #: Folders that grow, each of which may be a disk of its own.
 GROWING = ["var/log", "var/tmp", "var/lib/postgresql/*/*", "var/lib/postgresql/*/*/pg_wal", "var/lib/rabbitmq", "var/lib/pgbackrest"]
 
@@ -106,18 +107,33 @@ def certificate(installation: Installation) -> Finding | None:
     return Finding(is_ok, f"the certificate at port {port} {'expires' if left > 0 else 'expired'} on {moment(ends)}", max(0, ends))
 
 
-def remote(installation: Installation) -> Finding | None:
-    """By the service whose newest copy is oldest. A machine with single services is not where backups are made."""
-    chosen = off_site.setting(installation)
-    if chosen == off_site.NONE or (not chosen and installation.services() != SERVICES):
+def keys_on_machine(installation: Installation) -> Finding | None:
+    """For an operator who copies the backups by other means: only a fault is reported."""
+    archives = saved_keys.archives(installation.backups)
+    if archives and time.time() - off_site.made_at(archives[-1]) < BACKUP_AGE_SECONDS:
         return None
-    if not chosen:
-        return Finding(False, "no backup leaves this machine: name a remote with zvonok-setup --backup-remote", 0)
-    copies = {service: off_site.Copies.load(installation, service, chosen) for service in installation.services()}
-    newest, service = min((known.newest, service) for service, known in copies.items())
-    text = f"the last backup of {service} that left the machine is of {moment(newest)}" if newest else f"no backup of {service} has left"
-    failures = [f"copying {service} failed: {known.failure}" for service, known in copies.items() if known.failure]
-    return Finding(not failures and time.time() - newest < BACKUP_AGE_SECONDS, "; ".join([text, *failures[:1]]), newest)
+    return Finding(False, f"{NO_REBUILD}: the last backups lack {installation.configs}; run zvonok-backup all", 0)
+
+
+def remote(installation: Installation) -> Finding | None:
+    """Whether the machine could be rebuilt, by the oldest of the newest copies. A machine with single services makes no backups."""
+    chosen = off_site.setting(installation)
+    if installation.is_staging or (chosen in ("", off_site.NONE) and installation.services() != SERVICES):
+        return None
+    lacks = [] if chosen else ["no backup leaves this machine: name a remote with zvonok-setup --backup-remote"]
+    if not installation.public_keys.exists():
+        lacks.append(f"backups are not encrypted, so they lack the keys in {installation.configs}: see zvonok-setup --encrypt-backups")
+    if lacks:
+        return Finding(False, "; ".join([*lacks, NO_REBUILD]), 0)
+    if chosen == off_site.NONE:
+        return keys_on_machine(installation)
+    copies = {name: off_site.Copies.load(installation, name, chosen) for name in [*installation.services(), saved_keys.FOLDER]}
+    name = min(copies, key=lambda name: copies[name].newest)
+    newest = copies[name].newest
+    text = f"the last backup of {name} that left the machine is of {moment(newest)}"
+    failures = [f"copying {name} failed: {known.failure}" for name, known in copies.items() if known.failure]
+    lines = [text if newest else f"no backup of {name} has left, so {NO_REBUILD}", *failures[:1]]
+    return Finding(not failures and time.time() - newest < BACKUP_AGE_SECONDS, "; ".join(lines), newest)
 
 
 def archive(installation: Installation) -> Finding | None:
