@@ -2,11 +2,12 @@
 
 import contextlib
 import os
+import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 import psycopg2
 from psycopg2.extensions import make_dsn, parse_dsn
@@ -31,6 +32,18 @@ begin
     end loop;
 end $$;
 """
+#: pg_restore 17 and later sets this whatever the server's version is, and an older server refuses the name.
+NEWER_SETTING = b"SET transaction_timeout = 0;\n"
+IF_KNOWN = b"select set_config(name, '0', false) from pg_settings where name = 'transaction_timeout';\n"
+
+
+def copy_script(script: IO[bytes], target: IO[bytes]) -> None:
+    """Passes on a script of pg_restore so that a server older than the client accepts it. Only its opening settings are looked at."""
+    for line in script:
+        target.write(IF_KNOWN if line == NEWER_SETTING else line)
+        if line.startswith(b"SET client_encoding"):
+            break
+    shutil.copyfileobj(script, target)
 
 
 def parsed(conninfo: str) -> dict[str, str]:
@@ -120,20 +133,24 @@ class Schema:
         with tempfile.TemporaryFile("w+", errors="replace") as errors:
             psql = subprocess.Popen(
                 ["psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "--dbname", conninfo], env=os.environ | environment,
-                stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=errors, bufsize=0)
+                stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=errors)
             assert psql.stdin
             is_whole = False
             try:
                 psql.stdin.write(f"begin;\n{EMPTY_SCHEMA.format(schema=self.name)}".encode())
                 script = ["pg_restore", "--schema", self.name, "--no-owner", "--no-privileges", "--file", "-", str(dump)]
-                is_whole = subprocess.run(script, stdout=psql.stdin, stderr=errors, check=False).returncode == 0
+                with subprocess.Popen(script, stdout=subprocess.PIPE, stderr=errors) as reader:
+                    assert reader.stdout
+                    copy_script(reader.stdout, psql.stdin)
+                is_whole = reader.returncode == 0
                 # Only a whole script is followed by a commit; at the end of any other psql rolls back.
                 if is_whole:
                     psql.stdin.write(f"{afterwards};\ncommit;\n".encode())
             except BrokenPipeError:
                 is_whole = False
             finally:
-                psql.stdin.close()
+                with contextlib.suppress(BrokenPipeError):
+                    psql.stdin.close()
                 psql.wait()
             if psql.returncode != 0 or not is_whole:
                 errors.seek(0)
