@@ -63,13 +63,14 @@ public struct RefundPosted: Event {
     }
 }
 
-/// A charge took the balance under the sum that the guardians named; said once each time it passes it.
+/// A charge took the balance under the sum that the guardians named, or a confirmed meal overdrew the account; said once each time
+/// the balance passes that sum.
 public struct BalanceLow: Event {
     public static let name = "ledger.balance.low.v1"
 
     public let chargeID: UUID
     public let personID: UUID
-    /// The sum that the guardians named.
+    /// The sum that the guardians named; zero for an overdraft.
     public let below: Money
     public let at: Date
     public let account: AccountState

@@ -183,8 +183,9 @@ extension Transaction {
             """
             select t.id, t.kind, t.purchase, t.method, null::text as reason, t.made_at, t.business_on, t.what, t.receipt, t.by_id,
                 t.device_id, t.sale_id,
-                -- A sale with a share in cash is posted like one without a connection, also when there was one.
-                case when t.offline then not exists (select from correction c where c.about_id = t.sale_id and c.subject = 'till' offset 0)
+                -- A sale with a share in cash, and a class's meal that may overdraw, are posted like one without a connection.
+                case when t.offline and (t.purchase <> 'collective' or t.device_id is not null)
+                    then not exists (select from correction c where c.about_id = t.sale_id and c.subject = 'till' offset 0)
                     else false end as offline,
                 r.id is not null as is_reversed, t.moved, t.balance, t.position,
                 case when t.other_id = t.line_of then t.account_id else t.other_id end as other_account_id, t.asked_by_id,

@@ -10,7 +10,7 @@ import Postgres
 /// is wrong about money, and an operator must see both.
 ///
 /// What was sold without a connection is posted whatever the account says, on the till's day but never ahead of ours: a debt that
-/// everybody sees. Besides it only money that a bank has given back already takes an account below zero. What was bought is kept in
+/// everybody sees. So is the family's part of a class's confirmed meal of which a category pays the rest. What was bought is kept in
 /// Canteen's words, so that the books explain themselves without asking anyone.
 struct WhenChargeIsAsked {
     let now: Date
@@ -46,7 +46,7 @@ struct WhenChargeIsAsked {
                 case .withdrawn(let event): withdrawn.append((event, command.cause))
                 case nil: throw NotYet("the account of charge \(charge.chargeID.text) is not there")
                 }
-                if outcome.verdict == .new, charge.cash == nil, let below = outcome.lowBelow, let account = outcome.account {
+                if outcome.verdict == .new, charge.cash == nil, let below = outcome.sumPassed(by: charge), let account = outcome.account {
                     low.append(
                         (
                             BalanceLow(

@@ -1,4 +1,4 @@
--- revision 7
+-- revision 8
 -- Deciding charges: many commands in one round trip and one transaction (design §5, §7).
 --
 -- The accounts are locked first, in the order of their ids, so that two copies that share accounts wait for each
@@ -132,7 +132,7 @@ begin
                 j.balance - case when j.reason is null then j.own_part else 0 end,
                 j.version + case when j.reason is null then 1 else 0 end,
                 case when j.reason is null
-                    then charge_spent(j.spent, j.spent_on, j.purchase, j.amount - j.budget_total, j.business_on) else j.spent end,
+                    then charge_spent(j.spent, j.spent_on, j.purchase, j.counted, j.business_on) else j.spent end,
                 case when j.reason is null
                     then charge_spent_on(j.spent_on, j.purchase, j.business_on) else j.spent_on end,
                 j.meal_on, j.month, j.details, j.budget_shares, j.budget_total)::charge_decided
@@ -143,12 +143,19 @@ begin
                         -- A day that has begun ends as usual, also for a pupil whose account an order has closed during it.
                         w.is_open or w.amount = w.budget_total
                             or coalesce((select f.finishes_on from meals_account f where f.id = w.account_id) = w.meal_on, false),
-                        w.amount - w.budget_total, greatest(w.can_spend, 0), w.purchase, w.may_spend) as reason
+                        w.amount - w.budget_total,
+                        -- A class's confirmed meal of which a category pays a part never lacks money: the rest overdraws the account.
+                        case when w.purchase = 'collective' and w.device_id is null and w.expires_at is null and w.budget_total > 0
+                            then w.amount else greatest(w.can_spend, 0) end,
+                        w.purchase,
+                        -- What the limit leaves out may be spent besides what it leaves.
+                        w.may_spend + (w.amount - w.budget_total - w.counted)) as reason
                 from (
                     select s.*,
                         s.balance - s.held + s.own_amount + s.subsidy_total as can_spend,
                         s.amount - s.budget_total - s.subsidy_total as own_part,
                         charge_limit_left(s.daily_limit, s.spent, s.spent_on, s.business_on) as may_spend,
+                        charge_counted(s.amount, s.details -> 'portions', to_jsonb(s.budget_shares), null) as counted,
                         -- An own allowance is used up by a purchase of its size, or by one that needs its money.
                         s.amount > s.budget_total and (s.allowance_id is not null or s.amount - s.budget_total >= s.own_amount
                             or s.amount - s.budget_total - s.subsidy_total > s.balance - s.held) as uses_allowance
@@ -179,10 +186,11 @@ begin
                 d.details -> 'portions'
             from d order by d.id
         ), moved as (
+            -- `offline` is what lets a charge overdraw its account (`check_entries.sql`).
             insert into transfer (id, kind, account_id, made_at, business_on, amount, purchase, what, by_id, device_id,
                 sale_id, offline, month)
             select s.id, 'charge', s.account_id, at, s.business_on, s.amount, s.purchase, s.what, s.by_id, s.device_id,
-                s.sale_id, s.offline_day is not null, s.month
+                s.sale_id, s.offline_day is not null or s.own_part > 0 and s.new_balance < 0, s.month
             from split s
         ), claimed as (
             insert into budget_part (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month)

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -80,6 +81,8 @@ struct Words: Sendable {
         case .movement(_, let amount, _, true): return tr("A payment was disputed at the bank: %@ was deducted", format.money(-amount))
         case .movement(let kind, let amount, let isMisdirected, _): return movement(kind, amount, isMisdirected: isMisdirected)
         case .recount(let amount, let causes, let first, let last): return recount(amount, causes, from: first, to: last)
+        case .lowBalance(let available, _) where available < .zero:
+            return tr("The account is overdrawn by %@. Please top it up", format.money(-available))
         case .lowBalance(let available, let threshold):
             let left: String = tr(
                 "Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
@@ -135,11 +138,10 @@ struct Words: Sendable {
         return line(notice, isWoman: isWoman, showsMoney: true) + ((mark ?? sum).map { ": \($0)" } ?? "")
     }
 
-    /// «хватит на 12 учебных дней».
+    /// «хватит на 12 учебных дней, по 8 декабря».
     func lasts(_ forecast: MoneyForecast) -> String {
-        guard forecast.schoolDays > 0 else { return tr("not enough for a school day") }
-        guard forecast.schoolDays <= 100 else { return tr("enough for months") }
-        return trn(forecast.schoolDays, "enough for %d school day", "enough for %d school days")
+        guard let last = forecast.lastDay else { return forecast.lastsLong ? tr("enough for months") : tr("not enough for a school day") }
+        return tr("%@, through %@", trn(forecast.schoolDays, "enough for %d school day", "enough for %d school days"), format.date(last))
     }
 
     /// What an organisation of supplementary education has decided.

@@ -101,7 +101,8 @@ struct NaiveBooks {
         guard let purse = purses[charge.personID] else { return .noAccount }
         if charge.offlineDay != nil || own == .zero { return nil }
         guard purse.isOpen else { return .accountClosed }
-        if own > purse.balance { return .notEnoughMoney }
+        let isConfirmedMeal: Bool = charge.kind == .collective && charge.tillID == nil && charge.expiresAt == nil
+        if own > purse.balance, !isConfirmedMeal || budgetParts(of: charge).isEmpty { return .notEnoughMoney }
         let limit = DailyLimit(limit: purse.limit, spent: purse.spent[day] ?? .zero)
         return limit.forbids(own, charge.kind) ? .dailyLimit : nil
     }

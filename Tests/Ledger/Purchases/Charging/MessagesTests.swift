@@ -39,6 +39,27 @@ import Testing
         }
     }
 
+    @Test("AC-11: a confirmed meal with a budget's part overdraws the account and says so once; other meals are declined")
+    func overdraft() async throws {
+        try await school.open()
+        let cover: MealCover = MealCover(categoryID: .v7(), rate: .roubles(76))
+        let charges: [Charge] = [
+            school.meals(school.masha, [("lunch", 8_000, [cover])], .personal),
+            school.meals(school.masha, [("lunch", 8_000, [])], .collective),
+            school.meals(school.masha, [("lunch", 8_000, [cover])], .collective),
+            school.meals(school.masha, [("lunch", 8_000, [cover])], .collective, on: school.today - 1),
+        ]
+        let declined: [String] = ["ledger.charge.declined.v1 notEnoughMoney"]
+        let expected: [[String]] = [
+            declined, declined, ["ledger.charge.accepted.v1 -400", "ledger.balance.low.v1 -400"], ["ledger.charge.accepted.v1 -800"],
+        ]
+        for (charge, told) in zip(charges, expected) {
+            try await ask(charge)
+            try await expectEqual(answers(charge), told)
+        }
+        try await expect(school.firstDifference() == nil)
+    }
+
     @Test("BY-01: a charge is answered once per command, and always with the one end that its attempt has")
     func answeredWithItsEnd() async throws {
         try await school.open()
