@@ -35,6 +35,8 @@ enum WhatIsKept {
         KeptTable("absence", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("absence_note", about: ["person_id"], hides: ["told_meals", "times_retold"], isForGuardians: true, .deleted),
         KeptTable("meal_wish", about: ["person_id"], merely: ["said_by"], isForGuardians: true, .deleted),
+        KeptTable("coming_meals", about: ["person_id"], isForGuardians: true, .deleted),
+        KeptTable("stale_order", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("replaced_wish", about: ["person_id"], merely: ["said_by", "replaced_by"], isForGuardians: true, .deleted),
         KeptTable("lapsed_giver", about: ["person_id"], merely: ["giver_id"], isForGuardians: true, .deleted),
         KeptTable("home_day", about: ["person_id"], hides: ["subject_id"], .deleted),
@@ -75,7 +77,8 @@ enum WhatIsKept {
         KeptTable("relayed_sale", about: [], merely: ["sent_by"], .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("child_bans", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable(
-            "sale", about: ["person_id"], merely: ["sold_by"], hides: ["basket", "portions", "benefit", "cash_parts"], isForGuardians: true,
+            "sale", about: ["person_id"], merely: ["sold_by", "dismissed_by"],
+            hides: ["basket", "portions", "benefit", "cash_parts", "dismissed_attempt"], isForGuardians: true,
             .kept("A sale is a document of the school's books; it names nobody.")),
     ])
 

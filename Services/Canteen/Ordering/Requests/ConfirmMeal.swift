@@ -4,7 +4,6 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
-import Web
 
 /// Charges each pupil of a class whom the tutor marks as having eaten a meal, one sale each (CA-07, AC-13, D-02).
 ///
@@ -61,7 +60,7 @@ struct ConfirmMeal {
             meal, on: day, in: transaction)
         let attempts =
             try sell(charged.filter { $0.bill?.state != .refused }, school: record.schoolID, in: transaction, at: now)
-            + retry(charged.filter { $0.bill?.state == .refused }.compactMap(\.bill?.sale), in: transaction)
+            + AskedMeal.retry(charged.filter { $0.bill?.state == .refused }.compactMap(\.bill?.sale), by: by, in: transaction)
         let meals = try describe(attempts, among: charged, school: record.schoolID, in: transaction)
         let charges = zip(attempts, meals).map { charge($0, $1, school: record.schoolID, today: today, at: now) }
         try outbox.publish(charges, in: transaction)
@@ -69,17 +68,7 @@ struct ConfirmMeal {
         return charges.count
     }
 
-    /// A stored attempt whose charge has not been sent to Ledger yet.
-    private struct Asked {
-        let sale: UUID
-        let number: Int
-        let child: UUID
-        let amount: Money
-
-        var chargeID: UUID { Attempt.chargeID(of: sale, number: number) }
-    }
-
-    private func sell(_ places: [Place], school: UUID, in transaction: borrowing Transaction, at now: Date) throws -> [Asked] {
+    private func sell(_ places: [Place], school: UUID, in transaction: borrowing Transaction, at now: Date) throws -> [AskedMeal] {
         guard !places.isEmpty else { return [] }
         let places = places.sorted { $0.child.id.uuidString < $1.child.id.uuidString }
         let ids = places.map { Self.saleID(of: $0.child.id, meal, on: day, takenBack: $0.bills.count) }
@@ -108,42 +97,21 @@ struct ConfirmMeal {
             """, as: UUID.self)
         let isAsked = Set(asked)
         return zip(ids, places).filter { id, _ in isAsked.contains(id) }.map { id, place in
-            Asked(sale: id, number: 1, child: place.child.id, amount: place.served.meal.price)
+            AskedMeal(sale: id, number: 1, child: place.child.id, amount: place.served.meal.price)
         }
     }
 
-    /// Returns the name of a child's sale and charge, always in Russian.
+    /// Returns the name of a child's sale and charge.
     private func title(of child: UUID, saysDay: Bool = false) -> String {
-        let title = SellGoods.russianTitle(meal) + (saysDay ? " за \(Format(.russian).date(day))" : "")
-        return [ticks.eaten, ticks.again, ticks.second].contains { $0.contains(child) } ? title : "\(title), не отменён вовремя"
-    }
-
-    /// Starts a new attempt for each refused sale, at the sale's original price.
-    private func retry(_ refused: [UUID], in transaction: borrowing Transaction) throws -> [Asked] {
-        guard !refused.isEmpty else { return [] }
-        // Sales before attempts, always, so that no two wait for each other; whoever comes second finds it pending.
-        _ = try transaction.rows("select id from sale where id = any(\(refused)) order by id for update", as: UUID.self)
-        let opened = try transaction.rows(
-            """
-            update sale set state = 'pending', reason = null, available_kopecks = null, limit_left_kopecks = null, sold_by = \(by)
-            where id = any(\(refused)) and state = 'refused'
-            returning id, person_id, amount_kopecks, (select max(number) from attempt where sale_id = sale.id)
-            """, as: UUID.self, UUID.self, Money.self, Int?.self)
-        let asked = opened.map { id, child, amount, last in Asked(sale: id, number: (last ?? 0) + 1, child: child, amount: amount) }
-        try transaction.execute(
-            """
-            insert into attempt (charge_id, sale_id, number, state)
-            select charge, sale, number, 'asked' from unnest(\(asked.map(\.chargeID)), \(asked.map(\.sale)), \(asked.map(\.number)))
-                as a (charge, sale, number)
-            """)
-        return asked
+        let isEaten: Bool = [ticks.eaten, ticks.again, ticks.second].contains { $0.contains(child) }
+        return AskedMeal.title(of: meal, on: saysDay ? day : nil, isEaten: isEaten)
     }
 
     /// Stores with each sale, and returns, the portions and the budget's benefit for its attempt.
     ///
     /// Categories are looked up for every attempt, since a child may get one after a refusal.
-    private func describe(_ attempts: [Asked], among places: [Place], school: UUID, in transaction: borrowing Transaction) throws
-        -> [SoldMeals]
+    private func describe(_ attempts: [AskedMeal], among places: [Place], school: UUID, in transaction: borrowing Transaction)
+        throws -> [SoldMeals]
     {
         guard !attempts.isEmpty else { return [] }
         let coverage = try Coverage.of(attempts.map(\.child), at: school, on: day, in: transaction)
@@ -153,19 +121,12 @@ struct ConfirmMeal {
             let isFirstEaten = place.map { ticks.isTicked($0) && $0.box != .second } ?? false
             return SoldMeals(portions: portions, benefit: isFirstEaten ? coverage[asked.child]?.benefit(for: portions) : nil)
         }
-        try transaction.execute(
-            """
-            update sale set portions = said.portions, benefit = said.benefit
-            from unnest(\(attempts.map(\.sale)), \(meals.map(\.storedPortions)), \(meals.map(\.storedBenefit))) as said (id, portions, benefit)
-            where sale.id = said.id and sale.id = any(\(attempts.map(\.sale)))
-            """)
+        try AskedMeal.store(meals, of: attempts, in: transaction)
         return meals
     }
 
     /// Builds the charge command for an attempt.
-    ///
-    /// Statements list a charge under its posting day, so an earlier meal names its own: «Обед за 19 ноября».
-    private func charge(_ asked: Asked, _ meals: SoldMeals, school: UUID, today: Day, at now: Date) -> Charge {
+    private func charge(_ asked: AskedMeal, _ meals: SoldMeals, school: UUID, today: Day, at now: Date) -> Charge {
         Charge(
             chargeID: asked.chargeID, saleID: asked.sale, attempt: asked.number, personID: asked.child, amount: asked.amount,
             kind: .collective, what: title(of: asked.child, saysDay: day != today), by: by, soldAt: now, mealDay: day,

@@ -42,6 +42,10 @@ struct MonthChecksPage: Page {
     let months: Pager
     let isClosed: Bool
     let agreement: AgreementShown
+    let wrong: String?
+    /// What the accountant has just decided about declined meals.
+    let done: String?
+    let declined: DeclinedMealsView
     /// The checks that found problems.
     let checks: [Check]
     /// The titles of the checks that found nothing.
@@ -49,7 +53,7 @@ struct MonthChecksPage: Page {
     let unchecked: [Unchecked]
     let back: String
 
-    init(for visit: Visit, _ database: Database) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let read = try await database.read { try CheckedMonth(for: visit, in: $0) }
         let naming = read.naming
         let id = read.naming.booked.school
@@ -58,6 +62,9 @@ struct MonthChecksPage: Page {
         (school, isClosed, back) = (naming.roster.titles.school, naming.booked.isClosed, month.start(at: id))
         months = month.pager(visit) { Routes.address("/canteen/schools/{school}/month/checks", id, query: ["month": $0]) }
         agreement = AgreementShown(read.agreement, naming)
+        wrong = errors[DeclinedMealsForm.inputs.charges] ?? errors[DeclinedMealsForm.inputs.decision]
+        done = DeclinedMealsForm.done(visit)
+        declined = DeclinedMealsView(read.declined, naming, mayDecide: read.mayRecount)
         let found = Dictionary(grouping: read.findings, by: \.kind)
         let recount = read.mayRecount ? Routes.address("/ledger/schools/{school}/recount", id, query: ["month": month.iso]) : nil
         let first = MonthChecks.Kind.allCases.first { found[$0] != nil }
@@ -69,10 +76,11 @@ struct MonthChecksPage: Page {
                 items: items.sorted { $0.who.folded.compare($1.who.folded, options: .numeric) == .orderedAscending }, isOpen: kind == first,
                 recount: kind == .overclaimed || kind == .unclaimed ? recount : nil)
         }
-        passed = MonthChecks.Kind.allCases.filter { found[$0] == nil }.map { kind in
+        let clean: [String] = MonthChecks.Kind.allCases.filter { found[$0] == nil }.map { kind in
             guard kind == .absent, let days = read.uncheckedDays else { return kind.title(visit) }
             return visit.tr("%@, except for %@", kind.title(visit), days)
         }
+        passed = clean + (read.undecided == 0 ? [visit.tr("Declined meals")] : [])
         unchecked = Dictionary(grouping: read.unchecked.keys) { read.unchecked[$0]?.sorted() ?? [] }
             .sorted { $0.key.lexicographicallyPrecedes($1.key) }
             .map { days, classes in
@@ -149,7 +157,8 @@ struct MonthStepsPage: Page {
         let agreement = AgreementShown(read.agreement, read.naming)
         let query: KeyValuePairs<String, (any AddressValue)?> = ["month": booked.month.iso]
         let checks = Routes.address("/canteen/schools/{school}/month/checks", booked.school, query: query)
-        let found = MonthChecks.Kind.allCases.compactMap { kind -> String? in
+        var found: [String] = read.undecided == 0 ? [] : ["\(visit.tr("Declined meals")): \(read.undecided)."]
+        found += MonthChecks.Kind.allCases.compactMap { kind -> String? in
             let count = Set(read.findings.filter { $0.kind == kind }.map(\.subject)).count
             return count == 0 ? nil : "\(kind.title(visit)): \(count)."
         }
@@ -204,10 +213,14 @@ private struct CheckedMonth: Sendable {
     let mayRecount: Bool
     /// The problems found; empty in a closed month, to which today's documents and rates do not apply.
     let findings: [MonthChecks.Finding]
+    let declined: [DeclinedMeal]
     /// By class, the days with meals for which no lessons are known.
     let unchecked: [UUID?: Set<Day>]
     /// The pupils who were fed while absent, and have since moved to a school at which the reader may not request a refund.
     let moved: Set<UUID>
+
+    /// How many declined meals wait for the accountant.
+    var undecided: Int { declined.count { !$0.isDismissed } }
 
     /// Those days of all classes, as a list; nil if there are none.
     var uncheckedDays: String? {
@@ -217,7 +230,8 @@ private struct CheckedMonth: Sendable {
     init(for visit: Visit, in transaction: borrowing Transaction) throws {
         let booked = try BookedMonth.of(visit.uuid("school"), Month(askedIn: visit), in: transaction)
         let days = booked.isClosed ? [] : try FedDay.all(of: booked, in: transaction)
-        naming = try MonthNaming(booked, people: Set(days.map(\.person)), for: visit, in: transaction)
+        declined = try DeclinedMeal.all(of: booked, in: transaction)
+        naming = try MonthNaming(booked, people: Set(days.map(\.person) + declined.map(\.child)), for: visit, in: transaction)
         agreement = try MonthAgreement(of: booked, in: transaction)
         mayRecount = try Directory.decide(visit.viewer, .closeMealMonth, about: visit.subject, on: visit.today, in: transaction) == .allowed
         findings =

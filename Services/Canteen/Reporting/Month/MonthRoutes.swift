@@ -15,9 +15,10 @@ struct MonthRoutes {
         let database = database
         let school = RouteSubject.school(parameter: "school")
         let month = Month.input
-        book.page("/canteen/schools/{school}/month/checks", .seeMealMonth, about: school, inputs: month) {
+        book.page("/canteen/schools/{school}/month/checks", .seeMealMonth, about: school, inputs: month.and(DeclinedMealsForm.outcome)) {
             try await MonthChecksPage(for: $0, database)
         }
+        addDeclinedMeals(to: &book)
         book.page("/canteen/schools/{school}/month/steps", .seeMealMonth, about: school, inputs: month) {
             try await MonthStepsPage(for: $0, database)
         }
@@ -77,5 +78,18 @@ struct MonthRoutes {
                 try await database.read { try CompensationList(Month(askedIn: visit), for: visit, in: $0) }.paper.answer(file, visit)
             }
         }
+    }
+
+    private func addDeclinedMeals(to book: inout RouteBook) {
+        let database: Database = database
+        let school: RouteSubject = .school(parameter: "school")
+        let form: DeclinedMealsForm = DeclinedMealsForm(database: database, outbox: outbox)
+        book.page("/canteen/schools/{school}/month/declined", .closeMealMonth, about: school, inputs: Month.input) {
+            try await DeclinedMealsPage(for: $0, database)
+        }
+        book.form(
+            "/canteen/schools/{school}/month/declined", .closeMealMonth, about: school,
+            inputs: DeclinedMealsForm.inputs.and(Month.input.inQuery), again: { try await MonthChecksPage(for: $0, database, errors: $1) }
+        ) { try await form.decide($0) }
     }
 }

@@ -42,10 +42,7 @@ struct Serving: Sendable, Equatable {
             select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till,
                 \(refunded) as was_refunded, \(refundedMeals) as refunded_meals
             from \(sales(of: children, on: day))
-            where s.meal <> 'buffet' and s.undone_because is null
-                and (s.state = 'completed'
-                    or s.state = 'pending' and exists (select from attempt a where a.sale_id = s.id and a.state = 'asked'))
-                and \(counts)
+            where \(isPaidMeal) and \(counts)
             union all
             select c.id, c.person_id, c.meal, c.items, c.sold_at, c.till_name, false, array[]::text[]
             from unnest(\(Set(children).sorted())) as child (id)
@@ -70,6 +67,29 @@ struct Serving: Sendable, Equatable {
         }
         return Dictionary(found, uniquingKeysWith: +)
     }
+
+    /// Returns the SQL condition that the child of a sale has a serving of that sale's meal and day.
+    ///
+    /// - Parameter other: the sale's alias, which must not be `s`.
+    static func exists(like other: SQL) -> SQL {
+        let isSameMeal: SQL = """
+            s.person_id = \(other).person_id and s.day = \(other).day
+                and (s.meal = \(other).meal or s.portions @> jsonb_build_array(jsonb_build_object('meal', \(other).meal)))
+            """
+        return """
+            (exists (
+                select from sale s
+                where \(isSameMeal) and \(isPaidMeal) and not \(isRefunded) and \(other).meal <> all(\(refundedMeals)) offset 0)
+            or exists (select from cash_sale s where \(isSameMeal) and s.undone_at is null offset 0))
+            """
+    }
+
+    /// The condition that the sale `s` has a meal, and is paid or may still be.
+    private static let isPaidMeal: SQL = """
+        s.meal <> 'buffet' and s.undone_because is null
+            and (s.state = 'completed'
+                or s.state = 'pending' and exists (select from attempt a where a.sale_id = s.id and a.state = 'asked'))
+        """
 
     /// Returns a SQL source `s` of these children's sales on a day.
     ///
