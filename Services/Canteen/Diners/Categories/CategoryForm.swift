@@ -62,11 +62,23 @@ struct CategoryForm {
     }
 
     /// Adds or removes a daily rate; a new rate replaces one with the same first day.
+    ///
+    /// A rate that differs from the last by more than half is saved only when the form comes again with its sum confirmed.
     static func editOfRates(_ visit: Visit) async throws -> Edit {
         let reader = try await visit.formReader()
         if let removed = reader[rate.removed] { return { $0.rates.removeAll { $0.from == removed } } }
         let (amount, from) = try reader.read(rate.amount, rate.from)
-        return { $0.rates = $0.rates.filter { $0.from != from } + [MealRate(from: from, amount: amount)] }
+        let isConfirmed: Bool = reader[rate.confirmed] == amount
+        return { category in
+            let last: Money = (category.rates.last { $0.from <= from } ?? category.rates.first)?.amount ?? amount
+            guard isConfirmed || (max(amount, last) - min(amount, last)) * 2 <= last else {
+                let question: String = visit.tr(
+                    "Not saved yet: %@ differs from the last rate, %@, by more than half. If it is right, press «Set the rate» again.",
+                    visit.format.money(amount), visit.format.money(last))
+                throw FieldErrors(rate.confirmed, question)
+            }
+            category.rates = category.rates.filter { $0.from != from } + [MealRate(from: from, amount: amount)]
+        }
     }
 
     func delete(_ visit: Visit) async throws -> Answer {

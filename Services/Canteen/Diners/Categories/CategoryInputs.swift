@@ -24,6 +24,19 @@ struct RateInputs: Inputs {
     let from = Input.day("rate-from", .tr("The rate holds from")).within(days: -800...800)
     /// The button that removes a rate; its value is the rate's first day.
     let removed = Input.day("remove")
+    /// The sum that the user has confirmed, for a rate that differs much from the last one.
+    let confirmed: Input<Money> = Input<Money>.sum("confirmed", upTo: Money(roubles: 5000))
+
+    /// Returns the question with which a form came back; nil if it has none.
+    func question(in form: FormRenderer) -> RateQuestion? {
+        form.errors[confirmed].map { RateQuestion(text: $0, sum: form.text(amount)) }
+    }
+}
+
+/// The question about a rate that differs much from the last one, with the sum that a second press confirms.
+struct RateQuestion: Encodable, Sendable {
+    let text: String
+    let sum: String
 }
 
 /// The fields of a child's document.

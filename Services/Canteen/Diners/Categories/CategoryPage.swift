@@ -69,6 +69,7 @@ struct CategoryPage: Page {
     let isRateOpen: Bool
     let rate: Field
     let rateFrom: Field
+    let rateQuestion: RateQuestion?
     let address: String
     let isCategoryOpen: Bool
     let fields: CategoryFields
@@ -157,6 +158,7 @@ extension CategoryPage {
         isRateOpen = refused == .rate
         rate = form(.rate).field(CategoryForm.rate.amount)
         rateFrom = form(.rate).field(CategoryForm.rate.from, today)
+        rateQuestion = CategoryForm.rate.question(in: form(.rate))
         isCategoryOpen = refused == .category || refused == .deletion
         let own = refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : form(.category)
         fields = CategoryFields(category, own)

@@ -78,6 +78,23 @@ import Testing
         try await categories(school).map { $0.rates.map { $0.amount.kopecks / 100 } }
     }
 
+    @Test("CT-5: a rate that differs from the last by more than half needs a confirmation of that sum", arguments: [false, true])
+    func distantRate(isOfTown: Bool) async throws {
+        try await story { _, officer, accountant in
+            let user: Browser = isOfTown ? officer : accountant
+            let address: String = try #require(try await user.post(isOfTown ? list : ownList, form("Начальная школа")).location) + "/rates"
+            for (rate, confirmed) in [("9", ""), ("128", ""), ("900", "9")] {
+                let asked: Browser.Seen = try await user.post(address, ["rate": rate, "rate-from": today.iso, "confirmed": confirmed])
+                expectEqual(asked.status, .unprocessableContent)
+                expect(asked.body.contains("больше чем наполовину") && asked.body.contains("name=\"confirmed\" value=\"\(rate)\""))
+            }
+            try await expectEqual(roubles(canteen.school), [[85]])
+            try await expectEqual(user.post(address, ["rate": "127", "rate-from": today.iso]).status, .seeOther)
+            try await expectEqual(user.post(address, ["rate": "9", "rate-from": (today + 1).iso, "confirmed": "9"]).status, .seeOther)
+            try await expectEqual(roubles(canteen.school), [[85, 127, 9]])
+        }
+    }
+
     @Test("CT-5: one form sets a rate in every school of the municipality, and in no other") func oneForm() async throws {
         try await story { counter, officer, accountant in
             let sent: [String: String] = form("Начальная школа", kind: "grade")

@@ -33,6 +33,7 @@ struct TownCategoryPage: Page {
     let ratesAddress: String
     let rate: Field
     let rateFrom: Field
+    let rateQuestion: RateQuestion?
     let address: String
     let isCategoryOpen: Bool
     let fields: CategoryFields
@@ -67,6 +68,7 @@ extension TownCategoryPage {
         ratesAddress = Routes.address("/canteen/municipalities/{municipality}/categories/{category}/rates", municipality, asked)
         rate = sent.ifSent(refused == .rate).field(CategoryForm.rate.amount)
         rateFrom = sent.ifSent(refused == .rate).field(CategoryForm.rate.from, read.today)
+        rateQuestion = CategoryForm.rate.question(in: sent.ifSent(refused == .rate))
         isCategoryOpen = refused == .category || refused == .deletion
         let own: FormRenderer =
             refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : sent.ifSent(refused == .category)
