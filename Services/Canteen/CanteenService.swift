@@ -69,6 +69,7 @@ import Web
                         try KnownCharges.remember(refunds, in: tx)
                     },
                     .each(MealsRecounted.self) { heard, tx, _ in try BudgetParts.remember(heard.event, in: tx) },
+                    .each(MealRechargeConfirmed.self) { try SellRefundedMeal(confirmed: $0.event).run(in: $1, $2) },
                     .each(DayBooked.self) { heard, tx, _ in try BookedDay.remember(heard, in: tx) }.kept(in: "booked_day"),
                     .each(BooksRewound.self) { heard, tx, _ in try CompareSales.react(to: heard.event, in: tx) },
                     .batch(ChargesBooked.self) { heard, tx, _ in try BookedCharges.remember(heard, in: tx) },
@@ -91,9 +92,10 @@ import Web
         .of(MealCategoryChanged.self, revision: 3, MealCategory.told),
         .of(MealEntitlementChanged.self, revision: 2, MealEntitlement.told),
         .of(CompensationChanged.self, revision: 2, CompensationDue.told),
-        .of(OpeningListSent.self, OpeningList.told),
+        .of(OpeningListSent.self, revision: 2, OpeningList.told),
         .of(NewYearMealsChanged.self, PublishNewYearMeals.told),
         .of(BansChanged.self, ChangeBans.published),
+        .of(ComingMealsChanged.self, PublishComingMeals.told),
     ]
 
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
@@ -108,7 +110,7 @@ import Web
             ChargeFreedMeals(context: context), WarnOfEndingDocuments(context: context), SweepMealDocuments(parts),
             PublishNewYearMeals(context: context), CompareSales(context: context, zone: parts.zone), RemindOfMenu(context: context),
             DeleteOldLists(context: context), OwedCompensation(context: context), CountPortions(context: context),
-            SweepSetAsideNames(parts),
+            SweepSetAsideNames(parts), PublishComingMeals(context: context),
         ]
     }
 

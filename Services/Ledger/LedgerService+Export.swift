@@ -22,13 +22,13 @@ extension LedgerService {
             chosen_programme certificate_account certificate_claim certificate_command certificate_register
             certificate_terms certificate_rate funding_budget funding funding_month funding_movement funding_refund
             closed_register closed_register_line register_payment holder_order school_crossing
-            opening_list opening_line opening_balance
+            opening_list opening_line opening_balance set_aside_payout
             """,
             .details: """
             trip_place trip_refund
             charge refund_request desk_day partner_payment partner_conflict partner_cancel register_day register_line
             payment_part top_up_part cash_share cash_deposit
-            meal_decision
+            meal_decision recharge_request
             bank_period bank_debit bank_explanation
             register_decision statement_payment card_payment card_refund card_difference card_advance card_offset
             auto_debit chargeback_reversal
@@ -42,7 +42,7 @@ extension LedgerService {
             organisation_movement organisation_balance allowance school_calendar known_bans known_till rolled_charges
             booked_day books_check subsidy_review certificate_told meal_category meal_entitlement told_month
             supplier_paid desk_transfer account_to_recount shop_flow shop_standing card_recheck card_comparison
-            organisation_entry card_advance_review town_category_title
+            organisation_entry card_advance_review town_category_title coming_meals
             """,
         ])
 }

@@ -77,6 +77,7 @@ import Web
         .of(UnpaidDuesChanged.self, UnpaidDues.told),
         .of(AutoTopUpPauseChanged.self, PublishPauses.told),
         .of(TripPaymentChanged.self, TripPlace.payments),
+        .of(MealRechargeConfirmed.self, Recharge.told),
         .facts(ChargesBooked.self, ListBookedCharges.told),
     ]
 

@@ -44,6 +44,8 @@ enum WhatIsKept {
         KeptTable("meal_entitlement", about: ["person_id"], .deleted),
         KeptTable("limit_change", about: [], where: ofAccount, .kept(books)),
         KeptTable("refund_request", about: [], where: ofAccount, .kept(books)),
+        KeptTable(
+            "recharge_request", about: [], merely: ["asked_by", "decided_by"], hides: ["reason", "answer"], where: ofAccount, .kept(books)),
         KeptTable("subscription", about: [], where: ofAccount, .kept(books)),
         KeptTable("service_due", about: [], where: ofAccount, .kept(books)),
         KeptTable("trip_place", about: ["person_id"], merely: ["leader_id"], isForGuardians: true, .kept(books)),
@@ -55,6 +57,7 @@ enum WhatIsKept {
         KeptTable("desk_owner", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("cash_deposit", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
         KeptTable("opening_list", about: [], merely: ["sent_by", "decided_by"], .kept(books)),
+        KeptTable("set_aside_payout", about: [], merely: ["asked_by", "confirmed_by"], .kept(books)),
         KeptTable("opening_line", about: ["person_id"], isForGuardians: true, .kept(books)),
         KeptTable("opening_balance", about: [], where: ofAccount, .kept(books)),
         KeptTable("school_crossing", about: [], where: ofAccount, .kept(books)),
@@ -69,7 +72,7 @@ enum WhatIsKept {
             .kept("An order to pay stays by law as it was given.")),
         // What a payer wrote is his own, and no part of the child's file. `TendRegisters` erases it by age.
         KeptTable(
-            "statement_payment", about: ["person_id"], hides: ["payer", "purpose", "payer_digest", "purpose_digest"],
+            "statement_payment", about: ["person_id"], merely: ["released_by"], hides: ["payer", "purpose", "payer_digest", "purpose_digest"],
             .blanked("payer = null, purpose = null, words_until = null, payer_digest = '', purpose_digest = ''")),
         KeptTable("payment_part", about: [], where: ofAccount, .kept(books)),
         KeptTable("top_up_part", about: [], where: ofAccount, .kept(books)),
@@ -112,6 +115,7 @@ enum WhatIsKept {
         KeptTable("meal_signers", about: [], merely: ["set_by"], .kept("It says who signs a school's papers; whoever entered it is a number.")),
         KeptTable("closed_month", about: [], merely: ["closed_by"], .kept("A closed month stays by law, with the names of those who signed.")),
         // Canteen says when the child is forgotten.
+        KeptTable("coming_meals", about: ["person_id"], .deleted),
         KeptTable("known_bans", about: ["person_id"], .blanked("bans = '[]'")),
         ListTables.kept,
     ])

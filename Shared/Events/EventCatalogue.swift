@@ -34,7 +34,7 @@ public enum EventCatalogue {
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self, SchoolBalancesReported.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
                 MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self, TripPaymentChanged.self,
-                UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, OpeningReviewChanged.self,
+                UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, OpeningReviewChanged.self, MealRechargeConfirmed.self,
             ]),
         Publisher(
             service: "canteen",
@@ -44,6 +44,7 @@ public enum EventCatalogue {
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
                 CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, NewYearMealsChanged.self, OpeningListSent.self,
+                ComingMealsChanged.self,
             ]),
         Publisher(
             service: "access",
@@ -106,7 +107,7 @@ public enum EventCatalogue {
                 SchoolClosingPreviewed.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
                 CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, DebitWarningQueued.self,
-                YearChangeChanged.self, TripPlaceChanged.self, OpeningListSent.self,
+                YearChangeChanged.self, TripPlaceChanged.self, OpeningListSent.self, ComingMealsChanged.self,
             ]
         ),
         (
@@ -117,7 +118,7 @@ public enum EventCatalogue {
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
                 ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self, PassageChanged.self,
-                YearChangeChanged.self, TripPlaceChanged.self, PassagesConfirmed.self,
+                YearChangeChanged.self, TripPlaceChanged.self, PassagesConfirmed.self, MealRechargeConfirmed.self,
             ]
         ),
         (
@@ -157,7 +158,7 @@ public enum EventCatalogue {
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
                 UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, MealCategoryChanged.self, MealEntitlementChanged.self,
-                CardChanged.self, ListedPhoneChanged.self, PresenceReported.self,
+                CardChanged.self, ListedPhoneChanged.self, PresenceReported.self, ComingMealsChanged.self,
             ]
         ),
     ]

@@ -91,6 +91,47 @@ public struct MealsRecounted: Event {
     }
 }
 
+/// Two members of staff have agreed that a meal which was refunded as not eaten is charged again. Canteen sells it anew.
+public struct MealRechargeConfirmed: VersionedEvent {
+    public static let name = "ledger.meal-recharge.confirmed.v1"
+
+    /// The id of the new sale. It derives from the refunded charge, so a meal is sold anew once.
+    public let saleID: UUID
+    /// Always 1: a confirmation never changes.
+    public let version: Int64
+    public let refundedSaleID: UUID
+    public let personID: UUID
+    /// What the refund gave back.
+    public let amount: Money
+    /// The meals among it; the rest of the amount is the buffet's.
+    public let portions: [SoldPortions]
+    /// Who confirmed it.
+    public let by: UUID
+    public let ended: Bool
+
+    public init(
+        saleID: UUID, version: Int64 = 1, refundedSaleID: UUID, personID: UUID, amount: Money, portions: [SoldPortions], by: UUID,
+        ended: Bool = false
+    ) {
+        self.saleID = saleID
+        self.version = version
+        self.refundedSaleID = refundedSaleID
+        self.personID = personID
+        self.amount = amount
+        self.portions = portions
+        self.by = by
+        self.ended = ended
+    }
+
+    public var aggregate: UUID { saleID }
+
+    public static var example: MealRechargeConfirmed {
+        MealRechargeConfirmed(
+            saleID: Example.refund, refundedSaleID: Example.sale, personID: Example.child, amount: Money(kopecks: 10_450),
+            portions: [.example], by: Example.accountant)
+    }
+}
+
 /// What a refund gives back of one line of its charge.
 public struct RefundedLine: Codable, Sendable, Equatable {
     /// The index among the charge's portions; the index after the last stands for the buffet's goods.

@@ -43,6 +43,7 @@ import Testing
         "notifier.erasures identity.person.erased.v1": "deletes",
         "notifier.feed ledger.balance.low.v1": "tells the fact, and leaves the account in it aside",
         "canteen.ledger ledger.meals.recounted.v1": "keeps each correction once, and leaves the account in it aside",
+        "canteen.ledger ledger.meal-recharge.confirmed.v1": "sells each meal anew once, and a confirmation never changes",
         "notifier.feed ledger.meals.recounted.v1": "tells the fact, and leaves the account in it aside",
         "notifier.feed ledger.money.moved.v1": "tells the fact, and leaves the account in it aside",
         "notifier.feed ledger.service.charged.v1": "tells the fact, and leaves the account in it aside",

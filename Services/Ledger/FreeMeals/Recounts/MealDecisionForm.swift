@@ -91,6 +91,13 @@ struct MealDecisionForm {
         guard group.fingerprint == seen else {
             throw FieldErrors(RefundGroup.idInput, visit.tr("Nothing was decided: the group has changed. Look at it again."))
         }
+        let decided: Answer = .seeOther(Routes.address("/ledger/refunds", query: ["decided": id]))
+        guard !group.isRecharge else {
+            try await database.transaction { [outbox] tx in
+                try Recharge.decide(group.requests.map(\.id), refusal: refusal, by: visit.viewer.personID, in: tx, outbox, at: visit.now)
+            }
+            return decided
+        }
         let outdated: String = visit.tr("The charge was taken back or refunded meanwhile.")
         for (child, requests) in Dictionary(grouping: group.requests, by: \.child).sorted(by: { $0.key < $1.key }) {
             try await database.transaction { [outbox] tx in
@@ -106,6 +113,6 @@ struct MealDecisionForm {
                 try WhenRightsChange.note(.accounts([Account.id(of: child): first]), at: school, today: visit.today, in: tx)
             }
         }
-        return .seeOther(Routes.address("/ledger/refunds", query: ["decided": id]))
+        return decided
     }
 }

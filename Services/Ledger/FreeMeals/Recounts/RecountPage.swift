@@ -15,23 +15,6 @@ struct RecountPage: Page {
         let sums: String
     }
 
-    struct RefundsWithoutCause: Encodable, Sendable {
-        let heading: String
-        /// One line for each account.
-        let lines: [String]
-
-        init?(_ refunds: [UneatenRefund], _ visit: Visit) {
-            guard !refunds.isEmpty else { return nil }
-            heading = visit.tr(
-                "Refunded because of an order or days at home that no longer hold: %@, for %@",
-                visit.trn(refunds.count, "%d charge", "%d charges"), visit.money(refunds.map(\.amount).total))
-            lines = Dictionary(grouping: refunds, by: \.accountNumber).sorted { $0.key < $1.key }.map { number, own in
-                let days: String = Set(own.map(\.day)).sorted().map { visit.date($0) }.joined(separator: ", ")
-                return "\(number.spacedNumber): \(days) · \(visit.money(own.map(\.amount).total))"
-            }
-        }
-    }
-
     static let template = "month/recount"
     let title: String
     let section = "month"
@@ -46,8 +29,14 @@ struct RecountPage: Page {
     let notes: [String]
     /// Counts the contradicted charges that are left out of the groups while their refunds wait.
     let awaitingRefunds: String?
-    /// The refunds for meals that were not eaten, whose order or period no longer holds.
-    let withoutCause: RefundsWithoutCause?
+    /// The refunds for meals that were not eaten, which may be charged again.
+    let recharge: RechargeView?
+    /// Counts the refunded meals that wait for a second person to be charged again.
+    let awaitingRecharge: String?
+    /// The address of Canteen's fragment with the month's declined meals.
+    let declined: String
+    /// The address of Canteen's check of the month, which lists them too.
+    let checks: String
     let nothing: StateBlock?
     let made: [Made]
     let decided: [Made]
@@ -69,7 +58,7 @@ extension RecountPage {
         let firstOpen: Month?
         let made: [Made]
         let decided: [Made]
-        let withoutCause: [UneatenRefund]
+        let refunded: RefundedMeals
 
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
             name = try Directory.school(school, in: transaction)?.name ?? ""
@@ -84,8 +73,7 @@ extension RecountPage {
             firstOpen = try transaction.first(
                 "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self
             ).map { Month(of: $0).next }
-            withoutCause = try UneatenRefund.withoutCause(
-                at: school, since: month.previous.previous.first, today: visit.today, in: transaction)
+            refunded = try RefundedMeals(at: school, month: month, today: visit.today, in: transaction)
             let isOfMonth: SQL = "day between \(month.first) and \(month.next.first - 1)"
             made = try transaction.records(
                 """
@@ -145,7 +133,11 @@ extension RecountPage {
         refusal = form.errors[fields.rows] ?? form.errors[fields.choice] ?? form.errors[fields.group] ?? form.errors[fields.agreement]
         let decision: UUID? = errors == nil ? visit.query(RecountRoutes.decided) : nil
         done = try await Self.outcome(of: decision, at: school, visit, database)
-        withoutCause = RefundsWithoutCause(read.withoutCause, visit)
+        recharge = RechargeView(read.refunded, at: school, month: shown, form)
+        let asked: Int = read.refunded.all.count(where: \.isAskedAgain)
+        awaitingRecharge = asked == 0 ? nil : visit.tr("Refunded meals that wait for a second person to be charged again: %@", asked)
+        declined = Routes.address("/canteen/schools/{school}/month/declined", school, query: ["month": shown.iso])
+        checks = Routes.address("/canteen/schools/{school}/month/checks", school, query: ["month": shown.iso])
         groups = ContradictionGroup.all(in: read.recount).enumerated().map { index, group in
             ContradictionGroupView(
                 group, isFirst: index == 0, at: school, accounts: read.accounts, titles: read.titles, rates: read.rates, form)

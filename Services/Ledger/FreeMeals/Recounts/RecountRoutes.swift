@@ -22,6 +22,7 @@ struct RecountRoutes {
             try await RecountPage(for: $0, database)
         }
         MealDecisionForm(database: database, outbox: outbox).add(to: &book)
+        RechargeForm(database: database).add(to: &book)
         TouchedCharges.add(to: &book, database)
     }
 

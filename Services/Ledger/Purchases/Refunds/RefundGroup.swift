@@ -4,7 +4,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The waiting requests for refunds that the accountant made with one form. A second person decides them at once (AC-12).
+/// The waiting requests for refunds, or for undoing them, that the accountant made with one form. A second person decides them at once
+/// (AC-12).
 struct RefundGroup: Sendable {
     struct Request: Record, Sendable {
         let id: UUID
@@ -16,6 +17,8 @@ struct RefundGroup: Sendable {
         let amount: Money
         let reason: String
         let askedBy: UUID
+        /// Whether it asks to charge a refunded meal again (`Recharge`).
+        let isRecharge: Bool
 
         init(row: DatabaseRow) throws {
             id = try row["id"]
@@ -27,6 +30,7 @@ struct RefundGroup: Sendable {
             amount = try row["amount"]
             reason = try row["reason"]
             askedBy = try row["asked_by"]
+            isRecharge = try row["is_recharge"]
         }
     }
 
@@ -34,7 +38,7 @@ struct RefundGroup: Sendable {
     /// The fingerprint of the requests that the page showed.
     static let seenInput: Input<String> = Input<String>.line("seen", maximumLength: 36)
     static let answerInput: Input<String> = Input<String>.line("why", .tr("Why not"), maximumLength: AskRefund.longestReason)
-        .ifEmpty(.tr("Say in a sentence why the money is not given back."))
+        .ifEmpty(.tr("Say in a sentence why you refuse."))
 
     let id: UUID
     let schoolID: UUID
@@ -42,22 +46,31 @@ struct RefundGroup: Sendable {
     /// By account number and day.
     let requests: [Request]
 
+    var isRecharge: Bool { requests.contains(where: \.isRecharge) }
+
     var fingerprint: String { CorrectionPreview.digest(of: requests.map(\.id.text)) }
 
     /// Returns what was decided about a group of one of these schools; nil if nothing was.
     static func outcome(of id: UUID, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws -> String? {
-        let ends: [(String, Int, Money)] = try tx.rows(
+        let ends: [(Bool, String, Int, Money)] = try tx.rows(
             """
-            select state, count(*), sum(amount)::bigint from refund_request
+            select false, state, count(*), sum(amount)::bigint from refund_request
             where account_id = any(array(select account_id from meal_decision where id = \(id) and school_id = any(\(schools))))
                 and group_id = \(id) and state <> 'asked'
+            group by state
+            union all
+            select true, state, count(*), sum(amount)::bigint from recharge_request
+            where school_id = any(\(schools)) and group_id = \(id) and state <> 'asked'
             group by state order by state
-            """, as: String.self, Int.self, Money.self)
-        let sentences: [String] = ends.map { state, count, amount in
+            """, as: Bool.self, String.self, Int.self, Money.self)
+        let sentences: [String] = ends.map { isRecharge, state, count, amount in
             let charges: String = visit.trn(count, "%d charge", "%d charges")
-            return state == RefundState.confirmed.rawValue
-                ? visit.tr("Refunded: %@, for %@.", charges, visit.money(amount))
-                : visit.tr("The refund is refused: %@, for %@.", charges, visit.money(amount))
+            return switch (isRecharge, state == RefundState.confirmed.rawValue) {
+            case (false, true): visit.tr("Refunded: %@, for %@.", charges, visit.money(amount))
+            case (false, false): visit.tr("The refund is refused: %@, for %@.", charges, visit.money(amount))
+            case (true, true): visit.tr("Sent to be charged again: %@, for %@.", charges, visit.money(amount))
+            case (true, false): visit.tr("The refund stands: %@, for %@.", charges, visit.money(amount))
+            }
         }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
@@ -67,11 +80,17 @@ struct RefundGroup: Sendable {
         let requests: [Request] = try tx.records(
             """
             select r.id, r.group_id, r.school_id, m.person_id, m.number, coalesce(k.meal_on, k.business_on) as day, r.amount, r.reason,
-                r.asked_by
-            from refund_request r
+                r.asked_by, r.is_recharge
+            from (
+                select id, group_id, school_id, account_id, charge_id, amount, reason, asked_by, false as is_recharge from refund_request
+                where school_id = any(\(schools)) and state = 'asked' and group_id is not null
+                union all
+                select a.id, a.group_id, a.school_id, a.account_id, (select charge_id from refund_request where id = a.refund_id), a.amount,
+                    a.reason, a.asked_by, true
+                from recharge_request a where a.school_id = any(\(schools)) and a.state = 'asked'
+            ) r
             cross join lateral (select meal_on, business_on from charge where id = r.charge_id offset 0) k
             cross join lateral (select person_id, number from meals_account where id = r.account_id offset 0) m
-            where r.school_id = any(\(schools)) and r.state = 'asked' and r.group_id is not null
             order by m.number, day, r.id
             """, as: Request.self)
         return Dictionary(grouping: requests, by: \.groupID).sorted { $0.key < $1.key }
@@ -88,6 +107,7 @@ struct RefundGroupView: Encodable, Sendable {
     let lines: [String]
     let seen: String
     let mayDecide: Bool
+    let isRecharge: Bool
     let confirmPath: String
     let refusePath: String
     let answer: Field
@@ -96,7 +116,12 @@ struct RefundGroupView: Encodable, Sendable {
     init(_ group: RefundGroup, decides: Bool, _ form: FormRenderer) {
         let visit: Visit = form.visit
         id = group.id
-        heading = visit.tr("Meals that were not eaten: %@, for %@", group.requests.count, visit.money(group.requests.map(\.amount).total))
+        isRecharge = group.isRecharge
+        let sum: String = visit.money(group.requests.map(\.amount).total)
+        heading =
+            group.isRecharge
+            ? visit.tr("Refunded meals to charge again: %@, for %@", group.requests.count, sum)
+            : visit.tr("Meals that were not eaten: %@, for %@", group.requests.count, sum)
         reasons = Set(group.requests.map(\.reason)).sorted()
         lines = Dictionary(grouping: group.requests, by: \.accountNumber).sorted { $0.key < $1.key }.map { number, own in
             let days: String = Set(own.map(\.day)).sorted().map { visit.date($0) }.joined(separator: ", ")

@@ -20,6 +20,21 @@ extension StandingCharge {
         }.filter { $0.left > .zero }
     }
 
+    /// Returns the portions that no refund has named, as far as a sum pays for them. A part of a portion counts as a cheaper one.
+    func portions(within sum: Money) -> [SoldPortions] {
+        var rest: Money = sum
+        return lines.flatMap { line -> [SoldPortions] in
+            guard let sold = line.portions, sold.price > .zero else { return [] }
+            let left: Money = min(line.left, rest)
+            rest -= left
+            let whole: Int = Int(left.kopecks / sold.price.kopecks)
+            return [
+                SoldPortions(meal: sold.meal, ration: sold.ration, price: sold.price, quantity: whole),
+                SoldPortions(meal: sold.meal, ration: sold.ration, price: left - sold.price * whole, quantity: 1),
+            ].filter { $0.quantity > 0 && $0.price > .zero }
+        }
+    }
+
     /// Returns what a refund gives back of each line that it names.
     ///
     /// - Parameter amount: a part of one line; nil gives the lines back whole.

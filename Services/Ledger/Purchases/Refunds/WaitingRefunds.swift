@@ -31,6 +31,9 @@ struct WaitingRefunds: Page {
             from refund_request r join meals_account m on m.id = r.account_id
             where r.school_id = any(\(places.map(\.schoolID))) and r.state = 'asked'
                 and r.asked_by <> \(viewer.personID)
+            union all
+            select distinct on (group_id) school_id, null from recharge_request
+            where school_id = any(\(places.map(\.schoolID))) and state = 'asked' and asked_by <> \(viewer.personID)
             """, as: UUID.self, UUID?.self)
         guard !asked.isEmpty else { return 0 }
         let children: [ChildRecord] = try Directory.children(Array(Set(asked.compactMap(\.1))), in: tx)
