@@ -112,6 +112,11 @@ extension Directory {
         return try tx.rows("select id from directory_pupil p where id = any(\(pupils)) and \(closed)", as: UUID.self)
     }
 
+    /// Returns the SQL value of the day from which a school is closed; null while none is set.
+    public static func closingDay(ofSchool school: SQL) -> SQL {
+        "(select closing.closed_on from directory_school closing where closing.id = \(school))"
+    }
+
     /// Returns the SQL condition that a school is closed at a moment.
     public static func isClosed(school: SQL, at moment: SQL = "now()") -> SQL {
         "(\(school) = any(array(select id from directory_school where closed_at <= \(moment))))"

@@ -107,6 +107,7 @@ struct CatalogueForm {
         case .termOutOfOrder: FieldErrors(["until": visit.tr("The term ends before today or before it begins.")])
         case .repeatedWithOtherContents:
             FieldErrors(["id": visit.tr("This form was already sent with other contents. Nothing was entered a second time.")])
+        case .schoolClosed(let day): FieldErrors(["from": visit.nothingCharged(fromClosing: day)])
         case .noService: throw Problem.notFound
         case .incomplete, .notAnAmount, .noPlaces, .notByVisit, .dayOutOfReach: throw Problem.badRequest
         }

@@ -40,6 +40,7 @@ struct ChargeClass {
         else { return .notSubscribed }
         guard offer.rhythm == .visit else { throw ServiceRefused.notByVisit }
         guard day <= account.today, day > account.today - ServicePeriod.daysForVisit else { throw ServiceRefused.dayOutOfReach }
+        if let closing = offer.closingDay, closing <= day { throw ServiceRefused.schoolClosed(closing) }
         guard let subscription = try transaction.subscriptions(.children([child], of: service)).first(where: { $0.holds(on: day) }),
             let period = offer.period(holding: day, startsOn: subscription.startsOn)
         else { return .notSubscribed }
@@ -64,6 +65,8 @@ enum ServiceRefused: Error, Equatable {
     case notByVisit
     /// Not in the future, and not longer ago than a teacher may note.
     case dayOutOfReach
+    /// The school is closed from this day.
+    case schoolClosed(Day)
     /// The same form was sent before with other contents.
     case repeatedWithOtherContents
 }

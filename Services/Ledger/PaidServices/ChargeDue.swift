@@ -36,14 +36,16 @@ struct ChargeDue {
             let owed = try transaction.record(
                 """
                 select d.state, d.amount, d.what, d.first_on, d.last_on, d.attempts, s.id as service_id, s.provider_id, s.school_id,
-                    s.rhythm, s.contract_id is not null as is_of_contract, s.trip_place_id, p.name as provider
+                    s.rhythm, s.contract_id is not null as is_of_contract, s.trip_place_id, p.name as provider,
+                    s.contract_id is null and coalesce(\(PaidService.closingDay) <= d.first_on, false) as is_after_closing
                 from service_due d join paid_service s on s.id = d.service_id join provider p on p.account_id = s.provider_id
                 where d.id = \(due)
                 """, as: OwedPeriod.self),
             let account = try transaction.account(of: child, at: now)
         else { return .lapsed }
         guard owed.state == ServiceDue.State.due.rawValue else { return owed.state == ServiceDue.State.paid.rawValue ? .paid : .lapsed }
-        guard !owed.lapses || account.isOpen && account.schoolID == owed.schoolID && account.today <= owed.lastDay else {
+        let isOwed: Bool = !owed.lapses || account.isOpen && account.schoolID == owed.schoolID && account.today <= owed.lastDay
+        guard isOwed, !owed.isAfterClosing else {
             try UnpaidDues.cancel(where: "id = \(due)", of: accountID, in: transaction, outbox, at: now)
             return .lapsed
         }
@@ -154,6 +156,8 @@ private struct OwedPeriod: Record {
     let isOfContract: Bool
     let tripPlaceID: UUID?
     let provider: String
+    /// Whether the school is closed on its first day. A contract's months are held back earlier, by `Funding.dueMonths`.
+    let isAfterClosing: Bool
 
     /// Whether it is not owed any more once its period is over or the child has left.
     var lapses: Bool { !isOfContract && tripPlaceID == nil }
@@ -172,5 +176,6 @@ private struct OwedPeriod: Record {
         isOfContract = try row["is_of_contract"]
         tripPlaceID = try row["trip_place_id"]
         provider = try row["provider"]
+        isAfterClosing = try row["is_after_closing"]
     }
 }

@@ -49,11 +49,11 @@ struct ChargeSubscriptions: ScheduledJob {
         case resume
         /// The pupil has left, the subscriber has lost his rights, the service is over.
         case end
-        /// An unpaid month reaches beyond the pupil's last day or the service's.
+        /// An unpaid month reaches beyond the last day of the pupil, the service or the school.
         case shorten
         /// A period has begun.
         case begin
-        /// A place on a trip waited for its account, or what was unpaid of it has been written off.
+        /// A place on a trip waited for its account, what was unpaid of it has been written off, or its school closes before it.
         case trip
         /// The money has come.
         case retry
@@ -132,7 +132,7 @@ extension Transaction {
                                 else d.period = 'once' end)
                     and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(Self.waitsForYearChange)
                     and (s.rhythm <> 'month' or s.school_id <> all(\(resting)) or s.holidays_paid_from <= today.day)
-                    and not \(ResumeSubscription.isInGrace(at: now))
+                    and not \(ResumeSubscription.isInGrace(at: now)) and not \(Directory.isClosed(school: "s.school_id", at: "\(now)"))
                     and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
                 """
             case .trip:
@@ -141,7 +141,13 @@ extension Transaction {
                 where (not p.is_settled or p.unpaid > 0) and not (p.is_settled and exists (
                         select from service_due d join paid_service s on s.id = d.service_id
                         where d.account_id = m.id and d.state = 'due' and s.trip_place_id = p.id))
-                    and (\(last)::uuid is null or p.id > \(last)) order by p.id limit 200
+                    and (\(last)::uuid is null or p.id > \(last))
+                union
+                select p.id, p.id from trip_place p join meals_account m on m.person_id = p.person_id
+                where p.from_on >= \(SchoolZone.moscow.day(of: now) - 1) and p.from_on >= (\(now) at time zone m.time_zone)::date
+                    and p.paid + p.unpaid > 0 and \(Directory.closingDay(ofSchool: "p.school_id")) <= p.from_on
+                    and (\(last)::uuid is null or p.id > \(last))
+                order by 1 limit 200
                 """
             case .retry:
                 """

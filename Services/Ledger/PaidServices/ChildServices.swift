@@ -179,6 +179,10 @@ extension Visit {
             : tr("It ends with the pupil's leaving the school: the last day is %@. Nothing more is charged.", date(last))
     }
 
+    func nothingCharged(fromClosing day: Day) -> String {
+        tr("The school is closed from %@: nothing is charged for that day or later ones.", date(day))
+    }
+
     func state(of subscription: Subscription, _ service: PaidService, _ owed: ServiceDue?, _ reading: ServicesReading) -> String {
         let today = reading.account.today
         if let owed, service.rhythm != .visit {
@@ -212,6 +216,8 @@ extension Visit {
             return tr("It is charged as soon as the money is there, until %@; after that nothing is owed.", date(last))
         }
         guard subscription.endsOn == nil else { return nil }
+        let closing: String? = service.closingDay.map(nothingCharged(fromClosing:))
+        if service.isSchoolClosed(on: today) { return closing }
         if service.rhythm == .visit { return tr("Charged when the teacher notes a lesson.") }
         // A month is charged some time after it has begun, and waits for a change of year.
         let isBegun: Bool = reading.dues.contains { $0.serviceID == service.id && $0.last >= today }
@@ -222,7 +228,7 @@ extension Visit {
         // The month may have been charged only up to a departure.
         let hasRest: Bool = service.rhythm == .month && from > today && from < Month(of: today).next.first
         let rest: ServicePeriod? = hasRest ? service.period(holding: from, startsOn: from) : nil
-        guard let period = running ?? rest ?? service.next(after: today, startsOn: subscription.startsOn) else { return nil }
+        guard let period = running ?? rest ?? service.next(after: today, startsOn: subscription.startsOn) else { return closing }
         if reading.comingEnd.changeEnds(service, by: period.first) {
             return tr("It ends with the change of year; nothing more is charged.")
         }

@@ -237,6 +237,8 @@ struct ClassServiceForm {
             throw FieldErrors([
                 "day": visit.tr("A lesson is noted on its day or within %@ days after it.", ServicePeriod.daysForVisit - 1)
             ])
+        } catch ServiceRefused.schoolClosed(let closing) {
+            throw FieldErrors(["day": visit.nothingCharged(fromClosing: closing)])
         } catch ServiceRefused.notByVisit {
             throw Problem.notFound
         }

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -44,6 +45,9 @@ struct OfferService {
                 throw ServiceRefused.repeatedWithOtherContents
             }
             return
+        }
+        if let closing = try Directory.school(school, in: transaction)?.closedOn, closing <= max(today, terms.from) {
+            throw ServiceRefused.schoolClosed(closing)
         }
         let providerID = try transaction.openProvider(provider, of: school, at: now)
         try transaction.execute(

@@ -30,6 +30,8 @@ struct PaidService: Equatable {
     var schoolClass: UUID?
     /// That pupil's first day away from the school; nil while he stays.
     var awayFrom: Day?
+    /// The day from which the school or organisation that gives it is closed. Nothing is charged for that day or a later one.
+    var closingDay: Day?
 
     struct Price: Equatable {
         let from: Day
@@ -42,6 +44,13 @@ struct PaidService: Equatable {
 
     /// The same as a condition on a service `s`.
     static let inCatalogue: SQL = "(s.contract_id is null and s.trip_place_id is null)"
+
+    /// The `closingDay` of a service `s`.
+    static let closingDay: SQL = Directory.closingDay(
+        ofSchool: """
+            coalesce((select organisation_id from funding where contract_id = s.contract_id),
+                (select school_id from trip_place where id = s.trip_place_id), s.school_id)
+            """)
 
     /// For how many days a leaver's seat waits for his order to be cancelled.
     static let daysSeatIsKept: Int = 7
@@ -80,7 +89,11 @@ struct PaidService: Equatable {
     var placesLeft: Int? { places.map { max($0 - subscribers, 0) } }
 
     /// Whether somebody can still subscribe on a day, places aside.
-    func isOffered(on day: Day) -> Bool { !isClosed && (terms.until.map { day <= $0 } ?? true) }
+    func isOffered(on day: Day) -> Bool {
+        !isClosed && !isSchoolClosed(on: max(day, terms.from)) && (terms.until.map { day <= $0 } ?? true)
+    }
+
+    func isSchoolClosed(on day: Day) -> Bool { closingDay.map { $0 <= day } ?? false }
 
     /// What is owed for the period that holds a day.
     func period(holding day: Day, startsOn: Day) -> ServicePeriod? {
@@ -98,13 +111,14 @@ struct PaidService: Equatable {
         return nil
     }
 
-    /// Returns a month in which the pupil leaves as its share up to his last day, and any other period unchanged.
-    private func untilDeparture(_ period: ServicePeriod) -> ServicePeriod {
-        guard rhythm == .month, isInCatalogue, let awayFrom, period.first < awayFrom, awayFrom <= period.last,
-            let whole = price(on: period.first)
-        else { return period }
-        let share: Money = ServiceTerms.share(of: whole, days: period.first.days(until: awayFrom), of: Month(of: period.first).length)
-        return ServicePeriod(key: period.key, first: period.first, last: awayFrom - 1, amount: share)
+    /// Returns a month in which the pupil leaves or the school closes as its share of the days before, and nil for a period that begins
+    /// when the school is closed.
+    private func untilDeparture(_ period: ServicePeriod) -> ServicePeriod? {
+        guard !isSchoolClosed(on: period.first) else { return nil }
+        let ends: [Day] = [awayFrom, closingDay].compactMap(\.self).filter { period.first < $0 && $0 <= period.last }
+        guard rhythm == .month, isInCatalogue, let end = ends.min(), let whole = price(on: period.first) else { return period }
+        let share: Money = ServiceTerms.share(of: whole, days: period.first.days(until: end), of: Month(of: period.first).length)
+        return ServicePeriod(key: period.key, first: period.first, last: end - 1, amount: share)
     }
 
     private func rests(in period: ServicePeriod) -> Bool { !isOfContract && terms.rests(in: period, by: calendar, for: schoolClass) }
@@ -145,7 +159,8 @@ extension PaidService: Record {
             places: row["places"], audience: ServiceAudience(grades: row["grades"], classes: row["classes"]), isClosed: row["is_closed"],
             prices: zip(row["price_days", as: [Day].self], row["prices", as: [Money].self]).map { PaidService.Price(from: $0, price: $1) },
             subscribers: row["subscribers"], isOfContract: row["is_of_contract"], isOfTrip: row["is_of_trip"],
-            calendar: row["calendar", as: JSON<SchoolDaysChanged>?.self].map { SchoolDays($0.value) } ?? SchoolDays())
+            calendar: row["calendar", as: JSON<SchoolDaysChanged>?.self].map { SchoolDays($0.value) } ?? SchoolDays(),
+            closingDay: row["closing_day"])
     }
 }
 
@@ -269,7 +284,7 @@ extension Transaction {
             select s.id, s.school_id, s.provider_id, p.name as provider, s.title, s.about, s.rhythm, s.offered_from, s.offered_until,
                 s.places, s.grades, s.classes, s.closed_at is not null as is_closed, coalesce(w.days, '{}') as price_days,
                 coalesce(w.prices, '{}') as prices, s.contract_id is not null as is_of_contract, s.holidays_paid_from,
-                s.trip_place_id is not null as is_of_trip,
+                s.trip_place_id is not null as is_of_trip, \(PaidService.closingDay) as closing_day,
                 case when s.rhythm = 'month' then \(Directory.calendar(ofSchool: "s.school_id")) end as calendar,
                 (select count(*) from subscription b where b.service_id = s.id and \(PaidService.takesSeat(on: day))) as subscribers
             from paid_service s

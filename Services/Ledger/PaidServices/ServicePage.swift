@@ -68,6 +68,8 @@ extension ServicePage {
                 visit.whenTripIsReturned
             } else if let last = reading.lastDay(at: service), last < today, known?.endsOn == last {
                 visit.endByLeaving(on: last, today: today)
+            } else if let day = service.closingDay, day <= max(today, service.terms.from), running == nil {
+                visit.nothingCharged(fromClosing: day)
             } else if !maySubscribe {
                 visit.tr("Only the parent who gave you access to this account can subscribe or unsubscribe.")
             } else if running != nil || reading.isOpen(service) && !isFull {
@@ -131,6 +133,7 @@ extension ServicePage {
                     ? visit.tr("Months without school days are not charged.")
                     : visit.tr("Months without school days are charged too."))
         }
+        if let day = service.closingDay { lines.append(visit.nothingCharged(fromClosing: day)) }
         if now > reading.account.available {
             lines.append(
                 visit.tr("There is not enough on the account: %@ can be spent. Top it up first.", visit.money(max(reading.account.available, .zero))))
@@ -205,6 +208,7 @@ struct SubscriptionForm {
     private static func errors(_ refusal: SubscriptionRefused, _ visit: Visit) throws -> FieldErrors {
         switch refusal {
         case .noService, .noAccount: throw Problem.notFound
+        case .schoolClosed(let day): FieldErrors(["service": visit.nothingCharged(fromClosing: day)])
         case .noPlaces: FieldErrors(["service": visit.tr("All places are taken.")])
         case .subscribedAlready: FieldErrors(["service": visit.tr("The child is subscribed already.")])
         case .priceChanged(let due):

@@ -4,7 +4,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Replaces an unpaid month with its share up to the pupil's last day or the service's, which was entered while the month waited for money.
+/// Replaces an unpaid month with its share up to the last day of the pupil, the service or the school, which was entered while the month
+/// waited for money.
 struct ShortenDue {
     let due: UUID
 
@@ -14,7 +15,7 @@ struct ShortenDue {
         return """
             service_due d join paid_service s on s.id = d.service_id join meals_account m on m.id = d.account_id
             where d.state = 'due' and s.rhythm = 'month' and \(PaidService.inCatalogue)
-                and (s.offered_until < d.last_on or not m.is_staff and \(away) <= d.last_on)
+                and (s.offered_until < d.last_on or \(PaidService.closingDay) <= d.last_on or not m.is_staff and \(away) <= d.last_on)
             """
     }
 

@@ -33,6 +33,7 @@ struct SubscribeChild {
         }
         guard account.isOpen else { throw SubscriptionRefused.noAccount }
         guard !known.contains(where: { $0.endsOn == nil }) else { throw SubscriptionRefused.subscribedAlready }
+        if let day = offer.closingDay, day <= max(account.today, offer.terms.from) { throw SubscriptionRefused.schoolClosed(day) }
         guard offer.isOffered(on: account.today), try transaction.isOffered(offer, to: child) else { throw SubscriptionRefused.noService }
         let away: Day? = try Departure.firstDay(of: account, from: offer.schoolID, in: transaction)
         if let away, away <= max(account.today, offer.terms.from) { throw SubscriptionRefused.noService }
@@ -134,6 +135,8 @@ enum SubscriptionRefused: Error, Equatable {
     /// There is no such service at the child's school, it is over, or it is not offered to him.
     case noService
     case noAccount
+    /// The school is closed from this day, before the service would begin for him.
+    case schoolClosed(Day)
     case noPlaces
     case subscribedAlready
     /// Another sum than the page said.

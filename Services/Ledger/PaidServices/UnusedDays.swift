@@ -3,7 +3,8 @@ import Foundation
 import Kernel
 import Web
 
-/// The days of a paid month that lie after the pupil's last day at the school. Only a request for a refund returns their share.
+/// The days of a paid month that lie after the pupil's last day at the school, or the school's own. Only a request for a refund
+/// returns their share.
 struct UnusedDays: Equatable {
     let due: ServiceDue
     let first: Day
@@ -12,7 +13,9 @@ struct UnusedDays: Equatable {
 
     /// Returns those of a service whose share has not been given back in full.
     static func all(of service: PaidService, _ reading: ServicesReading) -> [UnusedDays] {
-        guard service.rhythm == .month, let last = reading.lastDay(at: service) else { return [] }
+        guard service.rhythm == .month, service.isInCatalogue,
+            let last = [reading.lastDay(at: service), service.closingDay.map { $0 - 1 }].compactMap(\.self).min()
+        else { return [] }
         let paid: [ServiceDue] = reading.dues.filter { $0.serviceID == service.id && $0.state == .paid && $0.last > last }
         return paid.compactMap { due -> UnusedDays? in
             guard let price = service.price(on: due.first) else { return nil }

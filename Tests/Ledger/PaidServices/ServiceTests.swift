@@ -92,6 +92,32 @@ import Testing
         #expect(said.filter { $0 == ServiceCharged.name }.count == 2 && said.filter { $0 == SubscriptionChanged.name }.count == 2)
     }
 
+    @Test("ID-35: nothing is charged for a day from the school's closing on, and its last month costs its share")
+    func closing() async throws {
+        try await school.open()
+        try await school.topUp(school.masha, 10_000)
+        let club: UUID = try await offer(.month, 3_100)
+        let lessons: UUID = try await offer(.visit, 100)
+        let once: UUID = try await offer(.once, 500)
+        try await subscribe(school.masha, club)
+        try await subscribe(school.masha, lessons)
+        let closing: Day = try day("2026-12-11")
+        let closed: SchoolChanged = SchoolChanged(
+            schoolID: school.school, version: 1, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [], closedOn: closing)
+        try await school.database.transaction { try Directory.apply([Told(closed)], in: $0) }
+        for day in ["2026-12-01", "2026-12-11", "2027-01-12"] { _ = try await look(day) }
+        try await expectEqual(dues(school.masha), ["2026-11 paid 1136", "2026-12 paid 1000"])
+        let then: Date = try noon("2026-12-11")
+        await #expect(throws: SubscriptionRefused.schoolClosed(closing)) { try await subscribe(school.masha, once, at: then) }
+        await #expect(throws: ServiceRefused.schoolClosed(closing)) { _ = try await offer(.once, 500, from: "2026-12-11") }
+        func note(_ day: Day) async throws -> ChargeClass.Outcome? {
+            try await ChargeClass(service: lessons, day: day, children: [school.masha], by: teacher)
+                .run(school.database, school.outbox, at: then)[school.masha]
+        }
+        await #expect(throws: ServiceRefused.schoolClosed(closing)) { _ = try await note(closing) }
+        try await expectEqual(note(closing - 1), .paid)
+    }
+
     @Test("the charge of a paid service is not reported to Canteen, which would list it as a sale that it has lost")
     func notCompared() async throws {
         try await school.open()

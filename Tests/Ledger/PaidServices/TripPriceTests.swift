@@ -103,6 +103,24 @@ import Web
         try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
+    @Test("It is not owed for a trip from the school's closing on, and is owed again after a reopening") func closing() async throws {
+        try await school.open()
+        try await nameSchool()
+        try await school.topUp(school.masha, 1_000)
+        try await hear(place(.v7(), of: school.masha, version: 1, owed: 450))
+        let steps: [(closedOn: Day?, left: Int64)] = [(school.today + 5, 1_000), (school.today + 6, 250), (school.today, 1_000), (nil, 250)]
+        for (index, step) in steps.enumerated() {
+            let changed: SchoolChanged = SchoolChanged(
+                schoolID: school.school, version: Int64(index + 2), name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                closedOn: step.closedOn)
+            try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
+            if index == 0 { try await hear(place(.v7(), of: school.masha, version: 1, owed: 300)) }
+            try await round()
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(step.left), "step \(index)")
+        }
+        try await expect(school.firstDifference() == nil)
+    }
+
     @Test("It comes back when a restored Notifier has lost the consent, however late Ledger heard of that consent")
     func lostConsent() async throws {
         try await school.open()

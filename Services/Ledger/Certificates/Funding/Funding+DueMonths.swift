@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -8,9 +9,11 @@ extension Funding {
     /// Journal tells the end only when the order has stood for seven days, because an end cannot be taken back.
     static let daysOfWaiting: Int = 14
 
-    /// Returns the unpaid months that are to be paid by a day.
+    /// Returns the unpaid months that are to be paid by a day. None is that begins when the organisation is closed.
     func dueMonths(on today: Day, in tx: borrowing Transaction) throws -> [FundingMonth] {
-        let begun: [FundingMonth] = unpaidMonths(begunBy: today)
+        let unpaid: [FundingMonth] = unpaidMonths(begunBy: today)
+        let organisation: SchoolRecord? = try unpaid.isEmpty ? nil : Directory.school(organisationID, in: tx)
+        let begun: [FundingMonth] = unpaid.filter { organisation?.isClosed(on: $0.firstDay) != true }
         guard endsOn == nil, !begun.isEmpty else { return begun }
         let ordered: SQL = Departure.firstDay(of: "m.person_id", from: nil, today: "\(today)::date")
         let found: Day?? = try tx.first(
@@ -20,7 +23,7 @@ extension Funding {
         return begun.filter { $0.firstDay < gone || $0.firstDay + Self.daysOfWaiting <= today }
     }
 
-    /// Whether months have begun, and all of them wait because the pupil has left.
+    /// Whether months have begun, and all of them wait because the pupil has left or the organisation is closed.
     func isWaiting(on today: Day, in tx: borrowing Transaction) throws -> Bool {
         try !unpaidMonths(begunBy: today).isEmpty && dueMonths(on: today, in: tx).isEmpty
     }

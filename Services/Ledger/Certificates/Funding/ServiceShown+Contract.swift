@@ -25,9 +25,10 @@ extension ServiceShown {
         let next =
             owed > .zero
             ? visit.tr("It is owed by the contract, and is charged as soon as the money is there.")
-            : coming.map {
-                reading.isPupil(on: $0.from)
-                    ? visit.tr("%@ is charged on %@", visit.money($0.price), visit.date($0.from))
+            : coming.map { month -> String in
+                if let day = service.closingDay, day <= month.from { return visit.nothingCharged(fromClosing: day) }
+                return reading.isPupil(on: month.from)
+                    ? visit.tr("%@ is charged on %@", visit.money(month.price), visit.date(month.from))
                     : visit.tr("It ends with the pupil's leaving the school; nothing more is charged.")
             }
         self.init(

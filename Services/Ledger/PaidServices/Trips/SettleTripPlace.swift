@@ -14,19 +14,26 @@ struct SettleTripPlace {
     private var service: UUID { TripPlace.serviceID(of: id) }
     private var subscription: UUID { .derived(from: id, "ledger.subscription") }
 
-    /// - Returns: false while Ledger does not know the account or the school; `ChargeSubscriptions` tries again.
+    /// Nothing is charged for a trip that begins when its school is closed, and the price of one that has not passed goes back.
+    ///
+    /// - Returns: false while Ledger does not know the account or the school, and while a closing holds back the price of a coming
+    ///   trip, since the school may be reopened; `ChargeSubscriptions` tries again.
     @discardableResult
     func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
         guard let child = try TripPlace.of(id, in: tx)?.child, try !tx.lock(accounts: [Account.id(of: child)]).isEmpty,
-            let place = try TripPlace.of(id, in: tx), let account = try tx.account(of: child, at: now)
+            var place = try TripPlace.of(id, in: tx), let account = try tx.account(of: child, at: now)
         else { return false }
         let dues: [ServiceDue] = try tx.serviceDues(.service(service, of: account.id))
+        let paid: Money = dues.filter { $0.state == .paid }.map { $0.amount - $0.refunded }.total
+        let school: SchoolRecord? = try Directory.school(place.schoolID, in: tx)
+        let isClosed: Bool = place.owed > .zero && school?.isClosed(on: place.from) == true
+        let isHeldBack: Bool = isClosed && place.from >= account.today
+        if isClosed { place.owed = isHeldBack ? .zero : min(place.owed, paid) }
         if dues.isEmpty, place.owed > .zero {
-            guard let school = try Directory.school(place.schoolID, in: tx) else { return false }
+            guard let school else { return false }
             try open(place, providedBy: school.name, account, in: tx, at: now)
         }
         try describe(place, today: account.today, in: tx)
-        let paid: Money = dues.filter { $0.state == .paid }.map { $0.amount - $0.refunded }.total
         try giveBack(paid - place.owed, of: dues, place, in: tx, outbox, at: now)
         let missing: Money = try place.owed - paid - writtenOff(of: dues, in: tx)
         let waiting: ServiceDue? = dues.first { $0.state == .due }
@@ -37,9 +44,9 @@ struct SettleTripPlace {
             }
             if missing > .zero { try charge(missing, number: dues.count + 1, place, account, in: tx, outbox, at: now) }
         }
-        try tx.execute("update trip_place set is_settled = true where id = \(id) and not is_settled")
+        try tx.execute("update trip_place set is_settled = \(!isHeldBack) where id = \(id) and is_settled = \(isHeldBack)")
         try TripPlace.publishPayment(of: id, in: tx, outbox, at: now)
-        return true
+        return !isHeldBack
     }
 
     private func open(

@@ -12,7 +12,7 @@ struct TripPlace: Sendable {
     let title: String
     let from: Day
     let until: Day
-    let owed: Money
+    var owed: Money
     let leaderID: UUID
 
     static func serviceID(of place: UUID) -> UUID { .derived(from: place, "ledger.service") }

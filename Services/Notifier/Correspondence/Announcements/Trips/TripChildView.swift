@@ -87,7 +87,8 @@ extension TripChildView {
             case .silent: visit.tr("No answer yet")
             }
         let buttons: Buttons? = Buttons(for: child, offering: family.contacts[child.record.id], on: trip, form)
-        var card: TripCard? = family.cards.first { $0.childID == child.record.id }
+        let closing: Day? = visit.closing(before: trip)
+        var card: TripCard? = family.cards.first { $0.childID == child.record.id && closing == nil }
         card?.owed = consent.owed(for: trip)
         // Whoever has refused reads what a consent would leave only beside its button.
         card?.offersConsent = buttons?.consent != nil && consent.standing == .silent
@@ -101,7 +102,7 @@ extension TripChildView {
                 return $0.isYes ? visit.tr("Consent: %@", signature) : visit.tr("Refusal: %@", signature)
             },
             explanation: Self.explanation(child, trip, visit),
-            payment: text?.money, topUp: text?.topUp,
+            payment: closing.flatMap { child.seesMoney ? visit.nothingCharged(fromClosing: $0) : nil } ?? text?.money, topUp: text?.topUp,
             balanceAfterConsent: child.seesMoney && buttons?.consent != nil && consent.standing == .refused ? card?.balance(words) : nil,
             wrong: form.errors[AnswerTrip.inputs.isYes], buttons: buttons)
     }
@@ -135,6 +136,18 @@ extension TripChildView {
     }
 }
 
+extension Visit {
+    /// Returns the day from which the school of a coming trip with a price is closed, if the trip begins on it or later.
+    fileprivate func closing(before trip: Trip) -> Day? {
+        let school: SchoolRecord? = schools.first { $0.id == trip.announcement.schoolID && $0.isClosed(on: trip.plan.from) }
+        return trip.plan.price > .zero && !trip.hasBegun(at: now) ? school?.closedOn : nil
+    }
+
+    func nothingCharged(fromClosing day: Day) -> String {
+        tr("The school is closed from %@: nothing is charged for that day or later ones.", format.date(day))
+    }
+}
+
 extension TripChildView.Buttons {
     /// Nil where the reader has nothing to press.
     fileprivate init?(for child: TripFamily.Child, offering contact: String?, on trip: Trip, _ form: FormRenderer) {
@@ -160,7 +173,7 @@ extension TripChildView.Buttons {
             address: Routes.address("/notifier/children/{child}/trips/{trip}/answer", id, trip.id),
             consent: offersYes ? trip.plan.consent : nil,
             contact: takesContact ? form.field(AnswerTrip.inputs.contact, contact, id: "phone-\(id.text)") : nil,
-            money: trip.plan.price > .zero ? money : nil, isWarned: !isOpen,
+            money: trip.plan.price > .zero && visit.closing(before: trip) == nil ? money : nil, isWarned: !isOpen,
             yes: offersYes ? visit.tr("I give my consent") : takesContact ? visit.tr("Save the phone number") : nil,
             no: own == false ? nil : own == true ? visit.tr("Withdraw my consent") : visit.tr("I refuse"),
             isFolded: (own != nil || goes) && form.typed == nil)

@@ -58,6 +58,8 @@ struct TripDraft: Sendable {
         }
         if price > .zero, price != before?.plan.price, !modules.has(.wallet) {
             errors[inputs.price.name] = visit.tr("This school keeps no accounts here, so a price cannot be charged.")
+        } else if price > .zero, let closing = school.closedOn, closing <= plan.until, isAsked || price != before?.plan.price {
+            errors[inputs.price.name] = visit.nothingCharged(fromClosing: closing)
         }
         try errors.throwIfAny()
         self.title = title
