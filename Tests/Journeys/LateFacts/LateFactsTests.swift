@@ -13,7 +13,7 @@ import Testing
 
 @Suite("Two months of facts, on time and late") struct LateFactsTests {
     @Test(
-        "SM-3, SM-5, SM-10, SM-12, AC-12, SC-08, EX-9: whenever facts come, books and bank have the model's sums, and closed papers stay",
+        "SM-3, SM-5, SM-10, SM-12, AC-11, AC-12, SC-08, EX-9: whenever facts come, all sums are the model's, and closed papers stay",
         arguments: Seeds.of(0..<8), [false, true])
     func history(seed: Int, isLate: Bool) async throws {
         let history = MealHistory(seed: seed)
@@ -86,6 +86,7 @@ private struct PlayedHistory: Sendable {
         switch entry.fact {
         case .closed(let school, let month):
             let accountant: AccountantAtWork = accountants[school]
+            try await chargeDeclined(at: school)
             try await accountant.endWaits()
             try await sumUp()
             try await recount(at: school, month: month)
@@ -97,6 +98,9 @@ private struct PlayedHistory: Sendable {
             try await accountants[school].strike(
                 TwoCanteens.day(days.lowerBound)...TwoCanteens.day(days.upperBound), month: month,
                 isClosed: signed[Closing(school: school, month: month)] != nil)
+        case .refunded(let sale, _, _) where sale.way == .withClass:
+            try await chargeDeclined(at: sale.school)
+            try await canteens.tell(entry.fact)
         default: try await canteens.tell(entry.fact)
         }
     }
@@ -107,6 +111,7 @@ private struct PlayedHistory: Sendable {
     private func finish() async throws {
         let end: Int = MealHistory.lastDay * 24
         canteens.setClock(hour: end + 12)
+        for school in accountants.indices { try await chargeDeclined(at: school) }
         for accountant in accountants { try await accountant.endWaits() }
         try await sumUp()
         canteens.setClock(hour: end + 13)
@@ -115,6 +120,37 @@ private struct PlayedHistory: Sendable {
         for school in accountants.indices {
             for month in AccountantAtWork.months.indices {
                 try await expect(!recount(at: school, month: month), "nothing had led to month \(month)")
+            }
+        }
+    }
+
+    /// Charges what the checks list as declined. Before and after, each confirmed meal is either listed or in exactly one act.
+    private func chargeDeclined(at school: Int) async throws {
+        let accountant: AccountantAtWork = accountants[school]
+        for isCharged in [false, true] {
+            var listed: Set<UUID> = []
+            for month in AccountantAtWork.months.indices {
+                let checks: String = accountant.page("month/checks", of: "canteen", month: month)
+                listed.formUnion(try await accountant.browser.declinedMeals(at: checks))
+            }
+            expect(!isCharged || listed.isEmpty, "\(listed)")
+            let attempts: [(UUID, UUID)] = try await canteens.site.canteen.database.rows(
+                """
+                select s.id, a.charge_id from sale s join attempt a on a.sale_id = s.id
+                where s.school_id = \(accountant.school) and s.class_id is not null
+                """, as: UUID.self, UUID.self)
+            let supplier: UUID = OrganisationAccount.supplier.id(of: accountant.school)
+            let inActs: [UUID] = try await ledger.rows(
+                "select charge_id from meal_line where kind = 'charge' and supplier_id = \(supplier)", as: UUID.self)
+            for (sale, own) in Dictionary(grouping: attempts, by: \.0) {
+                let charges: [UUID] = own.map(\.1)
+                expectEqual(charges.count(where: listed.contains) + inActs.count(where: charges.contains), 1, "sale \(sale)")
+            }
+            guard !listed.isEmpty else { return }
+            for month in AccountantAtWork.months.indices {
+                try await accountant.browser.decideDeclined(
+                    Array(listed), "charge", at: accountant.page("month/declined", of: "canteen", month: month))
+                try await canteens.site.deliver()
             }
         }
     }
@@ -154,7 +190,8 @@ private struct PlayedHistory: Sendable {
             let account: Account? = try await ledger.read {
                 try $0.account(of: canteens.child(child), at: canteens.site.now)
             }
-            sums["family \(child)"] = try TwoCanteens.paidIn + MoneyHistory.added(to: child) - #require(account).balance.kopecks
+            let paidIn: Int64 = TwoCanteens.paidIn(for: child) + MoneyHistory.added(to: child)
+            sums["family \(child)"] = try paidIn - #require(account).balance.kopecks
         }
         for (school, accountant) in accountants.enumerated() {
             var all = Shares()

@@ -58,7 +58,7 @@ struct MealModel: Sendable {
         for child in MealHistory.grades.indices {
             let isAtFirst: Bool = (MealHistory.firstSchool(of: child) == 0) == (moves[child] == nil)
             let holder: MoneyHistory.Organisation = isAtFirst ? .newSupplier : .secondSchool
-            let balance: Int64 = TwoCanteens.paidIn + MoneyHistory.added(to: child) - all["family \(child)", default: 0]
+            let balance: Int64 = TwoCanteens.paidIn(for: child) + MoneyHistory.added(to: child) - all["family \(child)", default: 0]
             all["bank \(holder)", default: 0] += balance
         }
         for school in MealHistory.schools {

@@ -18,6 +18,9 @@ struct TwoCanteens: Sendable {
 
     let site: WeekSchool
 
+    /// Children 4 and 5 are poor: their cash is paid in for children 2 and 7, who stay at the same schools.
+    static func paidIn(for child: Int) -> Int64 { [2: 2 * paidIn, 4: 0, 5: 0, 7: 2 * paidIn][child] ?? paidIn }
+
     static func day(_ number: Int) -> Day { MonthSchool.october(1 + number) }
 
     func school(_ number: Int) -> UUID { .derived(from: site.id, "school \(number)") }
@@ -40,8 +43,9 @@ struct TwoCanteens: Sendable {
                     personID: child(number), version: 1, name: PersonName(surname: "Ученица\(number)", given: "Анна"),
                     gender: .female, accent: .sea, schoolID: school(first), isPupil: true))
             try await place(number, movedOn: nil)
+            guard Self.paidIn(for: number) > 0 else { continue }
             let topUp = TopUpAtDesk(
-                id: .v7(), child: child(number), amount: Money(kopecks: Self.paidIn), receipt: "\(number)",
+                id: .v7(), child: child(number), amount: Money(kopecks: Self.paidIn(for: number)), receipt: "\(number)",
                 by: accountant(of: first))
             _ = try await site.ledger.database.transaction { try topUp.run(in: $0, site.ledger.outbox, at: site.now) }
         }
@@ -199,8 +203,10 @@ struct TwoCanteens: Sendable {
     }
 
     private func refund(_ kopecks: Int64, for goods: MealHistory.Goods?, of sale: MealHistory.Sale) async throws {
-        let request = AskRefund(
-            id: .v7(), chargeID: Attempt.chargeID(of: id(of: sale), number: 1), child: child(sale.child),
+        let paid: [UUID] = try await site.canteen.database.rows(
+            "select charge_id from attempt where sale_id = \(id(of: sale)) and state = 'accepted'", as: UUID.self)
+        let request = try AskRefund(
+            id: .v7(), chargeID: #require(paid.first), child: child(sale.child),
             amount: Money(kopecks: kopecks), reason: "Не ела", by: site.mother,
             lines: Set(sale.goods.indices.filter { sale.goods[$0] == goods }))
         try await site.ledger.database.transaction { tx in

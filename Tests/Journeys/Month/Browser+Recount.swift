@@ -26,7 +26,33 @@ private struct ListedGroups: Decodable {
     let decisions: String
 }
 
+private struct ListedDeclined: Decodable {
+    struct Row: Decodable {
+        let id: UUID
+    }
+
+    struct List: Decodable {
+        let isDismissed: Bool
+        let rows: [Row]
+    }
+
+    struct Declined: Decodable {
+        let lists: [List]
+    }
+
+    let declined: Declined
+}
+
 extension Browser {
+    /// Returns the charges that a page lists as declined: the undecided ones, or the dismissed ones.
+    func declinedMeals(at path: String, dismissed: Bool = false) async throws -> [UUID] {
+        try await monthPage(path, as: ListedDeclined.self).declined.lists.filter { $0.isDismissed == dismissed }.flatMap(\.rows).map(\.id)
+    }
+
+    func decideDeclined(_ charges: [UUID], _ decision: String, at path: String) async throws {
+        try await expectEqual(post(path, fields: [("decision", decision)] + charges.map { ("charge", $0.text) }).status, .seeOther)
+    }
+
     /// Applies every decision that the page of a recount proposes, of which there must be one at least.
     func applyProposedRecount(at path: String, reason: String) async throws {
         let listed: ListedGroups = try await monthPage(path, as: ListedGroups.self)
