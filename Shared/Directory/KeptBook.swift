@@ -137,6 +137,7 @@ public struct KeptBook: Sendable {
         try tx.setStatementTimeout(.seconds(600))
         try traces(person, tx)
         for table in tables { try table.forget(person, in: tx) }
+        try ProtectiveAct.forget(person, in: tx)
     }
 
     /// What a service listens to about people who are forgotten.

@@ -23,6 +23,7 @@ public struct Outbox: Sendable {
     public let signal: CommitSignal
     /// How many messages of history and replays leave in a second, after live ones. With nil they are written as live ones.
     var backlogRate: Int?
+    private var isMuted: Bool = false
 
     /// - Parameter historyPerSecond: the limit for history and replays; 0 sets none.
     public init(service: String, epoch: Int64 = 1, prefix: String = "", historyPerSecond: Int = 0) {
@@ -47,6 +48,13 @@ public struct Outbox: Sendable {
         var fixed = self
         fixed.sharedEpoch = SharedEpoch(epoch)
         return fixed
+    }
+
+    /// The same outbox, which drops everything that is published through it.
+    public var muted: Outbox {
+        var muted: Outbox = self
+        muted.isMuted = true
+        return muted
     }
 
     /// Says one event or sends one command.
@@ -108,7 +116,7 @@ public struct Outbox: Sendable {
         _ events: [(E, Cause?)], to queue: String?, key: String = E.name, isRepublished: Bool = false, isHistory: Bool = false,
         in transaction: borrowing Transaction
     ) throws {
-        guard !events.isEmpty else { return }
+        guard !events.isEmpty, !isMuted else { return }
         let (now, epoch) = (Date(), epoch)
         let encoder = EventCoding.encoder
         var ids: [UUID] = []

@@ -21,10 +21,17 @@ public struct ExportInventory: Sendable {
         let stored = try await database.rows("select tablename::text from pg_tables where schemaname = current_schema()", as: String.self)
         let listed = tables + Self.shared.tables
         let unlisted = stored.filter { table in
-            listed.count { $0.hasSuffix("*") ? table.hasPrefix($0.dropLast()) : $0 == table } != 1
+            listed.count { Self.pattern($0, matches: table) } != 1
         }
         return unlisted.sorted().map { "\($0) must stand once in the service's export inventory: export it, or give the reason" }
             + Set(tables).subtracting(stored).sorted().map { "\($0) is no table" }
+    }
+
+    /// Returns whether a shared module has brought a table into the service.
+    static func isShared(_ table: String) -> Bool { shared.tables.contains { pattern($0, matches: table) } }
+
+    private static func pattern(_ pattern: String, matches table: String) -> Bool {
+        pattern.hasSuffix("*") ? table.hasPrefix(pattern.dropLast()) : pattern == table
     }
 
     /// The tables that the shared modules bring into a service.
@@ -36,7 +43,7 @@ public struct ExportInventory: Sendable {
             .settings: "list_column",
             .working: """
             directory_* web_* migration living_text outbox inbox attempted owner_epoch republished backup_outcome
-            database_history database_heartbeat peer needed_state recent_erasure replay_cursor run_closing school_turn
+            database_history database_heartbeat peer needed_state recent_erasure replay_cursor run_closing school_turn protective_act
             """,
         ])
 }

@@ -39,6 +39,8 @@ public protocol SchoolService: Sendable {
     static func routes(_ parts: Parts) -> RouteBook
     /// What it can say again from its present state.
     static var republications: [Republication] { get }
+    /// The acts that protect somebody, which a restore applies again.
+    static var protections: ProtectionBook { get }
     /// Runs once after the database has gone back in time or was restored, in the transaction that records it.
     ///
     /// - Parameter period: what was written in it may be lost.
@@ -59,6 +61,7 @@ extension SchoolService {
     public static var expiringQueues: [ExpiringQueue] { [] }
     public static var furtherTopology: Topology { Topology() }
     public static var republications: [Republication] { [] }
+    public static var protections: ProtectionBook { ProtectionBook([], protectingNobody: "") }
     public static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {}
     public static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] { [] }
     public static func checks(_ parts: Parts) -> [ReadinessCheck] { [] }

@@ -13,12 +13,13 @@ select number::integer, digit from unnest('{0,1,2,3,6,9,a,b,c}'::text[]) with or
 create temporary table lasting as
 select oid from pg_class where oid::regclass::text ~ any (array[
     '\.(directory_.*|inbox|outbox|web_.*|push_.*|database_.*|migration|living_text|needed_state)$',
-    '\.(recent_erasure|replay_cursor|run_closing|school_turn)$',
+    '\.(protective_act|recent_erasure|replay_cursor|run_closing|school_turn)$',
     '\.(books_check|brought_list|year_change.*)$',
     '^identity\.(?!audit$|look$|pupil_order$|order_line$|invitation$)',
     '^access\.(allow_list.*|card|former_card_status|device|spare_card|library_book|library_copy)$',
     '^canteen\.(known_card|diet|meal_category|meal_rate|meal_entitlement|meal_wish|sales_comparison|town_category.*)$',
     '^(canteen|ledger)\.opening_(list|row|line|balance)$',
+    '^ledger\.set_aside_payout$',
     '^journal\.(study_.*|programme.*|contract_funding|quiz|quiz_list|quiz_question|attached_.*|course_.*|stale_.*)$',
     '^ledger\.(account|meals_account|meal_category|meal_entitlement|partner|paid_service|service_price|subscription|told_month)$',
     '^ledger\.(certificate.*|funding.*|chosen_programme|desk_owner)$',

@@ -27,7 +27,7 @@ import Testing
             select c.table_name::text, c.column_name::text from information_schema.columns c
             join information_schema.tables t on t.table_schema = c.table_schema and t.table_name = c.table_name and t.table_type = 'BASE TABLE'
             where c.table_schema = current_schema() and c.data_type = 'uuid' and c.table_name not like 'directory_%'
-                and c.column_name ~ \(Self.ofPeople) and c.column_name <> 'claimed_by'
+                and c.column_name ~ \(Self.ofPeople) and c.column_name <> 'claimed_by' and c.table_name <> 'protective_act'
             order by 1, 2
             """, as: String.self, String.self
         ).map { (table: $0.0, column: $0.1) }

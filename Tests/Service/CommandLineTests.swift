@@ -15,7 +15,7 @@ import Testing
         ["settings"], ["settings", "--json"], ["topology", "--definitions"], ["republish", "canteen.directory"],
         ["republish", "notifier.feed", "--since", "2026-11-01", "--until", "2026-11-21"], ["dead-letters", "list"],
         ["dead-letters", "show", "id", "--queue", "bell.sessions"], ["dead-letters", "replay", "--all"],
-        ["dead-letters", "drop", "id"], ["raise-epoch"],
+        ["dead-letters", "drop", "id"], ["raise-epoch"], ["apply-protections"],
     ])
     func understood(_ arguments: [String]) throws {
         _ = try CommandLineOf<BellService>.parseAsRoot(arguments)

@@ -3,7 +3,8 @@ import ArgumentParser
 extension SchoolService {
     /// Makes a process of the service: reads the command line and does what it says.
     ///
-    /// `serve | migrate | check | settings | topology | openapi | republish | dead-letters | raise-epoch | catch-up`, and the service's own.
+    /// `serve | migrate | check | settings | topology | openapi | republish | dead-letters | raise-epoch | apply-protections | catch-up`,
+    /// and the service's own.
     public static func run() async { await CommandLineOf<Self>.main() }
 }
 
@@ -15,7 +16,7 @@ struct CommandLineOf<S: SchoolService>: AsyncParsableCommand {
             subcommands: [
                 ServeCommand<S>.self, MigrateCommand<S>.self, CheckCommand<S>.self, SettingsCommand<S>.self,
                 TopologyCommand<S>.self, OpenAPICommand<S>.self, RepublishCommand<S>.self, DeadLettersCommand<S>.self,
-                RaiseEpochCommand<S>.self, CatchUpCommand<S>.self,
+                RaiseEpochCommand<S>.self, ApplyProtectionsCommand<S>.self, CatchUpCommand<S>.self,
             ] + S.commands)
     }
 }

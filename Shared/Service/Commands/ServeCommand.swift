@@ -27,6 +27,10 @@ struct ServeCommand<S: SchoolService>: AsyncParsableCommand {
         let parts = try await WaitForDatabase(reader: opened.configuration.reader, logger: opened.logger).until {
             let parts = try await opened.parts()
             try await parts.database.read { try RunningCopy.refuseTooOld(in: $0) }
+            // An interrupted restore may have left acts due, which must be in force before anything is served, consumed or published.
+            for line in try await S.protections.applyDue(in: parts.database, outbox: parts.outbox).failures {
+                opened.logger.warning("a protective act is not applied", metadata: ["act": "\(line)"])
+            }
             return parts
         }
         let group = try serviceGroup(S.self, parts, signals: [.sigterm, .sigint])

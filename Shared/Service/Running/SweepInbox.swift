@@ -2,12 +2,19 @@ import Foundation
 import Messaging
 import Postgres
 
-/// Keeps the inbox from growing without end.
+/// Keeps the inbox and the record of protective acts from growing without end.
 struct SweepInbox: ScheduledJob {
     static let name = "old messages forgotten"
+    /// Longer than a year, so that a restore of a yearly backup finds all later acts.
+    private static let protectiveActsTerm: TimeInterval = 400 * 86_400
 
     let context: JobContext
     var pause: Duration { .seconds(3600) }
 
-    func round(at _: Date) async throws -> Int { try await InboxSweeper(database).sweep() }
+    func round(at now: Date) async throws -> Int {
+        let cutoff: Date = now - Self.protectiveActsTerm
+        let acts: Int = try await Batches().delete(
+            from: "protective_act", where: "at < \(cutoff) and state in ('applied', 'checked')", orderedBy: "at", in: database)
+        return try await InboxSweeper(database).sweep() + acts
+    }
 }
