@@ -90,6 +90,7 @@ import Web
         FamilyRoutes(cabinet: cabinet).add(to: &book)
         LookRoutes(cabinet: cabinet).add(to: &book)
         MergingRoutes(cabinet: cabinet).add(to: &book)
+        protections.add(to: &book, parts.database)
         book.askAgain(before: .get, "/identity/schools/{school}/export.zip")
         return book
     }

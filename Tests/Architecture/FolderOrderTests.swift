@@ -37,6 +37,7 @@ import Testing
             "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport", "Search"],
             "YearChange": [],
             "Uploads": [],
+            "Restoring": [],
             "Commands": [],
         ],
         "Journal": [

@@ -7,6 +7,9 @@ import Postgres
 ///
 /// The roles count as changed by hand, so last year's staff list neither restores the old ones nor ends the new ones.
 enum ClassRoles {
+    /// The roles that end in this transaction are no protective acts: a restore takes them back together with the pupils' classes.
+    private static let marksChangeOfYear: SQL = "select set_config('zvonok.changes_year', 'yes', true)"
+
     /// - Returns: whose roles have changed.
     static func give(as written: YearOrders.Written, of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
         var wanted: [(person: UUID, role: String, classID: UUID)] = []
@@ -20,6 +23,7 @@ enum ClassRoles {
             """
         let isSame: SQL = "(w.person_id, w.role, w.class_id) = (r.person_id, r.role, r.class_id)"
         try tx.pipeline([
+            marksChangeOfYear,
             "delete from year_change_role where change_id = \(change.id)",
             // Whoever never had the role gets an ended row first, so that giving and taking are the same step.
             """
@@ -56,7 +60,8 @@ enum ClassRoles {
     ///
     /// - Returns: the people whose roles have changed.
     static func restore(of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
-        Set(
+        try tx.execute(marksChangeOfYear)
+        return Set(
             try tx.rows(
                 """
                 update role_held r set ended = t.was_ended, ended_by = t.ended_by, source = t.source

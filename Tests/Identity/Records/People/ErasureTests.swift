@@ -30,6 +30,7 @@ import Testing
                 """
                 select distinct c.table_name::text, c.column_name::text from information_schema.columns c
                 where c.table_schema = current_schema() and c.data_type = 'uuid' and c.table_name not like 'directory_%'
+                  and c.table_name <> 'protective_act'
                   and c.table_name not in (select viewname from pg_views where schemaname = current_schema())
                   and (c.column_name ~ '(person_id|guardian_id|child_id|pupil_id|_by)$'
                        or exists (
