@@ -14,7 +14,10 @@ struct Snapshot: Sendable, Equatable {
         for table in try Self.written(in: transaction) where !left.contains(table) {
             tables[table] = try transaction.first(
                 """
-                select format('insert into %s overriding system value select * from unnest(%L::%1$s[]);', \(table)::text,
+                select format(
+                    'insert into %1$s (%2$s) overriding system value select %2$s from unnest(%3$L::%1$s[]);', \(table)::text,
+                    (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
+                        where attrelid = \(table)::text::regclass and attnum > 0 and not attisdropped and attgenerated = ''),
                     array_agg(whole order by whole::text))
                 from \(unescaped: table) as whole having count(*) > 0
                 """, as: String.self)
