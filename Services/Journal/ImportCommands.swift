@@ -39,10 +39,11 @@ struct ListOptions: ParsableArguments {
             for line in report.account.lines { print(line) }
             return report
         }
-        for bad in report.bad.sorted() {
-            let place = report.sheetRows[bad.line].map { " \($0)" } ?? "\(bad.line)"
-            FileHandle.standardError.write(Data("\(file):\(place): \(bad.reason)\n".utf8))
+        let refused: [String] = report.bad.sorted().map { bad in
+            let place: String = report.sheetRows[bad.line].map { " \($0)" } ?? "\(bad.line)"
+            return "\(file):\(place): \(bad.reason)"
         }
+        try RefusedLines.report(refused)
     }
 }
 

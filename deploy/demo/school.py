@@ -56,12 +56,12 @@ class Demo:
             self.file.write_text(json.dumps(self.facts, indent=1, ensure_ascii=False) + "\n")
             self.file.chmod(0o600)
 
-    def run(self, service, *words, given=None, settings=None):
+    def run(self, service, *words, given=None, settings=None, may_refuse_lines=False):
         """An administration command of a service, with settings besides those of its file; gives what it prints."""
         known = self.facts["services"][service]
         command = [known["binary"], *map(str, words), "--config", known["config"]]
         done = subprocess.run(command, input=given, capture_output=True, text=True, env=os.environ | (settings or {}))
-        if done.returncode != 0:
+        if done.returncode not in ((0, 65) if may_refuse_lines else (0,)):
             raise SystemExit(f"{service} {words[0]} failed: {done.stderr.strip() or done.stdout.strip()}")
         return done.stdout
 

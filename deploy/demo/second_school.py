@@ -178,7 +178,7 @@ def play(demo: Demo, clock: Clock) -> None:
     folder = folder_of(demo)
     (folder / "today.dat").write_text("".join(passages.line(*touch) for touch in sorted(touches)))
     write(folder / "users.csv", ["user", "person_number"], [[user, one.number] for user, one in enumerate(comes, 1)])
-    demo.run("access", "import-log", folder / "today.dat", "--device", GATE, "--users", folder / "users.csv")
+    demo.run("access", "import-log", folder / "today.dat", "--device", GATE, "--users", folder / "users.csv", may_refuse_lines=True)
 
     till, key = demo.opener(), {"Authorization": f"Bearer {demo.facts['smallTill']['key']}"}
     goods = json.loads(demo.patient(till, "/canteen/tills/self/goods", headers=key)[1])["items"]

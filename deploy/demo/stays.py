@@ -82,6 +82,8 @@ def bring_log(demo: Demo, stays: Iterable[Stay], clock: Clock, chance: random.Ra
     users = {line["pupil_number"]: user for user, line in enumerate(rows(LISTS / "pupils.csv"), passages.FIRST_USER)}
     (folder / "today.dat").write_text("".join(passages.line(moment, users[pupil], int(is_leaving)) for moment, pupil, is_leaving in seen))
     write(folder / "today-users.csv", ["user", "person_number"], [[user, pupil] for pupil, user in users.items()])
-    demo.run("access", "import-log", folder / "today.dat", "--device", "gate-1", "--users", folder / "today-users.csv")
+    # A visitor of the demo may have erased a pupil of the lists.
+    demo.run(
+        "access", "import-log", folder / "today.dat", "--device", "gate-1", "--users", folder / "today-users.csv", may_refuse_lines=True)
     demo.save(loggedDay=str(demo.today))
     return len(seen)

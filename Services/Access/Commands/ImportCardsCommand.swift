@@ -38,6 +38,6 @@ struct ImportCardsCommand: AsyncParsableCommand {
         }
         print("\(report.assigned) given, \(report.unchanged) as before, \(report.waiting) wait for their people, \(report.bad.count) bad")
         for line in table.account.lines + CardList.namesBesideNumbers(in: table).lines { print(line) }
-        for line in report.bad { FileHandle.standardError.write(Data("line \(line.line): \(line.reason)\n".utf8)) }
+        try RefusedLines.report(report.bad.map { "line \($0.line): \($0.reason)" })
     }
 }

@@ -41,10 +41,6 @@ struct ImportLogCommand: AsyncParsableCommand {
         if !done.strangers.isEmpty { print("users without a person: \(done.strangers.sorted().joined(separator: ", "))") }
         for line in stored.account.lines { print(line) }
         for line in ImportLog.account(of: table).lines { print("\(users): \(line)") }
-        if !done.ahead.isEmpty {
-            let lines = done.ahead.prefix(20).map(String.init).joined(separator: ", ") + (done.ahead.count > 20 ? " …" : "")
-            print("not used: \(done.ahead.count) marks whose time is still to come, in lines \(lines)")
-        }
-        for line in log.log.bad { FileHandle.standardError.write(Data("line \(line.line): \(line.reason)\n".utf8)) }
+        try RefusedLines.report(done.refused.sorted { $0.line < $1.line }.map { "line \($0.line): \($0.reason)" })
     }
 }

@@ -27,7 +27,7 @@ struct ImportMenuCommand: AsyncParsableCommand {
         }
         print("\(report.days) days with \(report.dishes) dishes, \(report.unchangedDays) days as before, \(report.bad.count) bad lines")
         for line in account.lines { print(line) }
-        for line in report.bad { FileHandle.standardError.write(Data("line \(line.line): \(line.reason)\n".utf8)) }
+        try RefusedLines.report(report.bad.map { "line \($0.line): \($0.reason)" })
     }
 }
 
@@ -49,7 +49,7 @@ struct ImportProductsCommand: AsyncParsableCommand {
         }
         print("\(changed) products new or changed, \(bad.count) bad lines")
         for line in account.lines { print(line) }
-        for line in bad { FileHandle.standardError.write(Data("line \(line.line): \(line.reason)\n".utf8)) }
+        try RefusedLines.report(bad.map { "line \($0.line): \($0.reason)" })
     }
 }
 

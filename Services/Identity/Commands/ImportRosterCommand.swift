@@ -14,7 +14,7 @@ struct ImportRosterCommand: AsyncParsableCommand {
             CSV in UTF-8 with a header row; a file is known by its columns, a folder gives school.csv, classes.csv, \
             pupils.csv, guardians.csv, staff.csv and contacts.csv. Within a school the same numbers are the same people: it may be \
             repeated as often as the lists change. A pupil moves from another school only if number, name and birthday agree. \
-            Bad lines are reported with file, line and reason, the rest is taken.
+            Bad lines are reported with file, line and reason, the rest is taken, and the exit status is 65.
             """)
 
     @OptionGroup var options: ServiceOptions
@@ -22,7 +22,7 @@ struct ImportRosterCommand: AsyncParsableCommand {
     @Argument(help: "Folders or files.")
     var paths: [String]
 
-    @Flag(help: "The lists are complete: whoever is missing has left.")
+    @Flag(help: "The lists are complete: whoever is missing has left. A list with a bad line ends nobody.")
     var complete = false
 
     @Flag(help: "Return when the others have been told, which needs a running service.")
@@ -53,14 +53,24 @@ struct ImportRosterCommand: AsyncParsableCommand {
         }
         for line in report.moves ?? [] { print(line) }
         for line in report.account?.lines ?? [] { print(line) }
-        for (line, _, subject) in roster.described(report.badLines) {
-            FileHandle.standardError.write(Data("\(line)\(subject.map { " (\($0))" } ?? "")\n".utf8))
+        let refused: [String] = roster.described(report.badLines).map { line, _, subject in
+            "\(line)\(subject.map { " (\($0))" } ?? "")"
         }
-        if !report.badLines.isEmpty { print("\(report.badLines.count) lines were not taken.") }
+        try RefusedLines.report(refused, consequence: report.whoWasNotEnded)
     }
 }
 
 extension ImportRoster.Report {
+    /// What `--complete` has left undone because of bad lines; nil if nothing.
+    var whoWasNotEnded: String? {
+        spared.map { kinds in
+            """
+            --complete ended nobody among the \(kinds.map(\.rawValue).joined(separator: " and the ")), because of the refused lines. \
+            Whoever is missing there keeps all rights until you correct those lines and import again.
+            """
+        }
+    }
+
     /// The counts as a table for a terminal.
     var table: String {
         func row(_ cells: [String]) -> String {

@@ -42,8 +42,7 @@ struct ImportSnilsCommand: AsyncParsableCommand {
         for (path, table) in tables {
             for line in table.account.withoutExcerpts.lines { print("\(path): \(line)") }
         }
-        for line in bad { FileHandle.standardError.write(Data("\(line)\n".utf8)) }
-        if !bad.isEmpty { print("\(bad.count) lines were not taken.") }
+        try RefusedLines.report(bad)
     }
 }
 

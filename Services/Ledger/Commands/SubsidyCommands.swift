@@ -25,7 +25,7 @@ struct ImportSubsidiesCommand: AsyncParsableCommand {
         }
         print("\(report.entered) entered, \(report.known) known before, \(report.bad.count) bad lines")
         for line in table.account.lines { print(line) }
-        for line in report.bad { FileHandle.standardError.write(Data("\(line)\n".utf8)) }
+        try RefusedLines.report(report.bad)
     }
 }
 
@@ -115,7 +115,7 @@ struct ImportCalendarCommand: AsyncParsableCommand {
         }
         print("\(count) days")
         for line in Self.account(of: table).lines { print(line) }
-        for line in bad { FileHandle.standardError.write(Data("\(line)\n".utf8)) }
+        try RefusedLines.report(bad)
     }
 
     /// What of the list is not used; the names of days are the journal's.

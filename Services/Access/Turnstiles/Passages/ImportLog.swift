@@ -44,8 +44,8 @@ struct ImportLog: Sendable {
         var inPeriod = 0
         /// The terminal's user numbers that match no person.
         var strangers: Set<String> = []
-        /// The numbers of the lines whose time is in the future.
-        var ahead: [Int] = []
+        /// The lines that cannot be read, match no person, or have a time in the future.
+        var refused: [(line: Int, reason: String)] = []
     }
 
     /// - Returns: nil when there is no such device.
@@ -63,7 +63,10 @@ struct ImportLog: Sendable {
             of: terminal, whose: { numbers[$0].flatMap { people[$0] } }, listed: listed, in: zone, movedBy: moveDays, from: first,
             until: last, at: now)
         let arrivals = read.arrivals
-        var done = Done(inPeriod: arrivals.count, strangers: Set(read.strangers.map(\.user)), ahead: read.ahead.map(\.line))
+        var done = Done(inPeriod: arrivals.count, strangers: Set(read.strangers.map(\.user)))
+        done.refused += log.bad.map { ($0.line, $0.reason) }
+        done.refused += read.strangers.map { ($0.line, "the user \($0.user) is no known person") }
+        done.refused += read.ahead.map { ($0.line, "this time is still to come") }
         for start in stride(from: 0, to: arrivals.count, by: 500) {
             let batch = RecordReadings(arrivals: Array(arrivals[start..<min(start + 500, arrivals.count)]), today: zone.day(of: now))
             let result = try await database.transaction { try batch.run(in: $0, outbox: outbox) }

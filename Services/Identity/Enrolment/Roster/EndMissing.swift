@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Tables
 
 /// A roster that was called complete: whoever is not in it any more has left.
 ///
@@ -17,9 +18,10 @@ struct EndMissing: Sendable {
         var step = ImportStep()
         var touched = TouchedPeople()
         let schools = try RosterKnown.schools(in: transaction)
-        let damaged = Set(roster.bad.map(\.file))
+        let spared: [RosterKind] = spared
+        step.report.spared = spared.isEmpty ? nil : spared
 
-        if !roster.pupils.isEmpty, damaged.isDisjoint(with: roster.pupils.map(\.file)) {
+        if !roster.pupils.isEmpty, !spared.contains(.pupils) {
             let named = Set(roster.pupils.map(\.content.school)).compactMap { schools[$0] }
             // A list with numbers cannot miss whom it has never named; one without them knows people by their names.
             let unnumbered = Set(roster.pupils.filter { MadeNumber.isOne($0.content.person.number) }.compactMap { schools[$0.content.school] })
@@ -40,7 +42,7 @@ struct EndMissing: Sendable {
             step.report.pupils.ended = left.count
             step.trace.ended = left
         }
-        if !roster.guardians.isEmpty, damaged.isDisjoint(with: roster.guardians.map(\.file)) {
+        if !roster.guardians.isEmpty, !spared.contains(.guardians) {
             let left = try transaction.rows(
                 """
                 with listed as (
@@ -62,7 +64,7 @@ struct EndMissing: Sendable {
             touched.rights.formUnion(try Self.nameFirst(of: left.map(\.1), in: transaction))
             step.report.guardians.ended = Set(left.map(\.0)).count
         }
-        if !roster.staff.isEmpty, damaged.isDisjoint(with: roster.staff.map(\.file)) {
+        if !roster.staff.isEmpty, !spared.contains(.staff) {
             let named = Set(roster.staff.map(\.content.school)).compactMap { schools[$0] }
             // Nobody takes by a list what he could not take by hand, and nobody takes his own.
             let givable = try scope?.known(in: transaction).appointment.roles ?? Role.ofSchools
@@ -110,6 +112,19 @@ struct EndMissing: Sendable {
             where g.guardian_id = next.guardian_id and g.child_id = next.child_id
             returning g.guardian_id
             """, as: UUID.self)
+    }
+
+    /// The kinds of people who have a file with a bad line, be it a file without any good one.
+    private var spared: [RosterKind] {
+        let damaged: Set<String> = Set(roster.bad.map(\.file))
+        let tables: [RosterKind] = roster.tables.filter { damaged.contains($0.name) }.compactMap { RosterKind(rawValue: $0.kind.name) }
+        let files: [RosterKind: [String]] = [
+            .pupils: roster.pupils.map(\.file), .guardians: roster.guardians.map(\.file), .staff: roster.staff.map(\.file),
+        ]
+        return RosterKind.allCases.filter { kind in
+            guard let own = files[kind] else { return false }
+            return !damaged.isDisjoint(with: own) || tables.contains(kind) || (kind != .staff && tables.contains(.families))
+        }
     }
 
     /// The roles of listed people that stay whatever their class, because the list has no column for it.

@@ -40,6 +40,8 @@ struct ImportRoster: Sendable {
         var guardians = Count()
         var staff = Count()
         var badLines: [BadLine] = []
+        /// The kinds of people of whom a complete import has ended nobody, because of bad lines; nil if there are none.
+        var spared: [RosterKind]?
         /// The names of those whose contacts were not taken, because another school knows them too; nil when there is nobody.
         private(set) var skippedContacts: [String]?
 
@@ -257,6 +259,7 @@ struct ImportStep: Sendable {
         add(\.guardians)
         add(\.staff)
         whole.badLines += report.badLines
+        whole.spared = report.spared ?? whole.spared
         whole.note(guesses)
         whole.noteMoves(report.moves ?? [])
         whole.noteSkippedContacts(of: report.skippedContacts ?? [])

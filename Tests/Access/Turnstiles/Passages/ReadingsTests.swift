@@ -185,6 +185,9 @@ import Testing
             let done = try await ImportLog(log, device: "wall", users: users).run(database, outbox, at: evening)
             #expect(done?.result.passages == passages && done?.strangers == [])
         }
+        let faulty: TerminalLog = TerminalLog("901\tnever\t1\t0\n902\t2026-12-17 09:00:00\t1\t0\n901\t2026-12-17 21:00:00\t1\t0\n")
+        let refusing: ImportLog.Done? = try await ImportLog(faulty, device: "wall", users: users).run(database, outbox, at: evening)
+        expectEqual(refusing?.refused.map(\.line), [1, 2, 3])
         let seen = try await database.rows("select direction, occurred_at from passage order by occurred_at", as: String.self, Date.self)
         #expect(seen.map { "\($0.0) \(SchoolZone.moscow.timeOfDay(of: $0.1))" } == ["entered 08:05", "left 13:40"])
     }

@@ -155,6 +155,20 @@ import Testing
         files[2].text = files[2].text.replacing("demo,7Б,P3,Ёлкин,Семён,,m,2013-06-15", with: "demo,7Б,P3,Ёлкин,Семён,,m,июнь")
         let report = try await school.open(files, complete: true)
         #expect(report.pupils.ended == 0)
+        expectEqual(report.spared, [.pupils])
+        expect(report.whoWasNotEnded?.contains("ended nobody among the pupils") == true)
+        try await expectNil(school.open(files).whoWasNotEnded)
+    }
+
+    @Test("A second list of staff whose only line is bad ends nobody either")
+    func whollyDamagedList() async throws {
+        try await school.open()
+        let header: String = "school,staff_number,surname,given_name,patronymic,gender,role\n"
+        let good: String = header + "demo,S8,Зуева,Вера,Львовна,f,cashier\n"
+        let bad: String = header + "demo,S9,Лосева,Нина,Львовна,f,astronaut\n"
+        let report: ImportRoster.Report = try await school.open([("staff.csv", good), ("more.csv", bad)], complete: true)
+        expectEqual(report.staff.ended, 0)
+        expectEqual(report.spared, [.staff])
     }
 
     @Test("Brothers and sisters differ in colour")
