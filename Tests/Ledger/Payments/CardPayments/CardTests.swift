@@ -339,9 +339,9 @@ import Testing
             details.code(for: "0270000001", sum: Money(kopecks: 50_050)).text,
             "ST00012|Name=ООО «Питание»|PersonalAcc=40702810500000000001|BankName=ПАО Сбербанк|BIC=044525225|CorrespAcc=30101810400000000225|Sum=50050|Purpose=Питание, лицевой счёт 0270000001|PayeeINN=7707083893|KPP=770701001|PersAcc=0270000001")
         func field(_ change: [String]) -> String? {
-            let typed = ["--payee", "ООО", "--account", "40702810500000000001", "--bank", "Банк", "--bic", "044525225"] + change
+            let typed = ["--payee", "ООО", "--account", "40702810200000000001", "--bank", "Банк", "--bic", "044525225"] + change
             do {
-                _ = try SetBankDetailsCommand.parse(typed).details()
+                _ = try SetBankDetailsCommand.parse(typed).details(over: nil)
                 return nil
             } catch { return "\(error)" }
         }
@@ -357,13 +357,14 @@ import Testing
         for (wrong, name) in [
             (["--payee", "A|B"], "Name"), (["--account", "123"], "PersonalAcc"), (["--bank", String(repeating: "б", count: 46)], "BankName"),
             (["--bic", "04452522x"], "BIC"), (["--inn", "1"], "PayeeINN"), (["--kpp", "1"], "KPP"), (["--correspondent", "5"], "CorrespAcc"),
-            (["--payee", "A\nB"], "Name"),
+            (["--payee", "A\nB"], "Name"), (["--account", "40702810500000000001"], "check digit"),
+            (["--correspondent", "30101810400000000226"], "check digit"),
         ] {
             #expect(field(wrong)?.contains(name) == true, "\(wrong)")
         }
-        try expectEqual(SetCardTermsCommand.parse(["--fee", "1,5"]).terms().fee, 150)
-        for wrong in [["--fee", "11"], ["--fee=-1"], ["--receipts"], ["--vat", "13"]] {
-            #expect(throws: (any Error).self) { try SetCardTermsCommand.parse(wrong).terms() }
+        try expectEqual(SetCardTermsCommand.parse(["--fee", "1,5"]).terms(over: CardTerms()).fee, 150)
+        for wrong in [["--fee", "11"], ["--fee=-1"], ["--receipts"], ["--vat", "13"], ["--open", "--closed"]] {
+            #expect(throws: (any Error).self) { try SetCardTermsCommand.parse(wrong).terms(over: CardTerms()) }
         }
     }
 }
