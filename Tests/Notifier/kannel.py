@@ -1,6 +1,7 @@
 """Runs Debian's Kannel on loopback, for tests: says the port of `sendsms`, then each SMS that `fakesmsc` received, as JSON.
 
 The user is `zvonok`, and the first argument is the password. Four further arguments name the ports; without them free ones are used.
+With `--no-centre`, `fakesmsc` does not run, so Kannel's link to the SMS centre is down.
 """
 
 import json
@@ -84,18 +85,22 @@ def report(log: IO[str]) -> None:
 
 
 def main() -> None:
-    admin, box, centre, sendsms = map(int, sys.argv[2:]) if sys.argv[2:] else free_ports(4)
+    has_centre = "--no-centre" not in sys.argv
+    admin, box, centre, sendsms = [int(word) for word in sys.argv[2:] if word.isdigit()] or free_ports(4)
     with ExitStack() as stack:
         with tempfile.TemporaryDirectory(prefix="kannel-") as name:
             file, bearer_log, box_log, phone_log = (Path(name, one) for one in ("kannel.conf", "bearerbox", "smsbox", "fakesmsc"))
             file.write_text(CONFIGURATION.format(admin=admin, box=box, centre=centre, sendsms=sendsms, password=sys.argv[1]))
             bearer = start(stack, bearer_log, "/usr/sbin/bearerbox", str(file))
             wait_for(bearer, bearer_log, "Start-up done")
-            # With `-m 0` it only receives, but it still wants a message to send.
-            start(stack, phone_log, "/usr/lib/kannel/test/fakesmsc", "-H", "127.0.0.1", "-r", str(centre), "-m", "0", "1 2 text none")
+            phone_log.touch()
+            if has_centre:
+                # With `-m 0` it only receives, but it still wants a message to send.
+                start(stack, phone_log, "/usr/lib/kannel/test/fakesmsc", "-H", "127.0.0.1", "-r", str(centre), "-m", "0", "1 2 text none")
+                wait_for(bearer, bearer_log, "Fakesmsc client connected")
             smsbox = start(stack, box_log, "/usr/sbin/smsbox", str(file))
             wait_for(smsbox, box_log, "Connected to bearerbox")
-            wait_for(bearer, bearer_log, "Fakesmsc client connected", "Client connected from")
+            wait_for(bearer, bearer_log, "Client connected from")
             # The open log outlives its folder, so that a killed run leaves no files.
             received = phone_log.open(errors="replace")
         print(sendsms, flush=True)

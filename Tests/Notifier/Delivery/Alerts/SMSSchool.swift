@@ -45,8 +45,10 @@ struct SMSSchool: Sendable {
         try await story(program, ["sms.sender": "sms.ru", "sms.url": program.address + "/sms/send"], tell)
     }
 
-    static func withKannel(password: String = secret, _ tell: @escaping @Sendable (SMSSchool) async throws -> Void) async throws {
-        let program: ServingProgram = try await start("kannel.py")
+    static func withKannel(
+        password: String = secret, hasCentre: Bool = true, _ tell: @escaping @Sendable (SMSSchool) async throws -> Void
+    ) async throws {
+        let program: ServingProgram = try await start("kannel.py", hasCentre ? [] : ["--no-centre"])
         let settings: [String: String] = [
             "sms.sender": "kannel", "sms.url": program.address + "/cgi-bin/sendsms", "sms.username": "zvonok", "sms.secret": password,
             "sms.from": "School7",

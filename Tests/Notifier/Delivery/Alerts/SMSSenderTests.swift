@@ -22,6 +22,36 @@ import Testing
         }
     }
 
+    @Test("TX-5: while Kannel has no SMS centre it keeps the message, and check warns until one passes") func linkIsDown() async throws {
+        try await SMSSchool.withKannel(hasCentre: false) { school in
+            try await school.queue(.lessons)
+            try await school.send(rounds: 2)
+            try await expectEqual(school.states(), ["sent"])
+            try await expect(school.allow().hasPrefix("1 of 1000 "))
+            try await school.database.transaction { _ = try $0.execute("update sms_fault set seen_at = seen_at - interval '2 days'") }
+            let finding: ReadinessFinding = try await school.finding()
+            expect(!finding.ok && finding.detail.contains("link to the SMS centre"), "\(finding.detail)")
+            try await school.database.transaction { try SMSFaults.note(.accepted, askedAt: Date(), in: $0) }
+            try await expect(school.finding().ok)
+        }
+    }
+
+    @Test("TX-5: the limit of a minute is waited out, and check names the limit of a day") func limitsOfANumber() async throws {
+        try await SMSSchool.withSMSRu(["231", "100", "232"]) { school in
+            try await school.queue(.lessons)
+            try await school.send(rounds: 2)
+            try await expectEqual(school.states(), ["sent"])
+            try await expect(school.finding().ok)
+
+            try await school.queue(.lessons, count: 2)
+            try await school.send(rounds: 2)
+            try await expectEqual(school.states(), ["refused", "sent", "sent"])
+            try await expect(school.allow().hasPrefix("2 of 1000 "))
+            let finding: ReadinessFinding = try await school.finding()
+            expect(!finding.ok && finding.detail.contains("code 232"), "\(finding.detail)")
+        }
+    }
+
     @Test("a password that Kannel refuses alerts the operator, and the message waits") func wrongPassword() async throws {
         try await SMSSchool.withKannel(password: "mistyped") { school in
             try await school.queue(.lessons)
@@ -58,8 +88,8 @@ import Testing
             String("\(SMSRuResponse.answer(in: Data(json.utf8), for: "79990000714"))".prefix { $0 != "(" })
         }
         let meanings: [String: [Int]] = [
-            "busy": [220, 500], "accountFault": [200, 201, 204, 206, 221, 301, 302], "refused": [202, 207, 209, 230, 231, 232],
-            "unlisted": [0, 101, 233, 999],
+            "busy": [220, 231, 500], "accountFault": [200, 201, 204, 206, 221, 301, 302], "refused": [202, 207, 209],
+            "overLimit": [230, 232], "unlisted": [0, 101, 233, 999],
         ]
         for (expected, codes) in meanings {
             for code in codes {

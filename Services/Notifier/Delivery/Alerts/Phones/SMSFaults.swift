@@ -4,17 +4,20 @@ import Postgres
 /// The latest troubles of Kannel or SMS.RU that the operator must see, although the pings that met them have ended (TX-5).
 enum SMSFaults {
     private enum Kind: String {
-        case account, lost, unlisted
+        case account, limit, link, lost, unlisted
     }
 
-    /// Stores a fault. An accepted message ends the earlier faults of the account and of the connection.
+    /// Stores a fault. A message that the provider takes ends the earlier faults of the account and of the connection.
     static func note(_ answer: SMSAnswer, askedAt: Date, in tx: borrowing Transaction) throws {
+        if answer == .accepted || answer == .queued {
+            let ended: [String] = [Kind.account, .link, .lost].map(\.rawValue)
+            try tx.execute("delete from sms_fault where kind = any(\(ended)) and seen_at <= \(askedAt)")
+        }
         let fault: (kind: Kind, reason: String)
         switch answer {
-        case .busy, .refused: return
-        case .accepted:
-            try tx.execute("delete from sms_fault where kind <> \(Kind.unlisted.rawValue) and seen_at <= \(askedAt)")
-            return
+        case .accepted, .busy, .refused: return
+        case .queued: fault = (.link, "Kannel has only queued the last SMS: look at its link to the SMS centre")
+        case .overLimit(let reason): fault = (.limit, "an SMS was dropped at a limit of SMS.RU: \(reason)")
         case .accountFault(let reason): fault = (.account, "the sender takes no SMS: \(reason); look at the account and the settings")
         case .lost(let reason): fault = (.lost, "an SMS got no usable answer: \(reason)")
         case .unlisted(let reason): fault = (.unlisted, "an SMS was dropped for an unlisted reason: \(reason)")
@@ -26,10 +29,11 @@ enum SMSFaults {
             """)
     }
 
-    /// Returns the account's fault however old it is, and the others of the last day.
+    /// Returns the faults of the account and of Kannel's link however old they are, and the others of the last day.
     static func current(in database: Database) async throws -> [String] {
-        try await database.rows(
-            "select reason from sms_fault where kind = \(Kind.account.rawValue) or seen_at > now() - interval '1 day' order by kind",
+        let lasting: [String] = [Kind.account, .link].map(\.rawValue)
+        return try await database.rows(
+            "select reason from sms_fault where kind = any(\(lasting)) or seen_at > now() - interval '1 day' order by kind",
             as: String.self)
     }
 }

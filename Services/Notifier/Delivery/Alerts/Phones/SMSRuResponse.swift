@@ -35,7 +35,10 @@ struct SMSRuResponse: Decodable {
         return switch code {
         case 100: .accepted
         case 220, 500: .busy("code \(code): the service is unavailable")
-        case 202, 207, 209, 230...232: .refused("code \(code): this number cannot get the message")
+        case 231: .busy("code 231: too many equal messages went to this number within a minute")
+        case 230: .overLimit("code 230: too many messages went to one number within a day")
+        case 232: .overLimit("code 232: too many equal messages went to one number within a day")
+        case 202, 207, 209: .refused("code \(code): this number cannot get the message")
         default: .unlisted("code \(code)")
         }
     }

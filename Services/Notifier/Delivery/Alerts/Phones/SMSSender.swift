@@ -8,12 +8,16 @@ import Service
 /// How a request to Kannel or SMS.RU ended.
 enum SMSAnswer: Sendable, Equatable {
     case accepted
+    /// Kannel has taken the message, and keeps it until its link to the SMS centre is back.
+    case queued
     /// The message was not taken, and may be taken later.
     case busy(String)
     /// The message was not taken, and none will be until the operator mends the account or the settings.
     case accountFault(String)
     /// This message will never be taken.
     case refused(String)
+    /// The message was refused because the number has reached one of SMS.RU's daily limits.
+    case overLimit(String)
     /// The message was refused for a reason that Notifier does not know.
     case unlisted(String)
     /// The request left, and no usable answer came: the message may have been sent.
@@ -97,7 +101,8 @@ struct SMSSender: Sendable {
 
     private static func answer(ofKannel response: HTTPClient.Answer) -> SMSAnswer {
         switch response.status.code {
-        case 202: .accepted
+        // The body is «0: Accepted for delivery» or «3: Queued for later delivery».
+        case 202: response.body.starts(with: "3:".utf8) ? .queued : .accepted
         // Kannel gives this status both for a barred number and for a missing sender's name.
         case 400: .unlisted(described(response))
         default: answer(to: response)

@@ -51,14 +51,14 @@ enum SMSTicket: Sendable {
     ) throws -> PingOutcome {
         let outcome: PingOutcome =
             switch answer {
-            case .accepted: .sent
+            case .accepted, .queued: .sent
             case .busy(let reason), .accountFault(let reason): .later(reason)
-            case .refused(let reason), .unlisted(let reason): .refused(reason)
+            case .refused(let reason), .overLimit(let reason), .unlisted(let reason): .refused(reason)
             case .lost(let reason): ping.kind == .absences ? .later(reason) : .refused("it may have been sent: \(reason)")
             }
         switch answer {
-        case .accepted, .lost: try counter?.warnIfDue(in: tx)
-        case .busy, .accountFault, .refused, .unlisted:
+        case .accepted, .queued, .lost: try counter?.warnIfDue(in: tx)
+        case .busy, .accountFault, .refused, .overLimit, .unlisted:
             // The ping is locked before its counter, as in `issue`.
             try tx.execute("update ping set maybe_sent = greatest(0, maybe_sent - 1) where id = \(ping.id)")
             try counter?.add(-1, in: tx)

@@ -159,7 +159,7 @@ struct SendPings: ScheduledJob {
                 return try await database.transaction { try SMSTicket.settle(ping, countedIn: month, answer, askedAt: now, in: $0) }
             } catch {
                 // The request stays counted, as if its answer were lost.
-                return answer == .accepted ? .sent : .later("the sender's answer could not be stored: \(error)")
+                return [.accepted, .queued].contains(answer) ? .sent : .later("the sender's answer could not be stored: \(error)")
             }
         }
     }
