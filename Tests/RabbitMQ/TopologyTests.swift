@@ -142,6 +142,10 @@ extension PrivateNodeTests {
             // The next version of the code does not know that queue, nor a binding somebody made by hand.
             try await channel.declare(
                 Topology(bindings: [.init(exchange: "school.events", queue: "canteen.ledger", key: "by.hand")]))
+            // A consumer of one's own may even be named like a service's queue.
+            let own: Topology = Topology(
+                queues: [.init("journal.mine")], bindings: [.init(exchange: "school.events", queue: "journal.mine", key: "canteen.#")])
+            try await channel.declare(own)
             try await expect(topology("check", PrivateNode.school).output.contains("not in the code: binding school.events canteen.ledger by.hand"))
             let back = try await topology("apply", PrivateNode.school)
             #expect(back.status == 0, "\(back.output)")
@@ -149,7 +153,10 @@ extension PrivateNodeTests {
             #expect(back.output.contains("unbound binding school.events canteen.ledger by.hand"))
             #expect(back.output.contains("not in the code: queue journal.feed"))
             _ = try await channel.state(ofQueue: "journal.feed")
-            try await channel.delete(queues: ["journal.feed", "dead.journal.feed"])
+            #expect(!back.output.contains("journal.mine"), "\(back.output)")
+            let kept = try await topology("check", PrivateNode.school.merging(own))
+            #expect(kept.status == 0, "\(kept.output)")
+            try await channel.delete(queues: ["journal.feed", "dead.journal.feed", "journal.mine"])
         }
 
         @Test("check sees arguments that AMQP would not show, and apply says what it cannot change")
