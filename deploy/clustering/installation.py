@@ -56,6 +56,7 @@ class Installation:
             values["rabbitmq"]["management"] = self.broker.management()
         if service == "identity":
             values["secrets"] = {"key": self.secrets["secrets.key"]}
+            values["newSchools"] = {"requireSecondStep": False}
         # What is JSON is YAML.
         secrets_file.write_private(self.layout.config_file(service), json.dumps(values, indent=1))
 

@@ -55,6 +55,8 @@ def values(layout: Layout, service: str, secrets: dict[str, str]) -> dict[str, o
         "health.host": "127.0.0.1",
         "health.port": ports.health[service],
         "log.format": "json",
+        # The demo's staff and the tests sign in with a password alone.
+        "newSchools.requireSecondStep": False,
         **({"messaging.historyPerSecond": int(rate)} if (rate := os.environ.get("MESSAGING_HISTORY_PER_SECOND")) else {}),
         "bridge.port": ports.bridge,
         "bridge.address": f"http://127.0.0.1:{ports.bridge}",

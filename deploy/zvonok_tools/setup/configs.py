@@ -46,8 +46,6 @@ def write_new(installation: Installation, service: str, choices: Choices, databa
         # Ledger runs without a secrets.key, but then no school can enter its shop.
         if setting["key"] == "secrets.key" or setting["isRequired"] and setting["isSecret"]:
             settings.setdefault(setting["key"], new_secret())
-        if setting["key"] == "newSchools.requireSecondStep":
-            settings[setting["key"]] = True
     about = f"Yours to edit; run zvonok-setup afterwards. /usr/share/doc/zvonok-{service}/{service}.yaml explains every key."
     write_file(installation.config(service), as_yaml(about, settings))
     say(f"  wrote {installation.config(service)}")

@@ -16,9 +16,9 @@ enum SecondStepRule: Sendable {
 
     static let setting = Setting(
         "newSchools.requireSecondStep", "Whether schools and municipalities are founded with the second step of signing in required", .flag,
-        default: "false")
+        default: "true")
 
-    static func isForNewSchools(_ parts: Parts) -> Bool { parts.configuration.bool(forKey: "newSchools.requireSecondStep", default: false) }
+    static func isForNewSchools(_ parts: Parts) -> Bool { parts.configuration.bool(forKey: "newSchools.requireSecondStep", default: true) }
 
     init(isOn: Bool, isNarrow: Bool) { self = isOn ? isNarrow ? .narrow : .whole : .free }
 

@@ -99,11 +99,11 @@ import Testing
         }
     }
 
-    @Test("The installation's choice holds for new schools, unless their line says otherwise") func newSchools() async throws {
+    @Test("New schools require it, unless their line or the installation says otherwise") func newSchools() async throws {
         try await school.open()
-        expect(!SecondStepRule.isForNewSchools(try await IdentityService.parts(database: school.database)))
-        let parts = try await IdentityService.parts(database: school.database, settings: ["newSchools.requireSecondStep": "true"])
-        let isRequired = SecondStepRule.isForNewSchools(parts)
+        let parts = try await IdentityService.parts(database: school.database, settings: ["newSchools.requireSecondStep": "false"])
+        expect(!SecondStepRule.isForNewSchools(parts))
+        let isRequired = SecondStepRule.isForNewSchools(try await IdentityService.parts(database: school.database))
         let list =
             "school,name,time_zone,modules,second_factor\ndemo,А,Europe/Moscow,,\nlisted,Б,Europe/Moscow,,\nfree,В,Europe/Moscow,,no\n"
         _ = try await ImportRoster(roster: Roster(files: [("school.csv", list)]), requiresSecondStep: isRequired).run(
