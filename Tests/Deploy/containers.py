@@ -6,6 +6,7 @@ The tests are one story, in their order.
 import json
 import re
 import shutil
+import subprocess
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -211,6 +212,20 @@ def test_ledger_is_restored(story: PodmanStory) -> None:
     assert balance(story) == money and int(story.sql("select epoch from ledger.owner_epoch")) > epoch
     sell(story, "third")
     assert "The books are right" in story.command("ledger verify") and starts_of_others(story) == others
+
+
+def test_backups_and_the_start_after_a_reboot_are_enabled(story: PodmanStory) -> None:
+    story.type_block("for job in backup drill")
+    timers = [f"zvonok-{job}@{service}.timer" for job in ("backup", "drill") for service in SERVICES]
+    story.first.run(f"systemctl is-enabled podman-restart.service && for unit in {' '.join(timers)}; do systemctl is-enabled $unit; done")
+    dumps = "find /var/backups/zvonok -name '*.dump' -newer /etc/systemd/enabled/zvonok-drill@notifier.timer"
+    assert "canteen" in story.first.run(f"systemctl start zvonok-backup@canteen.service zvonok-drill@canteen.service; {dumps}")
+
+
+def test_erlang_listens_on_the_loopback_only(story: PodmanStory) -> None:
+    sockets = subprocess.run([*story.first.in_network, "ss", "-Hltn"], capture_output=True, text=True, check=True).stdout
+    addresses = [line.split()[3].rpartition(":") for line in sockets.splitlines()]
+    assert {host for host, _, port in addresses if port in ("4369", "25672")} - {"[::1]"} == {"127.0.0.1"}
 
 
 def test_no_block_of_the_page_was_left_out(story: PodmanStory) -> None:

@@ -2,14 +2,12 @@
 
 import base64
 import hashlib
-import ipaddress
 import json
-import socket
 from pathlib import Path
 
 from .. import management, message_size
 from ..system import Failed, run, wait_for, write_file
-from . import units
+from . import erlang, units
 from .choices import LOOPBACK, Choices
 from .proxy import TLS, expect_certificate
 
@@ -42,10 +40,8 @@ def configuration(choices: Choices) -> str:
     lines = ["# Written by zvonok-setup; put settings of your own into another file of this folder."]
     for number, address in enumerate(filter(None, [LOOPBACK, choices.private_address]), start=1):
         lines += [f"listeners.tcp.{number} = {address}:5672", f"mqtt.listeners.tcp.{number} = {address}:1883"]
-    # rabbitmqctl looks for the node at the machine's name, which Debian gives an address of the loopback.
-    if ipaddress.ip_address(own := socket.gethostbyname(socket.gethostname())).is_loopback:
-        lines.append(f"distribution.listener.interface = {own}")
     lines += [
+        *erlang.settings(),
         f"listeners.ssl.default = {AMQPS_PORT}",
         f"mqtt.listeners.ssl.default = {MQTTS_PORT}",
         f"ssl_options.certfile = {FOLDER}/zvonok.pem",
@@ -90,6 +86,7 @@ def prepare(choices: Choices) -> None:
     if not ENABLED_PLUGINS.exists() or not all(plugin in ENABLED_PLUGINS.read_text() for plugin in PLUGINS):
         run("rabbitmq-plugins", "enable", "--offline", *PLUGINS)
         ENABLED_PLUGINS.chmod(0o644)
+    erlang.prepare()
     units.keep_current("rabbitmq-server", [CONFIG, ENABLED_PLUGINS])
     url = choices.management(is_administrator=True)
 
