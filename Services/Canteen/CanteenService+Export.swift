@@ -26,7 +26,7 @@ extension CanteenService {
             .working: """
             known_card account_hint absence_note absence known_subsidy price_list known_allowance known_refund
             menu_due booked_day booked_charge health_consent sales_comparison gate_day withdrawn_menu freed_meal
-            noted_lesson class_lessons known_correction lapsed_giver home_day gate_confirmation portion_day
+            noted_lesson class_lessons known_correction lapsed_giver home_day gate_confirmation portion_day coming_meals stale_order
             """,
         ])
 }

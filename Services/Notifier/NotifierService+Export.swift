@@ -22,7 +22,7 @@ extension NotifierService {
             returned_address mail_domain turn absence_note homework_task homework_task_pupil staff_errand gate_confirmation known_card
             child_certificate school_hours published_menu child_average digest_due mail_relay mail_pause meal_category meal_entitlement
             unclear_return certificate_heard year_change class_word unusual_days_told mailed sms_month sms_fault sighting
-            new_year_source new_year_fact new_year_letter home_days_told family_change busy_school busy_time open_submission
+            new_year_source new_year_fact new_year_letter home_days_told family_change busy_school busy_time open_submission coming_meals
             """,
         ])
 }

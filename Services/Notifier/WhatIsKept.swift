@@ -73,6 +73,7 @@ enum WhatIsKept {
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("meal_entitlement", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("paused_top_up", about: ["payer_id", "child_id"], owner: "payer_id", .deleted),
+        KeptTable("coming_meals", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_dues", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_account", about: ["child_id"], isForGuardians: true, .deleted),
         // A copy: parents find the averages in Journal's part of the file.

@@ -103,6 +103,21 @@ public struct SchoolDays: Sendable, Equatable {
             ?? (day.weekday <= 5)
     }
 
+    /// Whether meals are served on a day: on a school day, unless it is a public holiday, or a day of July or August that the calendar
+    /// does not cover. A day that the school has entered as a working day has meals all the same.
+    ///
+    /// - Parameter schoolClass: Nil asks whether they are served for any class of the school.
+    public func isMealDay(_ day: Day, for schoolClass: UUID? = nil) -> Bool {
+        // A term includes its public holidays, unless the school has entered them.
+        guard !day.isPublicHoliday || workingDays.contains(day) else { return false }
+        return byCalendar(day, for: schoolClass) ?? (day.month != 7 && day.month != 8 && isSchoolDay(day, for: schoolClass))
+    }
+
+    /// Whether a pupil eats at school on a day: meals are served for his class, and nothing keeps him at home.
+    public func eats(on day: Day, in schoolClass: UUID?, pupil: UUID?) -> Bool {
+        isMealDay(day, for: schoolClass) && schoolClass.map { !learningDay(day, of: $0, pupil: pupil).areMealsOff } ?? true
+    }
+
     /// Returns whether a day is a school day for a class; nil for a day that the calendar does not cover.
     ///
     /// It covers its terms, the holidays between them, the summer after them, and every day that it names.

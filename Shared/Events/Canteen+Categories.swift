@@ -257,13 +257,19 @@ public struct SoldPortions: Codable, Sendable, Equatable {
     /// The price of one portion.
     public let price: Money
     public let quantity: Int
+    /// True if one of them is the child's first portion of a meal that a parent or the class teacher ordered, sold at a till.
+    /// The daily limit leaves that portion out.
+    public let isOrdered: Bool?
 
-    public init(meal: String, ration: String, price: Money, quantity: Int) {
+    public init(meal: String, ration: String, price: Money, quantity: Int, isOrdered: Bool? = nil) {
         self.meal = meal
         self.ration = ration
         self.price = price
         self.quantity = quantity
+        self.isOrdered = isOrdered
     }
 
-    static var example: SoldPortions { SoldPortions(meal: "lunch", ration: "5-11 классы", price: Money(kopecks: 10_450), quantity: 1) }
+    static var example: SoldPortions {
+        SoldPortions(meal: "lunch", ration: "5-11 классы", price: Money(kopecks: 10_450), quantity: 1, isOrdered: true)
+    }
 }

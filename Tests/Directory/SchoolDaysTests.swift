@@ -42,6 +42,17 @@ import Testing
         }
     }
 
+    @Test("Public holidays and an uncovered summer have no meals, unless the school enters a working day")
+    func mealDays() throws {
+        let entered: SchoolDays = try SchoolDays(
+            SchoolDaysChanged(
+                schoolID: school, version: 1, terms: terms(("2026-09-01", "2027-05-26")),
+                workingDays: [day("2027-02-23"), day("2027-07-05")]))
+        let days: [Day] = try ["2026-11-03", "2026-11-04", "2027-02-23", "2027-06-15", "2027-07-05", "2027-07-06"].map { try day($0) }
+        expectEqual(days.map { entered.isMealDay($0, for: juniors) }, [true, false, true, false, true, false])
+        expectEqual(days.map { SchoolDays().isMealDay($0) }, [true, false, false, true, false, false])
+    }
+
     @Test("A late or repeated calendar changes nothing, and a higher epoch outranks the version")
     func order() async throws {
         let database = TestDatabase.current.database

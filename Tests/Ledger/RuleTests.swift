@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -80,9 +81,11 @@ import Testing
             line(9, .charge(.personal), -50, after: 400), line(3, .charge(.collective), -100, after: 450),
             line(2, .topUp(.cashDesk), 500, after: 550),
         ]
+        let orders: [OrderedMeals] = lunch.map { [OrderedMeals(from: day(today) + 1, meals: ["lunch"], share: .roubles($0))] } ?? []
         return MonthPicture(
             month: try #require(Month("2026-11")), statement: AccountStatement(opening: .roubles(50), lines: lines),
-            zone: .moscow, today: day(today), dailyCost: lunch.map(Money.roubles))
+            zone: .moscow, today: day(today),
+            forecast: MoneyForecast(free: .roubles(400), of: MoneyForecast.Diner(orders: orders), today: day(today)))
     }
 
     @Test("AC-05: each day has the balance of its end and what went and came, and a reversal takes its charge away")

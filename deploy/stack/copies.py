@@ -89,6 +89,8 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
         "notifier.known_card", f"id, person_id, status, is_blocked_by_school, {VERSION}",
         "id, person_id, status, status = 'blocked' and not is_lost, version from access.card where status <> 'ended'",
         "person_id is not null"),
+    Copy("notifier.coming_meals", f"child_id, {VERSION}", "person_id, version from canteen.coming_meals"),
+    Copy("ledger.coming_meals", f"person_id, {VERSION}", "person_id, version from canteen.coming_meals"),
     Copy("notifier.paused_top_up", "id, payer_id", "id, by_id from ledger.auto_top_up where is_pause_published", "payer_id is not null"),
     Copy(
         "notifier.open_submission", "id, stage", "id, event ->> 'stage' from journal.published_submission where not ended",

@@ -15,6 +15,21 @@ extension NotifierHearings {
         LiveFeed.touch([heard.event.personID], in: tx)
     }
 
+    /// Keeps the newest list of each child's coming ordered meals, and wakes his pages.
+    static func remember(comingMeals heard: [Received<ComingMealsChanged>], in tx: borrowing Transaction) throws {
+        let children: [UUID] = heard.map(\.event.personID)
+        try tx.execute(
+            """
+            insert into coming_meals as known (child_id, periods, version)
+            select distinct on (child) *
+            from unnest(\(children), \(heard.map { JSON($0.event.periods) }), \(heard.map(\.version))) as told (child, periods, version)
+            order by child, version desc
+            on conflict (child_id) do update set periods = excluded.periods, version = excluded.version
+            where excluded.version > known.version
+            """)
+        LiveFeed.touch(children, in: tx)
+    }
+
     /// Keeps whose confirmation an automatic top-up waits for.
     static func remember(pause heard: Received<AutoTopUpPauseChanged>, in tx: borrowing Transaction) throws {
         let waiting: AutoTopUpPauseChanged? = heard.event.ended ? nil : heard.event

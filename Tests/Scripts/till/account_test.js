@@ -16,6 +16,11 @@ Deno.test("a sale since the supply counts once, also while it is being sent", ()
   assert.deepEqual([after.free, after.limitLeft, after.covers[0].left, [...after.had]], [27000, 2000, 200, ["lunch"]]);
 });
 
+Deno.test("an ordered meal costs money but none of the limit", () => {
+  const after = account({ limit: 5000 }, [], [sale("a", { kopecks: 12500, ordered: 11000 })]);
+  assert.deepEqual([after.free, after.limitLeft], [17500, 3500]);
+});
+
 Deno.test("the supply knows a sent sale of its own second, and no sale that waits", () => {
   const lunch = sale("a", { soldAt: "2026-11-19T09:00:00.900Z" });
   assert.equal(account({}, [lunch], []).free, 30000);

@@ -23,9 +23,18 @@ Deno.test("cash is read to the kopeck, and a card's number is no sum", () => {
 
 Deno.test("what the budget leaves is weighed against the money, the credit and the limit", () => {
   const bill = billOf("item-lunch=2&item-tea=1", { covers, free: 4000, limit: 12000 });
-  assert.deepEqual(bill.sums, { total: 23500, budget: 11000, due: 12500, debt: 8500, short: 3500, over: 500 });
+  assert.deepEqual(bill.sums, { total: 23500, budget: 11000, ordered: 0, due: 12500, debt: 8500, short: 3500, over: 500 });
   assert.equal(bill.text, "Чай, Обед × 2");
   assert.deepEqual(bill.basket, [{ item: "lunch", quantity: 2 }, { item: "tea", quantity: 1 }]);
+});
+
+Deno.test("the limit leaves out the family's part of the first ordered portion, and nothing else", () => {
+  const ordered = { ordered: [["lunch"]], limit: 1000 };
+  const forms = ["item-lunch=1", "item-lunch=1&item-tea=1", "item-lunch=2"];
+  assert.deepEqual(forms.map((form) => billOf(form, ordered).sums.over), [0, 500, 10000]);
+  assert.equal(billOf(forms[0], { ...ordered, served: [{ meal: "lunch", words: "" }] }).sums.over, 10000);
+  const { sums } = billOf(forms[1], { ...ordered, covers: [[{ meals: ["lunch"], left: 8000, first: false }]] });
+  assert.deepEqual([sums.ordered, sums.over], [3000, 500]);
 });
 
 Deno.test("an item that matches an allergy is confirmed once, also before the network went", () => {

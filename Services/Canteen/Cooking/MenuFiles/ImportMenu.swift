@@ -227,6 +227,7 @@ struct ImportMenu {
         }
         let told = try MenuOfDay.told(menu, version: version, school: school, day: day, meals: meals, in: transaction)
         try RemindOfMenu.settle(school, day: day, in: transaction, outbox)
+        try StaleOrders.note(school: school, in: transaction)
         // What was served on an earlier day is history, and news to nobody.
         let isHistory = try day < Directory.zone(of: school, in: transaction).day(of: Date())
         if isHistory { try outbox.publish(history: [told], in: transaction) } else { try outbox.publish(told, in: transaction) }

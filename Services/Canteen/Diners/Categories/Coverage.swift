@@ -55,7 +55,7 @@ struct Coverage: Sendable, Equatable {
 
     /// Returns, in one query, the coverage of each of these children who has a category that pays for meals.
     static func of(_ children: [UUID], at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Coverage] {
-        try of(children, at: school, on: day, among: EntitledAtMeals.rows(of: children, on: day), held: "true", in: transaction)
+        try read(rows(of: children, at: school, on: day), at: school, in: transaction)
     }
 
     /// Returns what a child keeps at a school on the day on which he moved or left; nil on any other day.
@@ -70,35 +70,47 @@ struct Coverage: Sendable, Equatable {
             e.until_on = \(day - 1) and coalesce(c.valid_until >= \(day), true)
                 and not exists (select from meal_entitlement where id = e.entitlement_id and valid_until < \(day))
             """
-        return try of([child], at: school, on: day, among: "entitled", held: endedWithStay, in: transaction)[child]
+        return try read(rows(of: [child], at: school, on: day, among: "entitled", held: endedWithStay), at: school, in: transaction)[child]
     }
 
+    /// Returns the query with a row for each category of each child, in their order.
+    ///
     /// - Parameter held: the condition on a row `e` of `entitled` and its category `c`.
-    private static func of(
-        _ children: [UUID], at school: UUID, on day: Day, among entitled: SQL, held: SQL, in transaction: borrowing Transaction
-    ) throws -> [UUID: Coverage] {
-        let found = try transaction.records(
-            """
-            select e.person_id, e.grade, c.id, c.meals, e.kind = 'grade' as is_by_grade,
-                (select r.amount_kopecks from meal_rate r where r.category_id = c.id and r.from_on <= \(day)
-                    order by r.from_on desc limit 1) as rate,
-                (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
-                    where p.person_id = e.person_id and p.day = \(day) and p.category_id = c.id) as paid
-            from \(entitled) e join meal_category c on c.id = e.category_id
-            where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind <> 'home' and \(held)
-            order by e.kind <> 'grade', cardinality(c.meals), c.id
-            """
-        ) { row in
-            let category = try Category(
-                id: row["id"], meals: row["meals", as: [String].self].compactMap(MealKind.init), rate: row["rate"],
-                isByGrade: row["is_by_grade"], paid: row["paid"])
-            return try (row["person_id", as: UUID.self], Coverage(school: school, grade: row["grade"], categories: [category]))
+    static func rows(of children: [UUID], at school: UUID, on day: Day, among entitled: SQL? = nil, held: SQL = "true") -> SQL {
+        """
+        select e.person_id, e.grade, c.id, c.meals, e.kind = 'grade' as is_by_grade,
+            (select r.amount_kopecks from meal_rate r where r.category_id = c.id and r.from_on <= \(day)
+                order by r.from_on desc limit 1) as rate,
+            (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
+                where p.person_id = e.person_id and p.day = \(day) and p.category_id = c.id) as paid
+        from \(entitled ?? EntitledAtMeals.rows(of: children, on: day)) e
+        join meal_category c on c.id = e.category_id
+        where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind <> 'home' and \(held)
+        order by e.kind <> 'grade', cardinality(c.meals), c.id
+        """
+    }
+
+    func joined(with later: Coverage) -> Coverage { Coverage(school: school, grade: grade, categories: categories + later.categories) }
+
+    private static func read(_ query: SQL, at school: UUID, in transaction: borrowing Transaction) throws -> [UUID: Coverage] {
+        let found: [(UUID, Coverage)] = try transaction.records(query) { row in
+            try (row["person_id", as: UUID.self], Coverage(row: row, at: school))
         }
-        return Dictionary(found) { Coverage(school: school, grade: $0.grade, categories: $0.categories + $1.categories) }
+        return Dictionary(found) { $0.joined(with: $1) }
     }
 
     static func of(_ child: UUID, at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Coverage? {
         try of([child], at: school, on: day, in: transaction)[child]
+    }
+}
+
+extension Coverage {
+    /// Reads the one category in a row of `rows(of:at:on:)`.
+    init(row: DatabaseRow, at school: UUID) throws {
+        let category: Category = try Category(
+            id: row["id"], meals: row["meals", as: [String].self].compactMap(MealKind.init), rate: row["rate"],
+            isByGrade: row["is_by_grade"], paid: row["paid"])
+        try self.init(school: school, grade: row["grade"], categories: [category])
     }
 }
 

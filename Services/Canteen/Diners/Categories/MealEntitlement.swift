@@ -101,6 +101,7 @@ struct MealEntitlement: Sendable, Equatable {
                     ended = excluded.ended, entered_by = excluded.entered_by, version = known.version + 1
                 returning version
                 """, as: Int64.self) ?? 1
+        try StaleOrders.note(pupils: [saved.personID], in: transaction)
         try outbox.publish(saved.changed(EntitlementEdit(editID: .v7(), by: person, at: Date(), takesAway: takesAway)), in: transaction)
     }
 

@@ -51,6 +51,7 @@ struct SaveCategory {
             try Self.copyRations(from: before.title, to: category.title, at: category.schoolID, in: transaction)
         }
         for event in try MealCategory.events(of: [category], in: transaction) { try outbox.publish(event, in: transaction) }
+        try StaleOrders.note(school: category.schoolID, in: transaction)
     }
 
     /// Gives a new title the rations that the kitchen chose under the old one, unless a subsidy of that title has its own.

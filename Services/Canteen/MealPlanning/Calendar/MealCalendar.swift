@@ -49,13 +49,7 @@ struct MealCalendar: Sendable, Equatable {
     }
 
     /// Whether a day has a menu, or needs one.
-    func hasMeals(_ day: Day) -> Bool {
-        if isDayOff(day) { return false }
-        if served.contains(day) { return true }
-        // A term includes its public holidays, unless the school has entered them.
-        if day.isPublicHoliday { return false }
-        return schoolDays.byCalendar(day) ?? (day.weekday <= 5 && day.month != 7 && day.month != 8)
-    }
+    func hasMeals(_ day: Day) -> Bool { !isDayOff(day) && (served.contains(day) || schoolDays.isMealDay(day)) }
 
     static func of(_ school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> MealCalendar {
         try of(school, from: day, through: day, in: transaction)

@@ -39,6 +39,7 @@ enum WhenMealDaysChange {
         {
             try RemindOfMenu.settle(school, day: due, in: tx, outbox)
         }
+        try StaleOrders.note(school: school, in: tx)
         CanteenNews.ordersChanged.note([school])
     }
 }

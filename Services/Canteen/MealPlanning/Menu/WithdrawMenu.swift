@@ -39,6 +39,7 @@ struct WithdrawMenu {
             """, as: Int64.self)
         let told = try MenuOfDay.told(menu, version: version ?? next, school: school, day: day, meals: [], in: transaction)
         try outbox.publish(told, in: transaction)
+        try StaleOrders.note(school: school, in: transaction)
         CanteenNews.ordersChanged.note([school])
     }
 

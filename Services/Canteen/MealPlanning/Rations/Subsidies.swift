@@ -18,6 +18,7 @@ enum KnownSubsidy {
                 valid_from = excluded.valid_from, valid_until = excluded.valid_until, ended = excluded.ended, version = excluded.version
             where excluded.version > known.version
             """)
+        try StaleOrders.note(pupils: [subsidy.personID], in: transaction)
     }
 
     /// Whether a child has a subsidy on a day.

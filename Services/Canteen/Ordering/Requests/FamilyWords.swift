@@ -46,6 +46,7 @@ struct FamilyWords: Sendable, Equatable {
                 choices: [.init(child: child.id, meal: meal, isWanted: isWanted)], by: by
             ).run(in: tx, at: now)
         }
+        try StaleOrders.note(pupils: [child.id], in: tx)
         CanteenNews.ordersChanged.note([child.schoolID])
     }
 

@@ -35,7 +35,7 @@ struct MealOrder: Sendable, Equatable {
 ///
 /// An order under which a meal was free never becomes a paid one: it holds only on days on which the budget pays.
 struct MealOrders: Sendable, Equatable {
-    private struct Key: Hashable {
+    fileprivate struct Key: Hashable {
         let child: UUID
         let school: UUID
         let meal: MealKind
@@ -46,6 +46,14 @@ struct MealOrders: Sendable, Equatable {
     /// Returns a child's order for a meal at a school; orders made at another school do not count.
     subscript(child: UUID, meal: MealKind, at school: UUID) -> MealOrder {
         said[Key(child: child, school: school, meal: meal)] ?? MealOrder()
+    }
+
+    /// Returns a child's meals that a parent or the class teacher has ordered, and nobody has cancelled. His own order is not enough.
+    func mealsOrderedByAdults(for child: UUID, at school: UUID) -> [MealKind] {
+        MealKind.allCases.filter { meal in
+            let order: MealOrder = self[child, meal, at: school]
+            return order.isWanted && (order.schoolClass == true || order.giver != child)
+        }
     }
 
     /// Returns the meals that a child has lost by a recent move to another shift, and that nobody has decided about since.
@@ -61,24 +69,27 @@ struct MealOrders: Sendable, Equatable {
         of children: [UUID], at schools: [UUID], on day: Day, isStandingOnly: Bool = false,
         in transaction: borrowing Transaction
     ) throws {
-        let rows: [Wish?] = try transaction.records(
-            """
-            select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free, w.says_he_comes,
-                w.free_counts_from, w.said_by, w.ended_on, free.free_from, free.free_until,
-                \(FreeDays.isFree(onBegunDay: "\(day)")) as is_free_as_begun
-            from (
-                select distinct on (person_id, school_id, meal, side, ended_on) w.*,
-                    \(OtherShift.endOfOrder(on: "\(day)")) as ended_on,
-                    row_number() over (partition by w.person_id, w.school_id, w.meal, w.side order by \(MealWishes.precedence)) as place
-                from \(MealWishes.rows(of: children)) w
-                where school_id = any(\(schools)) and \(MealWishes.holdsByRights(on: "\(day)"))
-                    and (is_standing and from_on <= \(day) or from_on = \(day) and not \(isStandingOnly))
-                order by person_id, school_id, meal, side, ended_on, \(MealWishes.precedence)
-            ) w left join \(FreeDays.rows(of: children)) free using (person_id, school_id, meal)
-            where w.ended_on is null or w.place = 1
-            """
-        ) { try Self.wish(in: $0, on: day) }
-        self.init(rows)
+        let query: SQL = Self.rows(of: children, at: schools, on: day, isStandingOnly: isStandingOnly)
+        try self.init(transaction.records(query) { try Self.wish(in: $0, on: day) })
+    }
+
+    /// Returns the query whose rows `wish(in:on:)` reads.
+    static func rows(of children: [UUID], at schools: [UUID], on day: Day, isStandingOnly: Bool = false) -> SQL {
+        """
+        select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free, w.says_he_comes,
+            w.free_counts_from, w.said_by, w.ended_on, free.free_from, free.free_until,
+            \(FreeDays.isFree(onBegunDay: "\(day)")) as is_free_as_begun
+        from (
+            select distinct on (person_id, school_id, meal, side, ended_on) w.*,
+                \(OtherShift.endOfOrder(on: "\(day)")) as ended_on,
+                row_number() over (partition by w.person_id, w.school_id, w.meal, w.side order by \(MealWishes.precedence)) as place
+            from \(MealWishes.rows(of: children)) w
+            where school_id = any(\(schools)) and \(MealWishes.holdsByRights(on: "\(day)"))
+                and (is_standing and from_on <= \(day) or from_on = \(day) and not \(isStandingOnly))
+            order by person_id, school_id, meal, side, ended_on, \(MealWishes.precedence)
+        ) w left join \(FreeDays.rows(of: children)) free using (person_id, school_id, meal)
+        where w.ended_on is null or w.place = 1
+        """
     }
 
     /// Returns the orders of each of some days, and on which of them a note has cancelled each child's meals.
@@ -118,8 +129,8 @@ struct MealOrders: Sendable, Equatable {
         return (Dictionary(days.map { ($0, MealOrders(wishes[$0] ?? [])) }) { $1 }, away)
     }
 
-    private struct Wish {
-        let key: Key
+    struct Wish {
+        fileprivate let key: Key
         let side: OrderSide
         let isWanted: Bool
         let hasLapsed: Bool
@@ -129,7 +140,7 @@ struct MealOrders: Sendable, Equatable {
     }
 
     /// Nil for a meal or a side that only a newer version knows, and for an order whose end by a move is no news.
-    private static func wish(in row: DatabaseRow, on day: Day) throws -> Wish? {
+    static func wish(in row: DatabaseRow, on day: Day) throws -> Wish? {
         guard let meal = try MealKind(rawValue: row["meal"]), let side = try OrderSide(rawValue: row["side"]) else {
             return nil
         }
@@ -154,7 +165,7 @@ struct MealOrders: Sendable, Equatable {
             giver: try row["said_by"], isEndedByMove: ended != nil)
     }
 
-    private init(_ wishes: [Wish?]) {
+    init(_ wishes: [Wish?]) {
         var said: [Key: MealOrder] = [:]
         for case let wish? in wishes {
             if wish.comes, !wish.hasLapsed { said[wish.key, default: MealOrder()].comesBy.insert(wish.side) }

@@ -78,6 +78,7 @@ struct OrderMeals {
                 was_free = excluded.was_free, free_counts_from = null, prepared_in = excluded.prepared_in,
                 prepared_for = excluded.prepared_for, is_dormant = false, says_he_comes = excluded.says_he_comes
             """)
+        try StaleOrders.note(pupils: children, in: transaction)
         CanteenNews.ordersChanged.note([school])
     }
 }

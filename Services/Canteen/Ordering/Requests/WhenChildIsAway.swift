@@ -57,6 +57,7 @@ enum WhenChildIsAway {
                     try tx.execute("delete from absence where \(own) and day = \(day)")
                 }
             }
+            try StaleOrders.note(pupils: [child], in: tx)
             CanteenNews.ordersChanged.note([school])
         }
         return lost.count
@@ -104,6 +105,7 @@ enum WhenChildIsAway {
         for one in try NotedMeals.of(notes: changed, in: transaction) {
             try one.publish(isRetold: one.note != note.noteID, at: note.schoolID, in: transaction, outbox)
         }
+        try StaleOrders.note(pupils: [note.personID], in: transaction)
         CanteenNews.ordersChanged.note([note.schoolID] + Set(deadlines.values.map(\.school)))
     }
 

@@ -35,10 +35,11 @@ enum WhenRightsOrPlacesChange {
         try follow(pupils: changed.map(\.child), at: now, in: tx, outbox)
     }
 
-    /// Refreshes the kitchens' open pages, and publishes anew what absence notes do to these pupils' meals.
+    /// Refreshes the kitchens' open pages, and publishes anew these pupils' coming meals and what absence notes do to them.
     static func follow(pupils: [UUID], at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard !pupils.isEmpty else { return }
         try NotedMeals.retell(about: pupils, at: now, in: tx, outbox)
+        try StaleOrders.note(pupils: pupils, in: tx)
         CanteenNews.ordersChanged.note(
             try tx.rows("select distinct school_id from \(Directory.allStays) s where person_id = any(\(pupils))", as: UUID.self))
     }

@@ -45,6 +45,8 @@ struct TillSupply: Encodable, Sendable {
         let unchecked: [UUID]
         /// The pupil's free-meal categories with what is left of their rates, one list for each of `days`.
         let covers: [[Coverage.Offer]]
+        /// The kinds of meal whose first portion the limit leaves out, one list for each of `days`; empty lists without a limit.
+        let ordered: [[MealKind]]
         /// True for a member of staff, who is found by card alone.
         let isStaff: Bool
     }
@@ -104,6 +106,9 @@ struct TillSupply: Encodable, Sendable {
             let covered = eaters.filter { !$0.value.covered.isEmpty }.map(\.key)
             coverage.append(try covered.isEmpty ? [:] : Coverage.of(covered, at: school.id, on: day, in: tx))
         }
+        let limited: [UUID] = ids.filter { hints[$0]?.limit != nil }
+        let orders: [Day: MealOrders] =
+            try limited.isEmpty ? [:] : MealOrders.ofDays(days.map(\.day), of: limited, at: [school.id], in: tx).orders
         let goods: AllergyMarks.Goods = AllergyMarks.Goods(meals: served.flatMap(\.self), products: products)
         at = visit.now
         self.till = till.map { Place(till: $0.id, name: $0.name) }
@@ -123,7 +128,7 @@ struct TillSupply: Encodable, Sendable {
                 served: (servings[child.id] ?? []).map { ServedMeal($0, visit, zone: school.zone) },
                 blockedCards: blocked[child.id] ?? [],
                 allergic: marks.allergic, unchecked: marks.unchecked, covers: coverage.map { $0[child.id]?.offers ?? [] },
-                isStaff: child.isStaff)
+                ordered: days.map { orders[$0.day]?.mealsOrderedByAdults(for: child.id, at: school.id) ?? [] }, isStaff: child.isStaff)
         }
     }
 }

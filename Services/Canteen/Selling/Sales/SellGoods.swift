@@ -125,10 +125,13 @@ struct SellGoods {
         let meals = Serving.meals(among: priced.items).subtracting(secondPortions ?? [])
         let had = try Serving.of([person], on: day, in: transaction)[person]?.filter { $0.sale != saleID } ?? []
         let seconds = Set(had.map(\.meal)).intersection(secondPortions ?? [])
-        var coverage: Coverage? = try Coverage.of(person, at: school, on: day, in: transaction)
+        let entitlement: TillEntitlement = try TillEntitlement(of: person, at: school, on: day, in: transaction)
+        var coverage: Coverage? = entitlement.coverage
         if coverage == nil, isLate { coverage = try Coverage.ofLeaver(person, at: school, on: day, in: transaction) }
         let benefit = coverage?.benefit(for: priced.portions, but: seconds)
-        return (had.filter { meals.contains($0.meal) }, SoldMeals(portions: priced.portions, benefit: benefit))
+        // A class's charge for the same meal is returned unless she confirmed a second portion, so this one is the first.
+        let portions: [SoldPortions] = entitlement.marking(priced.portions, but: seconds.union(had.filter { $0.till != nil }.map(\.meal)))
+        return (had.filter { meals.contains($0.meal) }, SoldMeals(portions: portions, benefit: benefit))
     }
 
     /// What the parents have banned is not sold, and nobody is asked for money (BY-05): there is no attempt. The refusal is kept under

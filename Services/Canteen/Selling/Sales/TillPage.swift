@@ -75,6 +75,8 @@ struct TillPage: Page {
         let served: String?
         /// The kind of a meal whose first portion the budget may still pay for.
         let coveredMeal: String?
+        /// The kind of an ordered meal whose first portion the parents' limit leaves out.
+        let orderedMeal: String?
     }
 
     /// The goods that lie together.
@@ -101,6 +103,7 @@ struct TillPage: Page {
         let person: String
         let kopecks: Int64
         let budgetKopecks: Int64
+        let orderedKopecks: Int64
         let day: String
         /// The kinds of the meals in it, separated by spaces.
         let meals: String
@@ -230,6 +233,7 @@ extension TillPage {
         var own: [UUID] = []
         var diets: [Diet] = []
         var servings: [Serving] = []
+        var entitlement: TillEntitlement?
         var blocked: ChildRecord?
         let served = try MenuOfDay.served(school: school.id, day: day, in: tx)
         switch try chosen.map({ try FindBuyer.person($0, school: school.id, at: visit.now, in: tx) })
@@ -242,6 +246,7 @@ extension TillPage {
             own = try Eater.of(found, on: day, in: tx).meals(of: served).map(\.id)
             diets = try Diet.of([found.id], on: day, in: tx)[found.id] ?? []
             servings = try Serving.of([found.id], on: day, in: tx)[found.id] ?? []
+            entitlement = try TillEntitlement(of: found.id, at: school.id, on: day, in: tx)
         case .blocked(let owner): blocked = owner
         case .several(let found): matches = found
         case .nobody: break
@@ -253,7 +258,7 @@ extension TillPage {
             banned: Set(banned), own: own, diets: diets, served: served, items: try TillAPI.items(school: school.id, day: day, in: tx),
             tills: try Till.all(of: school.id, in: tx), till: till,
             servings: servings, blocked: blocked, products: try diets.isEmpty ? [] : Product.all(of: school.id, in: tx),
-            covers: try child.flatMap { try Coverage.of($0.id, at: school.id, on: day, in: tx) }?.offers ?? [])
+            covers: entitlement?.coverage?.offers ?? [], ordered: entitlement?.ordered ?? [])
     }
 
     /// The till that this browser said it is, else the school's first by name.
@@ -279,7 +284,8 @@ extension TillPage {
                 quantity: isBanned ? "" : form.text(TillForm.quantity.row(item.item.text), item.item == shown.proposed ? 1 : nil),
                 ban: isBanned ? visit.tr("banned by the parents") : nil, care: care,
                 isConfirmed: confirmed.contains(item.item), unchecked: unchecked,
-                served: isServed ? visit.tr("already had today") : nil, coveredMeal: isCovered ? item.group : nil)
+                served: isServed ? visit.tr("already had today") : nil, coveredMeal: isCovered ? item.group : nil,
+                orderedMeal: isMeal && !isServed && read.ordered.contains { $0.rawValue == item.group } ? item.group : nil)
         }
         let meals = read.items.filter { MealKind(rawValue: $0.group) != nil }
         let own = read.own.compactMap { id in meals.first { $0.item == id } }
@@ -326,6 +332,7 @@ extension TillPage {
         /// The buffet with its allergens; read only for a child with a diet.
         let products: [Product]
         let covers: [Coverage.Offer]
+        let ordered: Set<MealKind>
     }
 }
 
@@ -336,7 +343,8 @@ extension TillPage.LastSale {
             words: "\(Self.subject(of: sale, buyers, visit)), \(sale.isCash ? visit.tr("%@ in cash", sum) : sum)",
             action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id), saleID: sale.id.text,
             person: sale.person?.text ?? "", kopecks: sale.amount.kopecks, budgetKopecks: sale.fromBudget.kopecks,
-            day: sale.day.iso, meals: Serving.meals(among: sale.items).map(\.rawValue).sorted().joined(separator: " "),
+            orderedKopecks: sale.ordered.kopecks, day: sale.day.iso,
+            meals: Serving.meals(among: sale.items).map(\.rawValue).sorted().joined(separator: " "),
             soldAt: Int64(sale.soldAt.timeIntervalSince1970 * 1000), time: visit.format.time(sale.soldAt),
             isCash: sale.isCash)
     }

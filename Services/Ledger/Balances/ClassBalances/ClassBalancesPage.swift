@@ -17,7 +17,7 @@ struct ClassBalancesPage: Page {
         let freeText: String?
         /// How long it lasts; nil where nothing was paid lately and there is money.
         let state: String?
-        /// A debt, or not enough for a day's meals with the class.
+        /// A debt, or not enough for the next school day's meals.
         let isShort: Bool
     }
 
@@ -85,8 +85,10 @@ extension ClassBalancesPage {
         func words(_ visit: Visit) -> String? {
             if account.balance < .zero { return visit.tr("in debt") }
             if account.free <= .zero { return visit.tr("no money") }
-            guard let days = forecast?.schoolDays else { return nil }
-            return days == 0 ? visit.tr("less than a day") : visit.trn(days, "for %d school day", "for %d school days")
+            guard let forecast else { return nil }
+            guard let last = forecast.lastDay else { return forecast.lastsLong ? visit.tr("for months") : visit.tr("less than a day") }
+            let days: String = visit.trn(forecast.schoolDays, "for %d school day", "for %d school days")
+            return visit.tr("%@, through %@", days, visit.format.date(last))
         }
 
         var isShort: Bool { account.free <= .zero || forecast?.shortfall != nil }

@@ -91,7 +91,6 @@ extension StaffAccountPage {
             account: account, filter: filter, statement: statement, outlook: AccountOutlook(), roles: roles, others: [:],
             requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: false, mayMove: false, mayAskRefund: true,
             mayTakeOut: false, hasSubsidies: false, categories: [], seesCertificate: false, seesPurchases: account.isStaff,
-            seesGrounds: false,
-            schoolDays: [:], opensChildsPages: account.isStaff)
+            seesGrounds: false, opensChildsPages: account.isStaff)
     }
 }

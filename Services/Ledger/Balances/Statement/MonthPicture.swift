@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Kernel
 
@@ -41,19 +42,17 @@ struct MonthPicture: Equatable {
     let days: [DaySums]
     /// Nil when the month is over or has not come.
     let today: Day?
-    /// What the family pays for a school day; nil when that is not known, and then nothing is foretold.
-    let dailyCost: Money?
+    /// Nil when nothing is foretold.
+    let forecast: MoneyForecast?
     /// What of today's balance is on its way out of the account: it pays for no lunch.
     let leaving: Money
-    /// Whether the child eats at school on each coming day; on one that it lacks he does from Monday to Friday.
-    var schoolDays: [Day: Bool] = [:]
 
     /// Adds up a month's lines.
-    init(month: Month, statement: AccountStatement, zone: SchoolZone, today: Day, dailyCost: Money?, leaving: Money = .zero) {
+    init(month: Month, statement: AccountStatement, zone: SchoolZone, today: Day, forecast: MoneyForecast?, leaving: Money = .zero) {
         self.month = month
         self.leaving = leaving
         self.today = Month(of: today) == month ? today : nil
-        self.dailyCost = dailyCost
+        self.forecast = forecast
         var days = Array(repeating: DaySums(), count: month.length)
         for line in statement.lines.reversed() {
             guard let balance = line.balance else { continue }
@@ -80,28 +79,13 @@ struct MonthPicture: Equatable {
         let until: (Day) -> String
     }
 
-    /// The last day that can still be paid, when every school day from tomorrow on costs the usual;
-    /// nil when nothing is known, nothing can be paid or the month ends first.
-    var lastsUntil: Day? {
-        guard let today, let dailyCost, dailyCost > .zero, var left = freeToday else { return nil }
-        var day = today
-        var last: Day?
-        while left >= dailyCost {
-            day = day.adding(days: 1)
-            guard Month(of: day) == month else { return nil }
-            guard isSchoolDay(day) else { continue }
-            left -= dailyCost
-            last = day
-        }
-        return last
-    }
+    /// The last day that can still be paid; nil when nothing is known, nothing can be paid or the month ends first.
+    var lastsUntil: Day? { today == nil ? nil : forecast?.lastDay.flatMap { Month(of: $0) == month ? $0 : nil } }
 
     var balanceToday: Money? {
         guard let today else { return nil }
         return days[month.first.days(until: today)].balance
     }
-
-    private func isSchoolDay(_ day: Day) -> Bool { schoolDays[day] ?? (day.weekday <= 5) }
 
     private var freeToday: Money? { balanceToday.map { $0 - leaving } }
 
@@ -126,7 +110,7 @@ struct MonthPicture: Equatable {
             drawing += #"<line class="m-grid" x1="0" x2="100%" y1="\#(px(y))" y2="\#(px(y))"/>"#
             drawing += text("m-t m-end", x: "100%", y: y - 4, words.sum(scale.line(line)))
         }
-        drawing += balances(scale) + now() + spending() + topUps(scale, words) + forecast(scale, words) + numbers()
+        drawing += balances(scale) + now() + spending() + topUps(scale, words) + comingDays(scale, words) + numbers()
         return drawing + "</svg>"
     }
 
@@ -210,17 +194,15 @@ struct MonthPicture: Equatable {
         return drawing
     }
 
-    private func forecast(_ scale: Scale, _ words: Words) -> String {
-        guard let today, let dailyCost, dailyCost > .zero, var left = freeToday, left >= dailyCost else { return "" }
+    private func comingDays(_ scale: Scale, _ words: Words) -> String {
+        guard let today, let paid = forecast?.paidDays, let end = paid.last?.day, var left = freeToday else { return "" }
         var drawing = ""
         var day = today.adding(days: 1)
-        while Month(of: day) == month {
+        while Month(of: day) == month, day <= end {
             let place = month.first.days(until: day)
-            if isSchoolDay(day) {
-                guard left >= dailyCost else { break }
-                let from = scale.y(left)
-                left -= dailyCost
-                drawing += foreseen(place, place, from, scale.y(left))
+            if let after = paid.first(where: { $0.day == day })?.left {
+                drawing += foreseen(place, place, scale.y(left), scale.y(after))
+                left = after
             }
             drawing += foreseen(place, place + 1, scale.y(left), scale.y(left))
             day = day.adding(days: 1)

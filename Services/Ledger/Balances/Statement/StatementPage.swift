@@ -117,8 +117,6 @@ extension StatementPage {
         let seesCertificate: Bool
         let seesPurchases: Bool
         let seesGrounds: Bool
-        /// The rest of this month, where the picture has a forecast.
-        let schoolDays: [Day: Bool]
         /// False where the accountant reads the account of a pupil who has left.
         var opensChildsPages: Bool = true
     }
@@ -127,12 +125,11 @@ extension StatementPage {
         var purse = Purse(read.account, outlook: read.outlook, for: visit)
         purse.categories = read.categories
         let filter = read.filter
-        var picture = filter.month.map {
+        let picture = filter.month.map {
             MonthPicture(
                 month: $0, statement: read.statement, zone: read.account.zone, today: read.account.today,
-                dailyCost: read.account.forecast(by: read.outlook)?.dailyCost, leaving: read.account.holds.leaving)
+                forecast: read.account.forecast(by: read.outlook), leaving: read.account.holds.leaving)
         }
-        picture?.schoolDays = read.schoolDays
         let days = StatementRows(read, visit).days()
         let sums = MonthPicture.DaySums(of: read.statement)
         let kids = visit.viewer.children.map {
@@ -237,9 +234,7 @@ extension StatementPage.Reading {
                 mayAskRefund: powers.may(.askRefund, child), mayTakeOut: powers.may(.takeMoneyOut, child),
                 hasSubsidies: outlook.hasSubsidies, categories: categories[child] ?? [],
                 seesCertificate: powers.may(.seeCertificate, child),
-                seesPurchases: powers.may(.seePurchases, child), seesGrounds: seesGrounds,
-                schoolDays: !outlook.purchases.isEmpty && filter.month == Month(of: account.today)
-                    ? try MealDays(of: child, at: account.schoolID, in: account.today...filter.last, tx).eats : [:])
+                seesPurchases: powers.may(.seePurchases, child), seesGrounds: seesGrounds)
         }
         guard let read else { return nil }
         self = read

@@ -8,7 +8,7 @@ import Kernel
 struct DailyLimit: Equatable {
     /// Nil: no limit has been set.
     let limit: Money?
-    /// Spent on personal purchases on the day in question, after what was given back that day.
+    /// Spent on personal purchases on the day in question, without ordered meals and what was given back (`charge_counted.sql`).
     let spent: Money
 
     /// What is left today; nil without a limit, never below zero (a lowered limit may lie under what is spent).

@@ -189,12 +189,11 @@ struct VerifyBooks {
             text: "what counts against the limit is what was bought that day and not given back",
             firstBreach: """
                 select format('account %s says %s on %s, its charges say %s', m.number, m.spent, m.spent_on,
-                    coalesce(sum(c.amount - c.refunded - p.budget), 0))
+                    coalesce(sum(charge_still_counted(c.id)), 0))
                 from meals_account m
                 left join charge c on c.account_id = m.id and c.state = 'posted' and c.purchase = 'personal'
                     and c.business_on = m.spent_on
-                cross join lateral (select coalesce(sum(amount), 0) as budget from budget_part where charge_id = c.id) p
-                group by m.id having m.spent <> coalesce(sum(c.amount - c.refunded - p.budget), 0)
+                group by m.id having m.spent <> coalesce(sum(charge_still_counted(c.id)), 0)
                 order by m.id limit 1
                 """),
         Claim(

@@ -15,6 +15,7 @@ enum WhenRightsChange {
             .each(MealCategoryChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) }.needing(revision: 3),
             .each(MealEntitlementChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) }
                 .kept(in: "meal_entitlement"),
+            KnownComingMeals.subscription,
         ])
 
     static func react(to heard: Received<MealCategoryChanged>, in transaction: borrowing Transaction, at now: Date) throws {

@@ -57,10 +57,11 @@ enum ReviewSubsidies {
         let booked = try BookedSubsidyDay.of(id, since: first, in: tx)
         let municipality = try tx.open(.municipality, of: subsidy.school, at: now)
         var balance = subsidy.balance
-        // School days first: their money may be what another day has to give back.
-        let period = (first...subsidy.today).filter {
+        // A public holiday or a summer day keeps what it has accrued, until a calendar takes it off.
+        let period = (first...subsidy.today).filter { !mealDays.unserved.contains($0) }.filter {
             $0 > subsidy.today - days || mealDays.atHome.contains($0) || subsidy.daysAtHome.contains($0)
         }
+        // School days first: their money may be what another day has to give back.
         for day in period.filter({ calendar[$0] == true }) + period.filter({ calendar[$0] != true }) {
             let known = booked[day] ?? BookedSubsidyDay()
             let change = calendar[day] == true ? subsidy.amount - known.accrued : known.isSpent ? .zero : -min(known.accrued, balance)

@@ -6,22 +6,24 @@ import Postgres
 
 /// On which days of a period a child eats at school, by the class that he has on each of them (AC-08, HM-3).
 struct MealDays: Sendable {
-    /// The school days, as `ledger import-calendar` says, else as Journal's calendar says.
+    /// The days with meals, as `ledger import-calendar` says, else by the rule that Canteen follows too.
     private var schoolDays: Set<Day> = []
+    /// The public holidays and summer days on which nothing is served, although no calendar has taken them off.
+    private(set) var unserved: Set<Day> = []
     /// The days on which his meals are off, because he or his class stays at home.
     private(set) var atHome: Set<Day> = []
     /// Those school days at home on which he may come and eat.
     private(set) var mayCome: Set<Day> = []
     private let period: ClosedRange<Day>
 
-    /// Whether he eats at school on each day of the period.
-    var eats: [Day: Bool] { Dictionary(uniqueKeysWithValues: period.map { ($0, schoolDays.contains($0) && !atHome.contains($0)) }) }
-
     /// Returns whether each day brings a daily subsidy its money.
     ///
     /// Ledger does not know who comes on a day on which children may stay at home. Such a day has its money while it lasts, so that
     /// a child who comes can pay, and a review returns the money afterwards if he did not.
-    func subsidised(today: Day) -> [Day: Bool] { mayCome.contains(today) ? eats.merging([today: true]) { $1 } : eats }
+    func subsidised(today: Day) -> [Day: Bool] {
+        let paid: Set<Day> = schoolDays.subtracting(atHome).union(mayCome.intersection([today]))
+        return Dictionary(uniqueKeysWithValues: period.map { ($0, paid.contains($0)) })
+    }
 
     /// - Parameter usualSchool: Whose calendar counts until Directory knows the child; a subsidy stays with the school that entered it.
     init(of child: UUID, at usualSchool: UUID, in period: ClosedRange<Day>, _ tx: borrowing Transaction) throws {
@@ -43,7 +45,12 @@ struct MealDays: Sendable {
             let calendar: SchoolDays = try calendars[school] ?? Directory.schoolDays(of: school, in: tx)
             calendars[school] = calendar
             let learning: LearningDay? = schoolClass.map { calendar.learningDay(day, of: $0, pupil: child) }
-            if exception ?? learning?.isSchoolDay ?? calendar.isSchoolDay(day) { schoolDays.insert(day) }
+            let isSchoolDay: Bool = learning?.isSchoolDay ?? calendar.isSchoolDay(day)
+            if exception ?? (isSchoolDay && calendar.isMealDay(day, for: schoolClass)) {
+                schoolDays.insert(day)
+            } else if exception == nil, isSchoolDay, learning?.areMealsOff != true {
+                unserved.insert(day)
+            }
             // Ledger's own list outranks holidays of some classes, as it does those of all.
             guard let learning, learning.areMealsOff, exception != true || learning.homePeriod?.kind != .holidays else { continue }
             atHome.insert(day)

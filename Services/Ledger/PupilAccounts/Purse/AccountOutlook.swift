@@ -4,10 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What an account's money will go to: the canteen, judged by the latest purchases, and the dues that wait for it.
+/// What an account's money will go to: the canteen, judged by the orders and the latest purchases, and the dues that wait for it.
 struct AccountOutlook: Sendable {
-    /// The latest purchases, at what the family would pay for them on the next school day.
-    var purchases: [MoneyForecast.Purchase] = []
+    var diner: MoneyForecast.Diner = MoneyForecast.Diner()
     var dues: [UnpaidDue] = []
     /// Whether there ever was a subsidy.
     var hasSubsidies = false
@@ -16,10 +15,10 @@ struct AccountOutlook: Sendable {
 }
 
 extension Account {
-    /// How long its money lasts, after the dues that it is about to pay; nil where the family pays nothing or the account is closed.
+    /// How long its money lasts, after its dues; nil where the family pays nothing or the account is closed.
     func forecast(by outlook: AccountOutlook) -> MoneyForecast? {
         guard isOpen else { return nil }
-        return MoneyForecast(free: TopUpUse(of: .zero, on: self, dues: outlook.dues).left, purchases: outlook.purchases, today: today)
+        return MoneyForecast(free: free, dues: outlook.dues, of: outlook.diner, today: today)
     }
 }
 
@@ -28,12 +27,13 @@ extension Transaction {
         try outlooks(of: [accountID], on: today)[accountID] ?? AccountOutlook()
     }
 
-    /// The outlooks of several accounts, in one statement unless free meals are about to begin or end.
+    /// The outlooks of several accounts, in one statement and one for each school's calendar.
     func outlooks(of accountIDs: [UUID], on today: Day) throws -> [UUID: AccountOutlook] {
         let rows: [OutlookRow] = try records(
             """
-            select m.id, m.school_id, p.class_id, \(latestPurchases(of: "m.id", on: today)) as sales,
+            select m.id, m.person_id, m.school_id, p.class_id, \(latestPurchases(of: "m.id", on: today)) as sales,
                 \(UnpaidDues.list(of: "m.id")) as dues, \(ComingBenefit.list) as benefits,
+                coalesce((select periods from coming_meals where person_id = m.person_id), '[]') as orders,
                 array(select by_id from auto_top_up where account_id = m.id and state = 'paused' and suspended_until is null) as paused_payers,
                 (select true from subsidy where meals_id = m.id limit 1) is not null as has_subsidies
             from unnest(\(accountIDs)) as asked (id)
@@ -42,17 +42,12 @@ extension Transaction {
             """, as: OutlookRow.self)
         var outlooks: [UUID: AccountOutlook] = [:]
         for row in rows {
-            var day: Day = today + 1
-            if !row.sales.isEmpty, row.benefits.contains(where: { $0.changes(in: day...(day + MoneyForecast.horizon)) }) {
-                let calendar: SchoolDays = try Directory.schoolDays(of: row.schoolID, in: self)
-                day =
-                    (day...(day + MoneyForecast.horizon)).first { coming in
-                        row.classID.map { calendar.learningDay(coming, of: $0).isSchoolDay } ?? false
-                    } ?? day
-            }
+            let diner: MoneyForecast.Diner = try MoneyForecast.Diner(
+                pupil: row.personID, of: row.classID, at: row.schoolID, orders: row.orders, today: today, in: self
+            ) { ComingBenefit.reprice(row.sales, by: row.benefits, on: $0) }
             outlooks[row.id] = AccountOutlook(
-                purchases: ComingBenefit.reprice(row.sales, by: row.benefits, on: day), dues: row.dues.filter { $0.isOwed(on: today) },
-                hasSubsidies: row.hasSubsidies, pausedPayers: row.pausedPayers)
+                diner: diner, dues: row.dues.filter { $0.isOwed(on: today) }, hasSubsidies: row.hasSubsidies,
+                pausedPayers: row.pausedPayers)
         }
         return outlooks
     }
@@ -63,11 +58,14 @@ extension Transaction {
     private func latestPurchases(of account: SQL, on today: Day) -> SQL {
         // Before the forecast's horizon in every zone.
         let since: Date = SchoolZone.moscow.start(of: today - MoneyForecast.horizon - 1)
-        let columns: SQL = "id, coalesce(meal_on, business_on) as day, amount, budget, subsidised, purchase, portions"
+        let columns: SQL = "id, coalesce(meal_on, business_on) as day, amount, refunded, budget, subsidised, purchase, portions"
         return """
             (select coalesce(jsonb_agg(jsonb_build_object(
                 'id', id, 'day', day, 'amount', amount, 'budget', coalesce(budget, 0), 'subsidised', subsidised, 'portions', portions,
-                'isClassMeal', purchase = 'collective')), '[]')
+                'isClassMeal', purchase = 'collective', 'refunded', case when refunded = 0 then 0 else (
+                    select coalesce(sum(e.amount), 0) from transfer t
+                    cross join lateral (select amount from entry where transfer_id = t.id and account_id = \(account) offset 0) e
+                    where t.refunds = latest.id) end)), '[]')
             from (
                 (select \(columns) from charge
                     where account_id = \(account) and payee_id is not null and state = 'posted'
@@ -85,9 +83,11 @@ extension Transaction {
 
 private struct OutlookRow: Record {
     let id: UUID
+    let personID: UUID
     let schoolID: UUID
     let classID: UUID?
     let sales: [ComingBenefit.Sale]
+    let orders: [OrderedMeals]
     let dues: [UnpaidDue]
     let benefits: [ComingBenefit]
     let hasSubsidies: Bool
@@ -95,9 +95,11 @@ private struct OutlookRow: Record {
 
     init(row: DatabaseRow) throws {
         id = try row["id"]
+        personID = try row["person_id"]
         schoolID = try row["school_id"]
         classID = try row["class_id"]
         sales = try row["sales", as: JSON<[ComingBenefit.Sale]>.self].value
+        orders = try row["orders", as: JSON<[OrderedMeals]>.self].value
         dues = try row["dues", as: JSON<[UnpaidDue]>.self].value
         benefits = try row["benefits", as: JSON<[ComingBenefit]>.self].value
         hasSubsidies = try row["has_subsidies"]

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -12,6 +13,8 @@ struct ComingBenefit: Codable, Sendable {
         let amount: Money
         let budget: Money
         let subsidised: Money
+        /// What the family got back.
+        let refunded: Money
         let portions: [SoldPortions]?
         let isClassMeal: Bool
     }
@@ -47,16 +50,12 @@ struct ComingBenefit: Codable, Sendable {
             let parts: [UUID: [BudgetPart]] = categories.isEmpty ? [:] : BudgetDay(sales: sold, categories: categories).parts
             return ofDay.map { sale in
                 let budget: Money = benefits.isEmpty || sale.portions == nil ? sale.budget : parts[sale.id]?.amount ?? .zero
+                let meals: Money = sale.isClassMeal ? sale.amount : (sale.portions ?? []).map { $0.price * $0.quantity }.total
                 return MoneyForecast.Purchase(
-                    day: sale.day, share: max(.zero, sale.amount - budget - sale.subsidised), isClassMeal: sale.isClassMeal)
+                    day: sale.day, share: max(.zero, sale.amount - budget - sale.subsidised), buffet: sale.amount - meals,
+                    refunded: sale.refunded, isClassMeal: sale.isClassMeal)
             }
         }
-    }
-
-    /// Whether it pays otherwise on some of these days than on the first.
-    func changes(in days: ClosedRange<Day>) -> Bool {
-        let turns: [Day] = rates.map(\.from) + [from, until.map { $0 + 1 }].compactMap(\.self)
-        return !isWithdrawn && turns.contains { $0 > days.lowerBound && $0 <= days.upperBound }
     }
 
     private func category(on day: Day) -> BudgetDay.Category? {

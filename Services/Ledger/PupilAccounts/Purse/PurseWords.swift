@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Kernel
 import Web
@@ -27,10 +28,12 @@ extension Visit {
         } else if !account.isOpen {
             sentences.append(tr("The pupil has left the school. The family can ask for the rest to be paid back."))
         } else if let forecast = account.forecast(by: outlook) {
-            sentences.append(
-                forecast.schoolDays == 0
-                    ? tr("Not enough for a school day.")
-                    : trn(forecast.schoolDays, "Enough for %d school day.", "Enough for %d school days."))
+            if let last = forecast.lastDay {
+                let days: String = trn(forecast.schoolDays, "for %d school day", "for %d school days")
+                sentences.append(tr("Enough %@, through %@.", days, format.date(last)))
+            } else {
+                sentences.append(forecast.lastsLong ? tr("Enough for months.") : tr("Not enough for a school day."))
+            }
             sentences.append(tr("A day costs you about %@.", money(forecast.dailyCost)))
         }
         if let held = whatIsHeld(account) { sentences.append(held) }

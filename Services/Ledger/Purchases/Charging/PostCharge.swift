@@ -19,7 +19,8 @@ extension SQL {
     ///   - charge: names no allowance and no benefit, which would pay for it.
     ///   - now: Ledger's clock.
     static func posting(_ charge: Charge, at now: Date) -> SQL {
-        """
+        let counted: SQL = "charge_counted(\(charge.amount), \(charge.storedPortions), null, null)"
+        return """
         with own as materialized (
             select m.id, m.supplier_id, m.position + 1 as position, m.balance - \(charge.amount) as balance, m.version + 1 as version,
                 m.school_id, m.number, m.daily_limit, m.spent, m.spent_on, m.low_below, (\(now) at time zone m.time_zone)::date as today
@@ -30,7 +31,10 @@ extension SQL {
                 and coalesce(\(charge.mealDay), days.business_on) >= date_trunc('month', \(now) at time zone m.time_zone)
                 and charge_refusal(
                     \(charge.expiresAt) < \(now), true, \(charge.offlineDay) is not null, true, \(charge.amount), m.balance,
-                    \(charge.kind.rawValue), charge_limit_left(m.daily_limit, m.spent, m.spent_on, days.business_on)) is null
+                    \(charge.kind.rawValue),
+                    case when m.daily_limit is not null
+                        then charge_limit_left(m.daily_limit, m.spent, m.spent_on, days.business_on) + \(charge.amount) - \(counted) end
+                ) is null
             for no key update of m
         ), posted as (
             insert into charge (id, sale_id, attempt, person_id, account_id, payee_id, amount, purchase, what, device_id, by_id,
@@ -43,7 +47,7 @@ extension SQL {
         )
         select business_on, \(now) as decided_at, id, version, school_id, number, balance, daily_limit,
             case when charge_spent_on(spent_on, \(charge.kind.rawValue), business_on) = today
-                then charge_spent(spent, spent_on, \(charge.kind.rawValue), \(charge.amount), business_on) else 0 end as spent_today,
+                then charge_spent(spent, spent_on, \(charge.kind.rawValue), \(counted), business_on) else 0 end as spent_today,
             today, case when balance + \(charge.amount) >= low_below and balance < low_below then low_below end as low_below
         from own
         cross join lateral (select least(\(charge.offlineDay), today) as business_on) days

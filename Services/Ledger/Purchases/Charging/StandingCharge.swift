@@ -89,9 +89,10 @@ struct StandingCharge: Sendable, Equatable {
     /// - Parameters:
     ///   - changes: below zero for what a category gets back.
     ///   - refunded: by how much the charge's price goes down.
+    ///   - lines: those that the refund names.
     ///   - grade: of the child on the meal's day; a category that has a part in the meal keeps the one that it has.
     func note(
-        _ changes: [BudgetPart], refunded: Money = .zero, by movement: UUID, school: UUID, month: Day?,
+        _ changes: [BudgetPart], refunded: Money = .zero, lines: [RefundedLine] = [], by movement: UUID, school: UUID, month: Day?,
         grade: Int? = nil, in transaction: borrowing Transaction
     ) throws {
         try transaction.execute(
@@ -109,7 +110,9 @@ struct StandingCharge: Sendable, Equatable {
                 from unnest(\(changes.map(\.categoryID)), \(changes.map(\.meal)), \(changes.map(\.amount)))
                     as n (category_id, meal, amount)
             )
-            update meals_account set spent = spent - \(refunded + changes.amount)
+            update meals_account
+            set spent = spent - charge_counted(\(sale.left), \(JSON(sale.portions)), \(JSON(parts)), \(JSON(sale.refunded)))
+                + charge_counted(\(sale.left - refunded), \(JSON(sale.portions)), \(JSON(parts + changes)), \(JSON(sale.refunded + lines)))
             where id = \(accountID) and spent_on = \(businessDay) and \(purchase == Purchase.personal.rawValue)
             """)
     }

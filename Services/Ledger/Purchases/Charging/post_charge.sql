@@ -1,4 +1,4 @@
--- revision 6
+-- revision 7
 -- A charge says what its state has to say. One with a payee is a movement by itself: its amount leaves the child's account and reaches
 -- the payee's, so the two cannot differ. The child's account is moved here and nowhere else, from what it held to what the row
 -- says, and never below zero but by a sale without a connection: none is written without the other. A meal is paid to the supplier of
@@ -18,7 +18,7 @@ begin
         if new.purchase = 'personal' then
             update meals_account m
             set balance = new.balance, position = new.position, version = m.version + 1,
-                spent = charge_spent(m.spent, m.spent_on, 'personal', new.amount, new.business_on),
+                spent = charge_spent(m.spent, m.spent_on, 'personal', charge_counted(new.amount, new.portions, null, null), new.business_on),
                 spent_on = charge_spent_on(m.spent_on, 'personal', new.business_on)
             where m.id = new.account_id and m.person_id = new.person_id
                 and m.position = new.position - 1 and m.balance = new.balance + new.amount

@@ -1,4 +1,4 @@
--- revision 5
+-- revision 6
 -- Ends attempts that their sender gave up: a posted one is reversed, one that was never seen can never be posted any
 -- more (its row stays as a tombstone), any other has ended already and is answered so. What a reversal moves is what
 -- the charge, its refunds and its corrections left in each account, so nothing comes back twice and all of it where it came from.
@@ -21,7 +21,7 @@ begin
     ), seen as materialized (
         select c.*, k.id as known, k.state as ended, k.reason as ended_why,
             k.amount - k.refunded as amount,
-            k.amount - k.refunded - (select coalesce(sum(p.amount), 0) from budget_part p where p.charge_id = k.id) as counted,
+            charge_still_counted(k.id) as counted,
             coalesce(k.month, k.business_on) as month, k.purchase, k.what, k.device_id,
             k.business_on, k.available, k.limit_left, k.decided_at, m.id as account_id, m.school_id, m.number,
             m.version, m.balance, m.position, m.daily_limit, m.is_open, m.spent, m.spent_on, today.day as today,

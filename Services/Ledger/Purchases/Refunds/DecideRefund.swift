@@ -77,7 +77,8 @@ struct DecideRefund {
                 refund: .init(chargeID: chargeID, saleID: sale, purchase: bought, device: charge.device, month: month),
                 legs: legs + [.organisation(OrganisationAccount.municipality.id(of: school), budget.amount), .organisation(payee, -amount)]),
             at: now)
-        try standing.note(budget.map(\.negated), refunded: amount, by: id, school: school, month: month, in: transaction)
+        try standing.note(
+            budget.map(\.negated), refunded: amount, lines: request.lines ?? [], by: id, school: school, month: month, in: transaction)
         try transaction.execute("update charge set refunded = refunded + \(amount) where id = \(chargeID)")
         try transaction.execute(
             "update refund_request set state = 'confirmed', decided_by = \(by), decided_at = \(now) where id = \(id)")

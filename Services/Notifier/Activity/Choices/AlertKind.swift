@@ -39,7 +39,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// Creates the alert kind for a notice. An unpaid meal counts as `money`, which is e-mailed by default, and so does
+    /// Creates the alert kind for a notice. An unpaid or refused meal counts as `money`, which is e-mailed by default, and so does
     /// a meal that the pupil has changed for good. The meals that a note has cancelled are no news to its writer, and count as `meals`.
     init?(_ notice: Notice) {
         if case .mealChangedByPupil(_, _, let isStanding, _) = notice.facts {
@@ -48,7 +48,7 @@ enum AlertKind: String, Sendable, CaseIterable {
             self = .absences
         } else if notice.lateHomework != nil {
             self = .homework
-        } else if notice.isUnpaidMeal {
+        } else if notice.isUnpaidMeal || notice.isRefusedMeal {
             self = .money
         } else if case .withdrawnPassage = notice.facts {
             self = .passages

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A child's latest purchases and his rights to free meals, from which the forecast of his balance is made.
+/// A child's latest purchases, his ordered meals and his rights to free meals, from which the forecast of his balance is made.
 struct MealHabits: Codable, Sendable {
     private struct Sale: Codable, Sendable {
         let id: UUID
@@ -15,6 +15,8 @@ struct MealHabits: Codable, Sendable {
         let meal: String?
         /// The price of one portion; nil unless the bill shows which of its lines is the meal.
         let price: Money?
+        /// The price of the lines that are no meal.
+        let goods: Money
 
         /// The budget pays the meal with the class before one at a till.
         var portion: BudgetDay.Sale? {
@@ -27,8 +29,6 @@ struct MealHabits: Codable, Sendable {
 
     private struct Right: Codable, Sendable {
         let categoryID: UUID
-        let schoolID: UUID
-        let classID: UUID
         let meals: [String]
         let rates: [MealRate]
         let isByGrade: Bool
@@ -42,24 +42,42 @@ struct MealHabits: Codable, Sendable {
         }
     }
 
-    /// The purchases that a read has already priced, by the day of the forecast and the child.
+    private struct Refund: Codable, Sendable {
+        let saleID: UUID
+        let amount: Money
+    }
+
+    private struct Place: Codable, Sendable {
+        let pupil: UUID
+        let school: UUID
+        let schoolClass: UUID?
+    }
+
+    /// The habits that a read has already priced, by the day of the forecast and the child.
     final class Priced: ReadMemory {
-        var purchases: [Day: [UUID: [MoneyForecast.Purchase]]] = [:]
+        var diners: [Day: [UUID: MoneyForecast.Diner]] = [:]
     }
 
     private let sales: [Sale]
     private let rights: [Right]
-    /// A child who has left buys nothing more, so his balance has no forecast.
-    private let isEnrolled: Bool
+    private let refunds: [Refund]
+    private let orders: [OrderedMeals]?
+    /// Nil for a child who has left: he buys nothing more, so his balance has no forecast.
+    private let place: Place?
 
     /// Returns the expression that reads them as JSON.
     static func json(of child: SQL, upTo day: Day) -> SQL {
         """
         jsonb_build_object('sales', \(StoredFacts.recentPurchases(of: child, upTo: day)),
-            'isEnrolled', exists (select from \(Directory.pupilsWithZones) enrolled where enrolled.person_id = \(child) offset 0),
+            'refunds', \(StoredFacts.recentRefunds(of: child, upTo: day)),
+            'orders', (select periods from coming_meals where child_id = \(child)),
+            'place', (
+                select jsonb_build_object('pupil', enrolled.person_id, 'school', enrolled.school_id, 'schoolClass', (
+                    select seated.class_id from \(Directory.pupilsInClasses) seated where seated.person_id = \(child)))
+                from \(Directory.pupilsWithZones) enrolled where enrolled.person_id = \(child)),
             'rights', (
             select coalesce(jsonb_agg(jsonb_build_object(
-                'categoryID', category.id, 'schoolID', place.school_id, 'classID', pupil.class_id, 'meals', category.meals,
+                'categoryID', category.id, 'meals', category.meals,
                 'rates', category.rates, 'isByGrade', category.kind = 'grade', 'isWithdrawn', category.ended, 'from', held.valid_from,
                 'until', least(held.valid_until, category.valid_until))), '[]')
             from \(Directory.pupilsInClasses) pupil
@@ -71,17 +89,17 @@ struct MealHabits: Codable, Sendable {
         """
     }
 
-    /// Returns the purchases at what the family would pay on the next school day, as Ledger's pages count them.
-    ///
-    /// The calendar is read only if a right is about to change. Where no right is known, a purchase costs what was paid.
-    func purchases(after today: Day, in tx: borrowing Transaction) throws -> [MoneyForecast.Purchase] {
-        guard isEnrolled, !sales.isEmpty else { return [] }
-        var day: Day = today + 1
-        let ahead: ClosedRange<Day> = day...(day + MoneyForecast.horizon)
-        if let changing = rights.first(where: { right in ahead.contains { right.category(on: $0) != right.category(on: day) } }) {
-            let calendar: SchoolDays = try Directory.schoolDays(of: changing.schoolID, in: tx)
-            day = ahead.first { calendar.learningDay($0, of: changing.classID).isSchoolDay } ?? day
-        }
+    /// Returns what the forecast needs of him, as Ledger's pages count it.
+    func diner(on today: Day, in tx: borrowing Transaction) throws -> MoneyForecast.Diner {
+        guard let place else { return MoneyForecast.Diner() }
+        return try MoneyForecast.Diner(
+            pupil: place.pupil, of: place.schoolClass, at: place.school, orders: orders ?? [], today: today, in: tx, purchases: purchases)
+    }
+
+    /// Returns the purchases at what the family would pay on a day. Where no right is known, a purchase costs what was paid.
+    private func purchases(asOf day: Day) -> [MoneyForecast.Purchase] {
+        let refunded: [UUID: Money] = Dictionary(
+            refunds.map { (WhenSomethingHappens.purchase(of: $0.saleID), $0.amount) }, uniquingKeysWith: +)
         let categories: [BudgetDay.Category] = rights.compactMap { $0.category(on: day) }
         return Dictionary(grouping: sales, by: \.day).values.flatMap { ofDay -> [MoneyForecast.Purchase] in
             let parts: [UUID: [BudgetPart]] =
@@ -89,7 +107,9 @@ struct MealHabits: Codable, Sendable {
             return ofDay.map { sale in
                 let budget: Money = parts[sale.id]?.amount ?? .zero
                 let share: Money = rights.isEmpty || sale.portion == nil ? sale.share : max(.zero, sale.share + sale.budget - budget)
-                return MoneyForecast.Purchase(day: sale.day, share: share, isClassMeal: sale.isClassMeal)
+                let buffet: Money = sale.isClassMeal ? .zero : sale.meal ?? "buffet" == "buffet" ? share : sale.goods
+                return MoneyForecast.Purchase(
+                    day: sale.day, share: share, buffet: buffet, refunded: refunded[sale.id] ?? .zero, isClassMeal: sale.isClassMeal)
             }
         }
     }

@@ -326,10 +326,10 @@ struct StoredFacts: Codable, Sendable {
 // MARK: - SQL about a row of `notice`
 
 extension StoredFacts {
-    /// A `purchase` of a meal with the class.
-    static let isClassMeal: SQL = "(kind = 'purchase' and facts ->> 'purchaseKind' = 'collective')"
+    /// A `purchase` or a `refusal` of a meal with the class; never null.
+    static let isWithClass: SQL = "coalesce(facts ->> 'purchaseKind' = 'collective', false)"
 
-    /// The amount of a `purchase`; null where it is damaged, so that neither the cast nor a sum fails the statement.
+    /// The amount of a `purchase` or a refund; null where it is damaged, so that neither the cast nor a sum fails the statement.
     static let purchaseKopecks: SQL = "case when (facts -> 'amount')::text ~ '^-?[0-9]{1,15}$' then (facts ->> 'amount')::bigint end"
 
     /// A JSON list of the sales of `MealHabits`: what a family paid on the latest days with purchases, up to a day.
@@ -338,17 +338,31 @@ extension StoredFacts {
         (select coalesce(jsonb_agg(jsonb_build_object(
             'id', id, 'day', day, 'share', share, 'isClassMeal', is_class_meal, 'meal', meal,
             'budget', case when budget ~ '^[0-9]{1,15}$' then budget::bigint else 0 end,
-            'price', case when prices::text ~ '^.[0-9]{1,15}.$' then prices -> 0 end)), '[]')
+            'price', case when prices::text ~ '^.[0-9]{1,15}.$' then prices -> 0 end,
+            'goods', (
+                select coalesce(sum((good ->> 'price')::bigint * (good ->> 'quantity')::bigint), 0) from jsonb_array_elements(goods) good
+                where good ->> 'price' ~ '^[0-9]{1,12}$' and good ->> 'quantity' ~ '^[0-9]{1,3}$'))), '[]')
         from (
-            select id, day, coalesce(\(purchaseKopecks), 0) as share, coalesce(\(isClassMeal), false) as is_class_meal,
+            select id, day, coalesce(\(purchaseKopecks), 0) as share, \(isWithClass) as is_class_meal,
                 facts ->> 'meal' as meal, facts ->> 'budget' as budget,
-                jsonb_path_query_array(facts, '$.items[*] ? (exists(@.parts[0]) || $.items.size() == 1).price') as prices
+                jsonb_path_query_array(facts, '$.items[*] ? (exists(@.parts[0]) || $.items.size() == 1).price') as prices,
+                jsonb_path_query_array(facts, '$.items[*] ? (!exists(@.parts[0]))') as goods
             from notice where child_id = \(child) and kind = 'purchase' and not ended and day = any(array(
                 select distinct day from notice
                 where child_id = \(child) and kind = 'purchase' and not ended
                     and day > \(day - MoneyForecast.horizon) and day <= \(day)
                 order by day desc limit \(MoneyForecast.countedDays + 1)))
         ) purchases)
+        """
+    }
+
+    /// A JSON list of the refunds of `MealHabits`: what a family has lately got back for which sale.
+    static func recentRefunds(of child: SQL, upTo day: Day) -> SQL {
+        """
+        array(
+            select jsonb_build_object('saleID', facts -> 'sale', 'amount', coalesce(\(purchaseKopecks), 0)) from notice
+            where child_id = \(child) and kind = 'topUp' and not ended and day > \(day - MoneyForecast.horizon) and day <= \(day)
+                and facts ->> 'sale' ~* '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$')
         """
     }
 

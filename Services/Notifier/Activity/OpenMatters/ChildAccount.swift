@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 
@@ -15,7 +16,7 @@ struct ChildAccount: Sendable {
     let held: Money
     let limit: Money?
     let spent: Money
-    /// How long the money lasts; nil where the family has lately paid nothing.
+    /// How long the money lasts; nil where no coming school day costs the family anything.
     var forecast: MoneyForecast?
     var dues: [Due] = []
 

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -75,15 +76,15 @@ extension ChildStanding {
 
     init(_ stored: Stored, of child: UUID, on day: Day, in tx: borrowing Transaction) throws {
         let notices: [Notice] = stored.notices.compactMap(\.notice).sorted { ($0.at, $0.id) < ($1.at, $1.id) }
-        let purchases: [MoneyForecast.Purchase] = try stored.habits.purchases(after: day, in: tx)
-        tx.memory(MealHabits.Priced.self).purchases[day, default: [:]][child] = purchases
+        let diner: MoneyForecast.Diner = try stored.habits.diner(on: day, in: tx)
+        tx.memory(MealHabits.Priced.self).diners[day, default: [:]][child] = diner
         let dues: [ChildAccount.Due] = (stored.dues ?? []).filter { $0.isOwed(on: day) }.map {
             ChildAccount.Due(title: $0.what, amount: $0.amount, isTrip: $0.tripPlaceID != nil)
         }
         let account: ChildAccount? = stored.account.map {
             ChildAccount(
                 balance: $0.balance, held: $0.held, limit: $0.limit, spent: $0.spent,
-                forecast: MoneyForecast(free: $0.balance - $0.held, purchases: purchases, today: day),
+                forecast: MoneyForecast(free: $0.balance - $0.held, dues: stored.dues ?? [], of: diner, today: day),
                 dues: dues)
         }
         self.init(

@@ -19,8 +19,8 @@ enum PlanAlerts {
         let person: UUID
         let channel: AlertChannel
 
-        /// Whether the alert skips the gathering delay, as a phone alert of a child's entry or exit does, and news of days at home.
-        var isAtOnce: Bool { channel != .email && kind.isImmediate || notice.homeDaysNews != nil }
+        /// Whether the alert skips the gathering delay, as do a phone alert of a passage, news of days at home, and a refused meal.
+        var isAtOnce: Bool { channel != .email && kind.isImmediate || notice.homeDaysNews != nil || notice.isRefusedMeal }
 
         var isHeld: Bool { kind == .marks || notice.kind == .termRisk }
 
@@ -34,21 +34,23 @@ enum PlanAlerts {
     private struct ChildsDay: Hashable {
         let child: UUID
         let day: Day
+        let isWithClass: Bool
     }
 
-    /// Returns the IDs of notices that repeat an unpaid meal of the same child and day, which is alerted only once.
+    /// Returns the IDs of notices that repeat an unpaid meal, or a refused one, of the same child and day. Each is alerted only once.
     private static func toldOfUnpaid(_ notices: [Notice], in tx: borrowing Transaction) throws -> Set<UUID> {
-        let unpaid = notices.filter(\.isUnpaidMeal).sorted { ($0.at, $0.id) < ($1.at, $1.id) }
+        let unpaid = notices.filter { $0.isUnpaidMeal || $0.isRefusedMeal }.sorted { ($0.at, $0.id) < ($1.at, $1.id) }
         guard !unpaid.isEmpty else { return [] }
         var told = Set(
             try tx.rows(
                 """
-                select distinct n.child_id, n.day from notice n join alert a on a.notice_id = n.id
+                select distinct n.child_id, n.day, \(StoredFacts.isWithClass) from notice n join alert a on a.notice_id = n.id
                 where n.child_id = any(\(unpaid.map(\.childID))) and n.day = any(\(unpaid.map(\.day))) and n.kind = 'refusal'
                     and a.kind = \(AlertKind.money.rawValue)
-                """, as: UUID.self, Day.self
-            ).map { child, day in ChildsDay(child: child, day: day) })
-        return Set(unpaid.filter { !told.insert(ChildsDay(child: $0.childID, day: $0.day)).inserted }.map(\.id))
+                """, as: UUID.self, Day.self, Bool.self
+            ).map { child, day, isWithClass in ChildsDay(child: child, day: day, isWithClass: isWithClass) })
+        return Set(
+            unpaid.filter { !told.insert(ChildsDay(child: $0.childID, day: $0.day, isWithClass: $0.isUnpaidMeal)).inserted }.map(\.id))
     }
 
     /// Queues the alerts for these notices.

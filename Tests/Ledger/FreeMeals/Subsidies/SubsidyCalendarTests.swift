@@ -121,13 +121,21 @@ extension SchoolOfTests {
         try await expectEqual(balances(after: 1), [100, hasEaten ? 60 : 0])
     }
 
-    @Test("The forecast of a balance counts a lunch for school days only")
-    func forecast() {
-        var picture = MonthPicture(
-            month: Month(of: school.today), statement: AccountStatement(opening: .roubles(200), lines: []), zone: .moscow,
-            today: school.today, dailyCost: .roubles(100))
-        expectEqual(picture.lastsUntil, school.today + 4)
-        picture.schoolDays = [school.today + 1: true, school.today + 3: false, school.today + 4: false]
-        expectEqual(picture.lastsUntil, school.today + 5)
+    @Test("AC-08: a public holiday brings no money unless a calendar says so, and keeps what it has")
+    func publicHoliday() async throws {
+        try await open()
+        let holiday: Day = try #require(Day("2027-01-04"))
+        let days: Int = school.today.days(until: holiday)
+        try await expectEqual(balances(after: 0), [100, 100])
+        try await school.database.execute("update subsidy set valid_until = \(holiday + 9), accrued_through = \(holiday - 1)")
+        try await expectEqual(balances(after: days), [100, 100])
+        try await publish(1, working: [days])
+        try await expectEqual(balances(after: days + 1), [200, 200])
+        try await publish(2)
+        try await expectEqual(balances(after: days + 1), [200, 200])
+        _ = try await school.database.transaction { [school] in
+            try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2027-01-06,wed,Лагерь"), of: school.school)
+        }
+        try await expectEqual(balances(after: days + 3), [300, 300])
     }
 }

@@ -57,7 +57,13 @@ import Web
         for sample in StoredNoticeSample.all { try await insert(sample.kind, sample.json) }
         let notices = try await school.notices()
         let conditions: [(SQL, (Notice.Facts) -> Bool)] = [
-            (StoredFacts.isClassMeal, { if case .purchase(_, .collective, _) = $0 { true } else { false } }),
+            (
+                StoredFacts.isWithClass,
+                { facts in
+                    if case .refusal(_, .collective, _, _) = facts { return true }
+                    return if case .purchase(_, .collective, _) = facts { true } else { false }
+                }
+            ),
             (StoredFacts.isOfferedPlace, { if case .course(.offered, _, _) = $0 { true } else { false } }),
             (StoredFacts.isProlongation, { if case .enrolment(.prolonged, _, _) = $0 { true } else { false } }),
             (StoredFacts.isWaitingSplit, { if case .certificate(.splitWaits) = $0 { true } else { false } }),

@@ -97,7 +97,7 @@ import Testing
             as [(Int64, Int64, Int64)])
     func offer(_ free: Int64, _ daily: Int64, _ sum: Int64) {
         let lunch = MoneyForecast.Purchase(day: school.day - 1, share: Money(roubles: daily), isClassMeal: true)
-        let forecast = MoneyForecast(free: Money(roubles: free), purchases: [lunch], today: school.day)
+        let forecast = MoneyForecast(free: Money(roubles: free), of: MoneyForecast.Diner(purchases: [lunch]), today: school.day)
         let offer = TopUpOffer(child: school.masha, free: Money(roubles: free), forecast: forecast)
         expect(offer.sum == Money(roubles: sum) && offer.path.hasSuffix("/top-up?amount=\(sum)"))
     }

@@ -71,6 +71,25 @@ import Testing
         return try await school.withClient { try await school.get($0, "/notifier/announcements", person).1 }
     }
 
+    @Test("BY-05: a meal that the till refuses is mailed to the parents once a day, and a refused bun is not")
+    func refusedAtTill() async throws {
+        try await open()
+        let meal: SoldItem = SoldItem(name: "Обед", quantity: 1, price: Money(roubles: 100), parts: [SoldPart(name: "Суп", quantity: 1)])
+        let bun: SoldItem = SoldItem(name: "Булочка", quantity: 1, price: Money(roubles: 32), parts: [])
+        for (child, item) in [(school.masha, meal), (school.masha, meal), (school.egor, bun)] {
+            let refused: SaleRefused = SaleRefused(
+                saleID: .v7(), personID: child, schoolID: school.school, amount: item.price, reason: .dailyLimit, items: [item],
+                tillName: "Касса", at: Date(), day: today, kind: .personal)
+            try await school.database.transaction { tx in
+                try NotifierHearings.tell([Received(refused)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+            }
+        }
+        let mailed: SQL = "select child_id from alert where person_id = \(school.mother) and channel = 'email'"
+        try await expectEqual(school.database.rows(mailed, as: UUID.self), [school.masha])
+        try await refuse(.v7(), of: school.masha)
+        try await expectEqual(school.database.rows(mailed, as: UUID.self), [school.masha, school.masha])
+    }
+
     @Test("CA-07: who cannot pay for a meal with the class is told to his class teacher and his parents, once a day, until it is paid")
     func unpaid() async throws {
         try await open()

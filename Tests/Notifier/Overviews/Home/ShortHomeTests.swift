@@ -126,15 +126,34 @@ import Web
             try await tell(.purchase(bill, kind: kind, meal: nil), daysAgo: daysAgo, of: school.masha, topic: .meals, to: .family)
         }
         for (roubles, daysAgo) in [(45, 0), (32, 0), (90, 1)] as [(Int64, Int)] { try await buy(roubles, .personal, daysAgo: daysAgo) }
-        try await expect(page(school.mother).contains(/<small>хватит на 4\sучебных дня</))
+        try await expect(page(school.mother).contains(/<small>хватит на 4\sучебных дня, по \d+\s\w+</))
         try await buy(128, .collective, daysAgo: 1)
-        try await expect(page(school.mother).contains(/<small>хватит на 1\sучебный день</))
+        try await expect(page(school.mother).contains(/<small>хватит на 1\sучебный день, по \d+\s\w+</))
         // A child who has left has no school days ahead.
         let left: PupilChanged = PupilChanged(
             personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
             pupilCode: "I0", rosterNumber: nil, ended: true)
         try await school.database.transaction { try Directory.apply([Told(left)], in: $0) }
         try await expect(!page(school.mother).contains("хватит на"))
+    }
+
+    @Test("the forecast counts the newest ordered meals, and the buffet less its refunds") func ordered() async throws {
+        try await school.open()
+        let heard: [Received<ComingMealsChanged>] = ([(2, 100), (1, 10)] as [(Int64, Int64)]).map { version, roubles in
+            let period: OrderedMeals = OrderedMeals(from: school.day + 1, meals: ["lunch"], share: Money(roubles: roubles))
+            return Received(ComingMealsChanged(personID: school.masha, version: version, periods: [period]))
+        }
+        let bun: SaleCompleted = SaleCompleted(
+            saleID: .v7(), personID: school.masha, schoolID: school.school, amount: Money(roubles: 90), kind: .personal, meal: "buffet",
+            items: [], tillName: "Буфет", soldAt: Date(), day: school.day, chargeID: .v7())
+        try await school.database.transaction { tx in
+            for batch in [heard, Array(heard.suffix(1))] { try NotifierHearings.remember(comingMeals: batch, in: tx) }
+            try NotifierHearings.tell([Received(bun)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+        }
+        try await expect(page(school.mother).contains(/<small>хватит на 2\sучебных дня, по/))
+        let refund: Notice.Facts = .refund(amount: Money(roubles: 90), goods: "Торт", saleID: bun.saleID)
+        try await tell(refund, daysAgo: 0, of: school.masha, topic: .money, to: .guardians)
+        try await expect(page(school.mother).contains(/<small>хватит на 4\sучебных дня, по/))
     }
 
     @Test("AC-08: the forecast follows a benefit of the next school day before any meal was eaten by it") func benefit() async throws {

@@ -13,6 +13,7 @@
  * @property {number} free The kopecks that he can spend.
  * @property {number} credit How far beyond them he may buy.
  * @property {number} limitLeft What the parents' limit leaves; Infinity without a limit.
+ * @property {string[]} orderedMeals The meals whose first portion that limit leaves out.
  * @property {Cover[]} covers
  * @property {Set<string | undefined>} had The meals that he has had today.
  * @property {string[]} warnings The supply's sentences about those meals.
@@ -45,6 +46,9 @@ export function mergeSales(sent, waiting, suppliedAt) {
 
 /** @param {Sale[]} sales */
 const charged = (sales) => sales.reduce((sum, sale) => sum + (sale.isCash ? 0 : sale.kopecks - (sale.budget || 0)), 0);
+
+/** @param {Sale[]} sales */
+const limited = (sales) => charged(sales) - sales.reduce((sum, sale) => sum + (sale.isCash ? 0 : sale.ordered || 0), 0);
 
 /**
  * The budget's part of a sale comes off a cover that may have paid it, and that of an undone sale goes back to one.
@@ -98,7 +102,8 @@ export function accountOf(buyer, { days, lend }, sales, today) {
     ration: buyer.meals[index] ?? [],
     free: Math.max(buyer.free ?? 0, (isSupplyDay && buyer.aside) || 0) - spent,
     credit: lend,
-    limitLeft: Math.max(0, limit - spent),
+    limitLeft: Math.max(0, limit - limited(uncounted) + limited(undone)),
+    orderedMeals: buyer.ordered?.[index] ?? [],
     covers: coversLeft(buyer.covers?.[index] ?? [], uncountedToday, undone),
     had: new Set([...served.map((one) => one.meal), ...uncountedToday.flatMap((sale) => sale.meals)]),
     warnings: served.map((one) => `${one.words}.`),

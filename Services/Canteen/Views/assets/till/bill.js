@@ -2,7 +2,7 @@
 
 /** @import { Account } from "./account.js" */
 /** @import { Buyer } from "./offline-copy.js" */
-import { budgetOf } from "./budget.js";
+import { budgetOf, orderedOf } from "./budget.js";
 
 /** @typedef {"account" | "cash"} Payment */
 
@@ -106,12 +106,14 @@ export class Bill {
 
   /** `due` comes from the account and `debt` of it is lent. A bill that is `short` of money or `over` the parents' limit is refused. */
   get sums() {
-    const { had, covers, free, credit, limitLeft } = this.account;
+    const { had, covers, free, credit, limitLeft, orderedMeals } = this.account;
     const total = this.lines.reduce((sum, line) => sum + line.quantity * line.price, 0);
-    const budget = budgetOf(this.lines.filter((line) => !had.has(line.meal)), covers);
+    const firsts = this.lines.filter((line) => !had.has(line.meal));
+    const budget = budgetOf(firsts, covers);
+    const ordered = orderedOf(firsts.filter((line) => orderedMeals.includes(line.meal ?? "")), firsts, covers);
     const due = total - budget;
     /** @param {number} available */
     const beyond = (available) => Math.max(0, due - Math.max(0, available));
-    return { total, budget, due, debt: beyond(free), short: beyond(free + credit), over: beyond(limitLeft) };
+    return { total, budget, ordered, due, debt: beyond(free), short: beyond(free + credit), over: beyond(limitLeft + ordered) };
   }
 }

@@ -38,6 +38,7 @@ import { atSchool, pageSchool } from "./school.js";
  * @property {string[]} [allergic]
  * @property {string[]} [unchecked]
  * @property {Cover[][]} [covers]
+ * @property {string[][]} [ordered]
  * @property {boolean} [isStaff]
  */
 
@@ -47,6 +48,7 @@ import { atSchool, pageSchool } from "./school.js";
  * @property {string} [person]
  * @property {number} kopecks
  * @property {number} [budget] The budget's part of `kopecks`.
+ * @property {number} [ordered] What else of `kopecks` the parents' limit leaves out.
  * @property {string} day
  * @property {string[]} meals
  * @property {string | number} soldAt
@@ -87,8 +89,8 @@ export async function readSupply() {
 }
 
 /** @param {Sale} sale */
-export async function keepSent({ saleID, person, kopecks, budget, day, meals, soldAt, isCash, text, undoneBecause }) {
-  const sale = { saleID, person, kopecks, budget, day, meals, soldAt, isCash, text, undoneBecause };
+export async function keepSent({ saleID, person, kopecks, budget, ordered, day, meals, soldAt, isCash, text, undoneBecause }) {
+  const sale = { saleID, person, kopecks, budget, ordered, day, meals, soldAt, isCash, text, undoneBecause };
   await (await caches.open(cacheName)).put(sentPath + saleID, new Response(JSON.stringify(sale)));
 }
 

@@ -24,14 +24,14 @@ export async function knownSales(supply) {
  */
 export async function recordSale(bill, payment, supply) {
   const { saleID, buyer, basket: items, meals, text: what } = bill;
-  const { total: kopecks, budget, due } = bill.sums;
+  const { total: kopecks, budget, ordered, due } = bill.sums;
   const { day, prices } = bill.account.list;
   const isCash = payment === "cash";
   const who = nameOf(buyer);
   const text = `${who}: ${what}, ${isCash ? `${money(due)} ${words.inCash}` : money(kopecks)}`;
   const origin = { cashier: words.cashier, till: words.tillId || supply.till?.till, soldAt: now().toISOString() };
   const secondPortions = [...bill.secondPortions, ...bill.repeatedMeals];
-  const sale = { saleID, ...origin, items, prices, day, meals, secondPortions, kopecks, budget, who, what, text };
+  const sale = { saleID, ...origin, items, prices, day, meals, secondPortions, kopecks, budget, ordered, who, what, text };
   if (isCash) await enqueue({ ...sale, isCash, buyer: buyer.person });
   else {
     const sequence = Number(remembered("till-number")) + 1;

@@ -3,7 +3,7 @@
 import { data, find, findAll, findInput, findOptional } from "../dom.js";
 import { money } from "../money.js";
 import { cashField, markTile, showBudget, showCash, showSum } from "./bill-view.js";
-import { budgetOf } from "./budget.js";
+import { budgetOf, orderedOf } from "./budget.js";
 
 /** @param {HTMLElement} till */
 function linesOf(till) {
@@ -42,14 +42,16 @@ function showSums(till, isSpoken = false) {
     showConfirmation(findOptional(till, `[data-despite="${input.id}"]`), quantity > 0);
   }
   const total = lines.reduce((sum, line) => sum + line.quantity * line.price, 0);
-  const budget = budgetOf(lines.filter((line) => line.quantity), coversOf(till));
+  const sold = lines.filter((line) => line.quantity);
+  const budget = budgetOf(sold, coversOf(till));
   const due = total - budget;
   find(till, "[data-total]").textContent = total ? money(due) : "";
   showBudget(till, budget, due);
 
   const { balance, limit } = till.dataset;
   const left = Number(balance) - due;
-  const over = limit ? due - Number(limit) : 0;
+  const ordered = orderedOf(sold.map(({ row, price }) => ({ meal: row.dataset.orderedMeal, price })), sold, coversOf(till));
+  const over = limit ? due - ordered - Number(limit) : 0;
   const forecast = find(till, ".after[data-short]");
   forecast.hidden = !due || !balance;
   // Of two obstacles the greater is named: taking that much off the bill clears both.

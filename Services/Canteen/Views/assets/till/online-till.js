@@ -37,12 +37,13 @@ export function billFields() {
  */
 export function listedSales() {
   return findAll(root, "[data-sale]").map((row) => {
-    const { sale, person, kopecks, budget, day, meals, soldAt } = data(row);
+    const { sale, person, kopecks, budget, ordered, day, meals, soldAt } = data(row);
     return {
       saleID: sale,
       person,
       kopecks: Number(kopecks),
       budget: Number(budget),
+      ordered: Number(ordered),
       day,
       meals: meals.split(" ").filter(Boolean),
       soldAt: Number(soldAt),

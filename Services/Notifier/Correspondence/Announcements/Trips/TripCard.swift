@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -64,7 +65,7 @@ struct TripCard: Sendable {
         of trips: [UUID], for children: [UUID], on today: Day, at now: Date, in tx: borrowing Transaction
     ) throws -> [TripCard] {
         guard !trips.isEmpty, !children.isEmpty else { return [] }
-        let priced: [UUID: [MoneyForecast.Purchase]] = tx.memory(MealHabits.Priced.self).purchases[today] ?? [:]
+        let priced: [UUID: MoneyForecast.Diner] = tx.memory(MealHabits.Priced.self).diners[today] ?? [:]
         let unpriced: [UUID] = children.filter { priced[$0] == nil }
         let rows: [(card: TripCard, habits: JSON<MealHabits>?)] = try tx.records(
             """
@@ -87,9 +88,10 @@ struct TripCard: Sendable {
         ) { row in try (TripCard(row: row, on: today), row["habits"]) }
         var cards: [TripCard] = []
         for (var card, habits) in rows {
-            if let free = card.free, card.price > card.paid {
-                let purchases: [MoneyForecast.Purchase] = try habits?.value.purchases(after: today, in: tx) ?? priced[card.childID] ?? []
-                card.forecast = MoneyForecast(free: free + card.paid - card.price - card.otherDues, purchases: purchases, today: today)
+            if let free = card.free, card.price > card.paid,
+                let diner = try habits?.value.diner(on: today, in: tx) ?? priced[card.childID]
+            {
+                card.forecast = MoneyForecast(free: free + card.paid - card.price - card.otherDues, of: diner, today: today)
             }
             cards.append(card)
         }
