@@ -20,6 +20,8 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     let account: CellAccount?
     /// The answers to the preview's questions, by their keys.
     public internal(set) var answers: [String: String] = [:]
+    /// Whether `content` is the JSON of one of the endpoint's ``ListDocuments``.
+    var isDocument: Bool = false
 
     /// Stores a file for its preview and returns its identifier.
     ///
@@ -29,14 +31,15 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     ///   - isLong: whether its steps are answered in the background, one long list at a time.
     public static func keep(
         _ file: FormFile, at door: String, _ school: UUID, about: String, by: UUID, now: Date, until: Date? = nil,
-        isLong: Bool = false, in transaction: borrowing Transaction
+        isLong: Bool = false, isDocument: Bool = false, in transaction: borrowing Transaction
     ) throws -> UUID {
         let id = UUID.v7(at: now)
         try transaction.execute(
             """
             insert into brought_list
-                (id, door, school_id, brought_by, brought_at, file_name, content, about, kept_until, is_long)
-            values (\(id), \(door), \(school), \(by), \(now), \(file.name), \(file.content), \(about), \(until), \(isLong))
+                (id, door, school_id, brought_by, brought_at, file_name, content, about, kept_until, is_long, is_document)
+            values (\(id), \(door), \(school), \(by), \(now), \(file.name), \(file.content), \(about), \(until), \(isLong),
+                \(isDocument))
             """)
         return id
     }
@@ -49,7 +52,7 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     ) throws -> Self? {
         try transaction.record(
             """
-            select file_name, content, about, outcome, account, answers from brought_list
+            select file_name, content, about, outcome, account, answers, is_document from brought_list
             where id = \(id) and door = \(door) and school_id = \(school)
                 and brought_by = coalesce(\(author), brought_by)
             """
@@ -58,7 +61,7 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
                 id: id, fileName: row["file_name"], content: row["content"], about: row["about"],
                 outcome: row["outcome", as: JSON<Outcome>?.self]?.value,
                 account: row["account", as: JSON<CellAccount>?.self]?.value,
-                answers: row["answers", as: JSON<[String: String]>?.self]?.value ?? [:])
+                answers: row["answers", as: JSON<[String: String]>?.self]?.value ?? [:], isDocument: row["is_document"])
         }
     }
 

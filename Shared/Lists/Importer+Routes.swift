@@ -91,7 +91,8 @@ extension UploadReceiver {
         let file = received.reduced == nil ? received.file : FormFile(name: received.file.name, content: Data())
         let id = try ImportedList.keep(
             file, at: owner.door, owner.school, about: received.about, by: visit.viewer.personID, now: visit.now,
-            until: endpoint.life.map { visit.now.addingTimeInterval($0) }, isLong: visit.isAboutLongList, in: tx)
+            until: endpoint.life.map { visit.now.addingTimeInterval($0) }, isLong: visit.isAboutLongList, isDocument: received.isDocument,
+            in: tx)
         if let table = received.reduced { try ImportedList.keepOnlyKnown(of: table, as: id, in: tx) }
         try received.whenStored?(id, tx)
         return id

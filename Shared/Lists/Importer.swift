@@ -51,6 +51,7 @@ public struct ReceivedFile: Sendable {
     let asksForColumns: Bool
     /// A table whose known columns are stored in place of the file.
     var reduced: Table?
+    var isDocument: Bool = false
     /// Runs in the transaction that stores the file, with the upload's identifier.
     public var whenStored: (@Sendable (UUID, borrowing Transaction) throws -> Void)?
 

@@ -30,6 +30,8 @@ public struct ListDoor: Sendable {
     public struct Converted: Sendable {
         public let file: TableFile
         public let questions: [ListQuestion]
+        /// What is stored of a file that is one of the endpoint's ``ListDocuments``.
+        var document: Data?
 
         public init(_ file: TableFile, questions: [ListQuestion] = []) {
             self.file = file
@@ -113,7 +115,7 @@ public struct ListDoor: Sendable {
         let titles: [String]
         /// Whether unknown columns are dropped before the file is stored for the preview.
         let keepsOnlyKnown: Bool
-        /// Makes a table of a file that is none, such as a bank's statement; nil for a file that is read as it is.
+        /// Makes a table of a file that is laid out otherwise; nil for a file that is read as it is.
         let converting: @Sendable (TableFile) throws -> TableFile?
         /// Makes a table of a ZIP of OneRoster; nil where none is taken.
         private(set) var unpacking: (@Sendable (OneRoster) throws -> TableFile)?
@@ -173,6 +175,7 @@ public struct ListDoor: Sendable {
     let about: About?
     let kind: TableKind
     let reading: Reading
+    let documents: ListDocuments?
     /// An example row for the sample file, by column title; empty where programs make the files.
     let example: [(title: String, value: String)]
     /// Runs after the commit of a load, to wake those who wait for changes.
@@ -181,7 +184,7 @@ public struct ListDoor: Sendable {
 
     public init(
         _ path: String, _ permission: Permission, from homes: [Home], _ words: Words, about: About? = nil, kind: TableKind,
-        reading: Reading = Reading(), example: [(title: String, value: String)] = [],
+        reading: Reading = Reading(), documents: ListDocuments? = nil, example: [(title: String, value: String)] = [],
         afterwards: @escaping @Sendable (Database) async -> Void = { _ in }, take: @escaping Take
     ) {
         self.path = path
@@ -191,6 +194,7 @@ public struct ListDoor: Sendable {
         self.about = about
         self.kind = kind
         self.reading = reading
+        self.documents = documents
         self.example = example
         self.afterwards = afterwards
         self.take = take
@@ -234,6 +238,18 @@ public struct ListDoor: Sendable {
         let id = try ImportedList.keep(
             file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, isLong: visit.isAboutLongList, in: transaction)
         try ImportedList.keepOnlyKnown(of: table, as: id, in: transaction)
+        return endpoint.address(of: id, at: school)
+    }
+
+    /// Stores a document that came by another form, for this endpoint's preview.
+    ///
+    /// - Returns: the address of the preview.
+    public func keep(
+        document: some Encodable, named name: String, _ school: UUID, about: String, for visit: Visit, in transaction: borrowing Transaction
+    ) throws -> String {
+        let id: UUID = try ImportedList.keep(
+            FormFile(name: name, content: JSONEncoder().encode(document)), at: path, school, about: about, by: visit.viewer.personID,
+            now: visit.now, isLong: visit.isAboutLongList, isDocument: true, in: transaction)
         return endpoint.address(of: id, at: school)
     }
 

@@ -34,7 +34,13 @@ struct ListImporter: TableImporter {
         let question = try await question(visit)
         let file: TableFile
         if door.reading.unpacking == nil {
-            file = try await read(sent.content, sent.name, about: about, question).file
+            let read: ListDoor.Converted = try await read(sent.content, sent.name, about: about, question)
+            if let document = read.document {
+                var received: ReceivedFile = ReceivedFile(FormFile(name: sent.name, content: document), about: about)
+                received.isDocument = true
+                return received
+            }
+            file = read.file
         } else {
             if door.about == nil { about = SchoolInZip.about(in: reader) }
             file = try await SchoolInZip.asking(of: sent, about: about, visit) {
@@ -54,6 +60,7 @@ struct ListImporter: TableImporter {
     }
 
     func columns(of list: ImportedList, _ visit: Visit) async throws -> ColumnChoice {
+        guard !list.isDocument else { throw Problem.notFound }
         let file = try await converted(list.content, list.fileName, about: list.about, answers: list.answers).file
         return ColumnChoice(try await question(visit), about: file, section: try door.home(of: visit).section)
     }
@@ -86,7 +93,7 @@ struct ListImporter: TableImporter {
         if door.reading.asking != nil, try await !list.takeAnswers(visit, database, asking: { try await questions(about: $0, visit) }) {
             return .seeOther(endpoint.address(of: list.id, at: try visit.uuid(endpoint.ownerParameter)))
         }
-        let rows = try await table(list, visit).rows.count
+        let rows: Int = try await tableAndQuestions(list, visit).0?.rows.count ?? 0
         return try await loadInBackground(list, rows: rows, visit) { [self] done in
             let (table, asked) = try await tableAndQuestions(list, visit)
             let context = try context(list, visit, isPreview: false, done)
@@ -94,7 +101,7 @@ struct ListImporter: TableImporter {
                 try await database.transaction { tx in
                     try tx.allowTime(for: visit)
                     try list.loadOnce(at: context.now, in: tx) {
-                        let outcome = try door.take(table, context, tx, outbox)
+                        let outcome = try take(list, table, context, in: tx)
                         guard outcome.isNews, !(asked + (outcome.questions ?? [])).contains(where: \.isOpen) else { throw NothingToLoad() }
                         // Only a preview shows the records, and encoding those of a long list takes much memory.
                         var result: ListOutcome = ListOutcome(
@@ -157,6 +164,11 @@ struct ListImporter: TableImporter {
             return ListDoor.Converted(try unpacking(roster))
         }
         let file = try await TableFile.read(content, name: name)
+        if let documents = door.documents, let document = try await BackgroundThread.run({ try documents.read(file) }) {
+            var converted: ListDoor.Converted = ListDoor.Converted(file)
+            converted.document = document
+            return converted
+        }
         if let asking = door.reading.asking {
             return try await BackgroundThread.run { try asking(file, answers) } ?? ListDoor.Converted(file)
         }
@@ -174,21 +186,34 @@ struct ListImporter: TableImporter {
         return ListDoor.Converted(try file.titled(door.reading.titles))
     }
 
-    private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table { try await tableAndQuestions(list, visit).0 }
+    private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table {
+        guard let table = try await tableAndQuestions(list, visit).0 else { throw Problem.notFound }
+        return table
+    }
 
-    private func tableAndQuestions(_ list: ImportedList, _ visit: Visit) async throws -> (Table, [ListQuestion]) {
+    private func take(_ list: ImportedList, _ table: Table?, _ context: ListDoor.Context, in tx: borrowing Transaction) throws
+        -> ListOutcome
+    {
+        if let table { return try door.take(table, context, tx, outbox) }
+        guard let documents = door.documents else { throw Problem.notFound }
+        return try documents.take(list.content, context, tx, outbox)
+    }
+
+    /// A document has no table.
+    private func tableAndQuestions(_ list: ImportedList, _ visit: Visit) async throws -> (Table?, [ListQuestion]) {
+        if list.isDocument { return (nil, []) }
         let question = try await question(visit)
         let read = try await read(list.content, list.fileName, about: list.about, answers: list.answers, question)
         return (try Table(read.file, as: [question.names.callsColumns(of: door.kind)]), read.questions)
     }
 
     /// Returns the stored result of loading a list, or the result of a dry run if it is not loaded yet.
-    private func outcome(of list: ImportedList, _ table: Table, _ visit: Visit) async throws -> ListOutcome {
+    private func outcome(of list: ImportedList, _ table: Table?, _ visit: Visit) async throws -> ListOutcome {
         if let outcome = list.outcome { return outcome }
-        let context = try context(list, visit, isPreview: true, RowsDone(of: table.rows.count, for: visit))
-        return try await database.dryRun { [door, outbox] tx in
+        let context = try context(list, visit, isPreview: true, RowsDone(of: table?.rows.count ?? 0, for: visit))
+        return try await database.dryRun { [self] tx in
             try tx.allowTime(for: visit)
-            return try door.take(table, context, tx, outbox)
+            return try take(list, table, context, in: tx)
         }
     }
 

@@ -169,7 +169,7 @@ public struct ImportedListPage: Page {
     }
 
     init(
-        _ visit: Visit, _ door: ListDoor, _ list: ImportedList, about: String?, _ table: Table, _ outcome: ListOutcome,
+        _ visit: Visit, _ door: ListDoor, _ list: ImportedList, about: String?, _ table: Table?, _ outcome: ListOutcome,
         loading: LoadingNow?, alarm: String?
     ) throws {
         let home = try door.home(of: visit)
@@ -183,6 +183,7 @@ public struct ImportedListPage: Page {
         if loading != nil { (title, mayTake) = (visit.tr("The list is being loaded"), false) }
         if let steps = door.words.steps { title = visit.tr(loading != nil ? steps.loading : isDone ? steps.loaded : steps.preview) }
         self.loading = loading
+        guard let table else { return }
         rows = visit.trn(outcome.rowCount ?? table.rows.count + table.damage.count, "%d row", "%d rows")
         (refused, columns) = (action + "/refused", action + "/columns")
     }

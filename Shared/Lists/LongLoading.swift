@@ -115,7 +115,9 @@ public struct LoadingNow: Encodable, Sendable, Equatable {
             where list_id = \(list) and failure is null and seen_at > now() - interval '15 seconds'
             """, as: Int.self, Int.self)
         guard let (rows, done) = found else { return nil }
-        return LoadingNow(words: visit.tr("Loading: %@ of %@ rows are done. You may close the page.", done, rows), rows: rows, done: done)
+        // A document has no rows to count.
+        let counted: String = visit.tr("Loading: %@ of %@ rows are done. You may close the page.", done, rows)
+        return LoadingNow(words: rows == 0 ? visit.tr("The list is being loaded") : counted, rows: rows, done: done)
     }
 
     /// Returns why the list's last background load failed; nil if it did not.
