@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Making the order for a debt between holders, marking it as paid, and cancelling it. Only the debtor's school does these.
+/// Making the order for a debt between holders. Only the debtor's school makes, marks and cancels it.
 struct HolderOrderForm {
     struct Ordering: Inputs {
         let id: Input<UUID> = Input.identifier("id")
@@ -66,55 +66,21 @@ struct HolderOrderForm {
         return try Self.back(visit)
     }
 
-    func mark(_ visit: Visit) async throws -> Answer {
-        try await database.transaction { tx in
-            try tx.lockPayouts(of: visit.uuid("school"))
-            let order: HolderOrder = try Self.order(of: visit, in: tx)
-            guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
-            try tx.execute(
-                """
-                update holder_order set marked_by = \(visit.viewer.personID), marked_at = \(visit.now)
-                where id = \(order.id) and marked_at is null
-                """)
-        }
-        return try Self.back(visit)
-    }
-
-    /// Cancels an order, with its mark if it has one, so that its sum is owed again.
-    func cancel(_ visit: Visit) async throws -> Answer {
-        try await database.transaction { tx in
-            try tx.lockPayouts(of: visit.uuid("school"))
-            let order: HolderOrder = try Self.order(of: visit, in: tx)
-            try tx.execute(
-                """
-                update holder_order set cancelled_by = \(visit.viewer.personID), cancelled_at = \(visit.now)
-                where id = \(order.id) and cancelled_at is null
-                """)
-        }
-        return try Self.back(visit)
-    }
-
-    func file(_ visit: Visit) async throws -> Answer {
-        let order: HolderOrder = try await database.read { try Self.order(of: visit, in: $0) }
-        guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
-        guard !order.isPaid else { throw Problem(.conflict, "This is paid already: its order is not given out again.") }
-        guard let payer = order.debtor.details else { throw Problem(.conflict, "A payment order needs the details of payee and payer.") }
-        return PaymentOrder(
-            number: order.number, day: order.day, amount: order.amount, payer: payer, payee: order.payee,
-            subject: OwnTransfers.subject
-        ).download(madeOn: visit.today)
-    }
-
-    private static func order(of visit: Visit, in tx: borrowing Transaction) throws -> HolderOrder {
+    /// Returns the order that a route names.
+    static func recorded(_ visit: Visit, in tx: borrowing Transaction) throws -> RecordedOrder {
         let school: UUID = try visit.uuid("school")
         let id: UUID = try visit.uuid("disbursement")
         guard let order = try HolderOrder.all(of: school, in: tx).first(where: { $0.id == id }), order.debtor.school == school,
             try HolderDebt.id(order.debtor, order.creditor) == visit.uuid("debt")
         else { throw Problem.notFound }
-        return order
+        let file: PaymentOrder? = order.debtor.details.map {
+            PaymentOrder(
+                number: order.number, day: order.day, amount: order.amount, payer: $0, payee: order.payee, subject: OwnTransfers.subject)
+        }
+        return RecordedOrder(kind: .holder, id: id, isCancelled: order.isCancelled, isMarked: order.isPaid, file: file)
     }
 
-    private static func back(_ visit: Visit) throws -> Answer {
+    static func back(_ visit: Visit) throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let debt: UUID = try visit.uuid("debt")
         return .seeOther(Routes.address("/ledger/schools/{school}/holders/debts/{debt}", school, debt, query: ["saved": 1]))

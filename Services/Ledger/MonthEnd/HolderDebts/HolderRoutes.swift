@@ -36,9 +36,7 @@ struct HolderRoutes {
             orders, .closeMealMonth, about: school, inputs: HolderOrderForm.ordering,
             again: { try await HolderDebtPage(for: $0, database, errors: $1) }
         ) { try await form.order($0) }
-        book.file("\(orders)/{disbursement}/order.txt", .closeMealMonth, about: school, holding: .noNames) { try await form.file($0) }
-        book.post("\(orders)/{disbursement}/payment", .closeMealMonth, about: school) { try await form.mark($0) }
-        book.post("\(orders)/{disbursement}/cancellation", .closeMealMonth, about: school) { try await form.cancel($0) }
+        book.orders(at: orders, database, find: { try HolderOrderForm.recorded($0, in: $1) }, back: { try HolderOrderForm.back($0) })
         book.askAgain(before: .post, holders, orders)
     }
 }

@@ -55,14 +55,6 @@ struct MarkPaidOrders {
     }
 
     private func mark(_ order: BankOrder, in tx: borrowing Transaction) throws -> Bool {
-        let mark: SQL = "marked_by = \(person), marked_at = \(now)"
-        switch order.kind {
-        case .holder: return try tx.execute("update holder_order set \(mark) where id = \(order.id) and marked_at is null") == 1
-        case .provider: return try tx.execute("update provider_order set \(mark) where id = \(order.id) and marked_at is null") == 1
-        case .payout:
-            let paid: SQL = "set paid = \(order.amount), paper = \(String(order.number)), \(mark) where id = \(order.id) and paid is null"
-            return try tx.execute("update compensation \(paid)") + tx.execute("update compensation_rest \(paid)") > 0
-        case .supplier, .certificates, .incoming: return false
-        }
+        try RecordedOrder(kind: order.kind, id: order.id).mark(payout: (order.amount, "\(order.number)"), by: person, in: tx, at: now)
     }
 }

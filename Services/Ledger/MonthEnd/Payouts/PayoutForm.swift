@@ -79,12 +79,8 @@ struct PayoutForm {
                         id: payout.id, end: .paid(paper: paper), by: visit.viewer.personID, school: school)
                     return try end.run(in: tx, outbox, at: visit.now)
                 }
-                try tx.execute(
-                    """
-                    update \(payout.table) set paid = \(payout.amount), paper = \(paper),
-                        marked_by = \(visit.viewer.personID), marked_at = \(visit.now)
-                    where id = \(payout.id)
-                    """)
+                try RecordedOrder(kind: .payout, id: payout.id)
+                    .mark(payout: (payout.amount, paper), by: visit.viewer.personID, in: tx, at: visit.now)
             }
         } catch let refusal as CashOutRefused {
             throw try CashOutForm.errors(refusal, visit)
@@ -97,12 +93,7 @@ struct PayoutForm {
             guard case .compensation = payout.ground else { throw Problem.notFound }
             guard !payout.isWaived else { return }
             guard !payout.isPaid else { throw Self.paidAlready(visit) }
-            try tx.execute(
-                """
-                update \(payout.table) set paid = 0, paper = '', marked_by = \(visit.viewer.personID),
-                    marked_at = \(visit.now)
-                where id = \(payout.id)
-                """)
+            try RecordedOrder(kind: .payout, id: payout.id).mark(payout: (.zero, ""), by: visit.viewer.personID, in: tx, at: visit.now)
         }
     }
 
@@ -110,12 +101,7 @@ struct PayoutForm {
     func unmark(_ visit: Visit) async throws -> Answer {
         try await change(visit) { payout, _, tx in
             guard case .compensation = payout.ground else { throw Problem.notFound }
-            try tx.execute(
-                """
-                update \(payout.table) set paid = null, paper = null, marked_by = \(visit.viewer.personID),
-                    marked_at = \(visit.now)
-                where id = \(payout.id) and paid is not null
-                """)
+            try RecordedOrder(kind: .payout, id: payout.id).cancel(by: visit.viewer.personID, on: visit.today, in: tx, at: visit.now)
         }
     }
 
@@ -125,16 +111,11 @@ struct PayoutForm {
         let (payout, terms) = try await database.read {
             try ($0.payout(id, of: school), SupplyTerms(of: school, in: $0))
         }
-        guard !payout.isPaid else {
-            throw Problem(.conflict, "This is paid already: its order is not given out again.")
-        }
         guard !payout.lacksRights else {
             throw Problem(.conflict, "The request has lapsed: the rights of the person who asked have ended. Do not pay it.")
         }
-        guard let payer = payout.recordedPayer(under: terms), let order = payout.paymentOrder(from: payer) else {
-            throw Problem(.conflict, "A payment order needs the details of payee and payer.")
-        }
-        return order.download(madeOn: visit.today)
+        let file: PaymentOrder? = payout.recordedPayer(under: terms).flatMap(payout.paymentOrder(from:))
+        return try RecordedOrder(kind: .payout, id: id, isMarked: payout.isPaid, file: file).download(madeOn: visit.today)
     }
 
     private static func paidAlready(_ visit: Visit) -> FieldErrors {
@@ -168,9 +149,6 @@ struct PayoutForm {
 }
 
 extension Payout {
-    /// The table that has a compensation's mark.
-    fileprivate var table: SQL { isRest ? "compensation_rest" : "compensation" }
-
     /// The order for the bank; nil until the payee is entered. Its purpose says nothing of the child's health.
     func paymentOrder(from payer: SupplyParty) -> PaymentOrder? {
         guard let order else { return nil }

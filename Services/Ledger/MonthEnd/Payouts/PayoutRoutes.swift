@@ -57,11 +57,31 @@ struct PayoutRoutes {
             orders, .closeMealMonth, about: school, inputs: ProviderForm.ordering.and(ProviderForm.ordering.payee.conditional),
             again: { try await ProviderPage(for: $0, database, errors: $1) }
         ) { try await form.order($0) }
-        book.file("\(orders)/{disbursement}/order.txt", .closeMealMonth, about: school, holding: .noNames) {
-            try await form.file($0)
-        }
-        book.post("\(orders)/{disbursement}/payment", .closeMealMonth, about: school) { try await form.mark($0) }
-        book.post("\(orders)/{disbursement}/cancellation", .closeMealMonth, about: school) { try await form.cancel($0) }
+        book.orders(at: orders, database, find: { try ProviderForm.recorded($0, in: $1) }, back: { try ProviderForm.back($0) })
         book.askAgain(before: .post, orders)
+    }
+}
+
+extension RouteBook {
+    /// Adds the routes that download, mark and cancel the order `{disbursement}` below a path.
+    mutating func orders(
+        at path: String, _ database: Database, find: @escaping @Sendable (Visit, borrowing Transaction) throws -> RecordedOrder,
+        back: @escaping @Sendable (Visit) throws -> Answer
+    ) {
+        let school: RouteSubject = .school(parameter: "school")
+        file("\(path)/{disbursement}/order.txt", .closeMealMonth, about: school, holding: .noNames) { visit in
+            try await database.read { try find(visit, $0) }.download(madeOn: visit.today)
+        }
+        for (step, isMark) in [("payment", true), ("cancellation", false)] {
+            post("\(path)/{disbursement}/\(step)", .closeMealMonth, about: school) { visit in
+                try await database.transaction { tx in
+                    try tx.lockPayouts(of: visit.uuid("school"))
+                    let order: RecordedOrder = try find(visit, tx)
+                    guard isMark else { return try order.cancel(by: visit.viewer.personID, on: visit.today, in: tx, at: visit.now) }
+                    try order.mark(by: visit.viewer.personID, in: tx, at: visit.now)
+                }
+                return try back(visit)
+            }
+        }
     }
 }

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Making a payment order to a provider, marking it as paid, and cancelling it.
+/// Making a payment order to a provider, and recording what he has sent back.
 struct ProviderForm {
     struct Ordering: Inputs {
         let id: Input<UUID> = Input.identifier("id")
@@ -99,57 +99,22 @@ struct ProviderForm {
         return try Self.back(visit)
     }
 
-    func mark(_ visit: Visit) async throws -> Answer {
-        try await database.once { tx in
-            try tx.lockPayouts(of: visit.uuid("school"))
-            let order: ProviderOrder = try Self.order(of: visit, in: tx)
-            guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
-            try tx.execute(
-                """
-                update provider_order set marked_by = \(visit.viewer.personID), marked_at = \(visit.now)
-                where id = \(order.id) and marked_at is null
-                """)
-        }
-        return try Self.back(visit)
-    }
-
-    /// Cancels an order that the bank has not paid, so that its sum is owed again.
-    func cancel(_ visit: Visit) async throws -> Answer {
-        try await database.once { tx in
-            try tx.lockPayouts(of: visit.uuid("school"))
-            let order: ProviderOrder = try Self.order(of: visit, in: tx)
-            try tx.execute(
-                """
-                update provider_order set cancelled_by = \(visit.viewer.personID), cancelled_at = \(visit.now)
-                where id = \(order.id) and cancelled_at is null
-                """)
-        }
-        return try Self.back(visit)
-    }
-
-    func file(_ visit: Visit) async throws -> Answer {
-        let school: UUID = try visit.uuid("school")
-        let (order, terms) = try await database.read {
-            try (Self.order(of: visit, in: $0), SupplyTerms(of: school, in: $0))
-        }
-        guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
-        guard !order.isPaid else { throw Problem(.conflict, "This is paid already: its order is not given out again.") }
-        let payer: SupplyParty? = order.payer ?? terms.payer(at: order.madeAt)
-        guard let payer else { throw Problem(.conflict, "A payment order needs the details of payee and payer.") }
-        return PaymentOrder(
-            number: order.number, day: order.day, amount: order.amount, payer: payer.details, payee: order.payee,
-            subject: ProviderOrder.subject, vatPercent: order.vatPercent
-        ).download(madeOn: visit.today)
-    }
-
-    private static func order(of visit: Visit, in tx: borrowing Transaction) throws -> ProviderOrder {
+    /// Returns the order that a route names.
+    static func recorded(_ visit: Visit, in tx: borrowing Transaction) throws -> RecordedOrder {
         let id: UUID = try visit.uuid("disbursement")
-        let orders: [ProviderOrder] = try tx.providerOrders(to: visit.uuid("payee"), of: visit.uuid("school"))
-        guard let found = orders.first(where: { $0.id == id }) else { throw Problem.notFound }
-        return found
+        let school: UUID = try visit.uuid("school")
+        guard let order = try tx.providerOrders(to: visit.uuid("payee"), of: school).first(where: { $0.id == id }) else {
+            throw Problem.notFound
+        }
+        let file: PaymentOrder? = try (order.payer ?? SupplyTerms(of: school, in: tx).payer(at: order.madeAt)).map { payer in
+            PaymentOrder(
+                number: order.number, day: order.day, amount: order.amount, payer: payer.details, payee: order.payee,
+                subject: ProviderOrder.subject, vatPercent: order.vatPercent)
+        }
+        return RecordedOrder(kind: .provider, id: id, isCancelled: order.isCancelled, isMarked: order.isPaid, file: file)
     }
 
-    private static func back(_ visit: Visit) throws -> Answer {
+    static func back(_ visit: Visit) throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let provider: UUID = try visit.uuid("payee")
         return .seeOther(

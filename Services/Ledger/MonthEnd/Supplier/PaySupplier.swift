@@ -79,27 +79,6 @@ struct PaySupplier: Sendable {
     }
 }
 
-/// Takes a wrong payment back by an opposite one of today, so that statements which were signed before stay true.
-struct ReverseSupplierPayment: Sendable {
-    let payment: UUID
-    let school: UUID
-    let reason: String
-    let by: UUID
-
-    /// - Returns: false when the school has no such payment. One that is reversed stays as it is.
-    func run(in tx: borrowing Transaction, on today: Day, at now: Date) throws -> Bool {
-        try tx.lockSupplierPayments(of: school)
-        let payments = try tx.supplierPayments(of: school)
-        guard let wrong = payments.first(where: { $0.id == payment && $0.reverses == nil }) else { return false }
-        guard !payments.contains(where: { $0.reverses == payment }) else { return true }
-        let reversal = SupplierPayment(
-            id: .derived(from: payment, "reversal"), amount: -wrong.amount, paidOn: max(today, wrong.paidOn), number: wrong.number,
-            month: wrong.month, reverses: payment, reason: reason, fund: wrong.fund, isReturn: wrong.isReturn, contract: wrong.contract)
-        try tx.post(reversal, of: school, by: by, at: now)
-        return true
-    }
-}
-
 extension Transaction {
     func lockSupplierPayments(of school: UUID) throws {
         try execute(

@@ -63,9 +63,10 @@ struct PaymentForm {
         let school = try visit.uuid("school")
         let id = try visit.uuid("order")
         let reason = try await visit.formReader().read(Self.reason)
-        let reversal = ReverseSupplierPayment(payment: id, school: school, reason: reason, by: visit.viewer.personID)
-        try await database.transaction {
-            guard try reversal.run(in: $0, on: visit.today, at: visit.now) else { throw Problem.notFound }
+        let order: RecordedOrder = try await RecordedPayment(for: visit, database).recorded
+        try await database.transaction { tx in
+            try tx.lockSupplierPayments(of: school)
+            try order.cancel(reason: reason, by: visit.viewer.personID, on: visit.today, in: tx, at: visit.now)
         }
         return .seeOther(Routes.address("/ledger/schools/{school}/supplier/payments/{order}", school, id))
     }
@@ -73,9 +74,7 @@ struct PaymentForm {
     func order(_ visit: Visit) async throws -> Answer {
         let read = try await RecordedPayment(for: visit, database)
         guard !read.payment.isReturn else { throw Problem.notFound }
-        guard read.reversal == nil else { throw Problem(.conflict, "This payment is reversed: it has no payment order.") }
-        guard let order = read.order else { throw Problem(.conflict, "A payment order needs the details of supplier and payer.") }
-        return order.download(madeOn: visit.today)
+        return try read.recorded.download(madeOn: visit.today)
     }
 }
 
@@ -92,6 +91,8 @@ struct RecordedPayment: Sendable {
         self.payment = payment
         reversal = payments.first { $0.reverses == id }
     }
+
+    var recorded: RecordedOrder { RecordedOrder(kind: .supplier, id: payment.id, isCancelled: reversal != nil, file: order) }
 
     /// The payment order for the bank; nil while a side's details are missing.
     var order: PaymentOrder? {

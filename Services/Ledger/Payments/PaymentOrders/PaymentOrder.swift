@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Web
 
 /// A payment order as 1С and banks' programs exchange it: 1CClientBankExchange 1.03 (EX-8).
 struct PaymentOrder: Sendable {
@@ -34,11 +33,6 @@ struct PaymentOrder: Sendable {
         let code: String = expenseCode.isEmpty ? "" : "(КБК \(expenseCode)) "
         let text: Substring = subject.prefix(max(0, 208 - code.count - vat.count))
         return "\(code)\(text)\(text.hasSuffix(".") ? "" : ".") \(vat)"
-    }
-
-    /// The file as a download, under the name that banks' programs look for.
-    func download(madeOn today: Day) -> Answer {
-        .download(bytes(madeOn: today), name: "1c_to_kl.txt", type: "text/plain; charset=windows-1251")
     }
 
     /// The file, in Windows-1251.

@@ -40,28 +40,3 @@ struct PayRegister: Sendable {
             """)
     }
 }
-
-/// Cancels a payment that is wrong, or that the bank did not make, by an opposite one of today.
-struct ReverseRegisterPayment: Sendable {
-    let payment: UUID
-    let parties: RegisterParties
-    let reason: String
-    let by: UUID
-
-    /// Returns the payment's month; nil if these parties have no such payment. A reversed one stays as it is.
-    func run(in transaction: borrowing Transaction, on today: Day, at now: Date) throws -> Month? {
-        try parties.lock(in: transaction)
-        let account: RegisterAccount = try .of(parties, in: transaction)
-        guard let wrong = account.payments.first(where: { $0.id == payment }) else { return nil }
-        try transaction.execute(
-            """
-            insert into register_payment (id, register_id, organisation_id, month, amount, is_advance, paid_on, number,
-                reverses, reason, made_by, made_at)
-            values (\(UUID.derived(from: payment, "reversal")), \(parties.payer), \(parties.organisation),
-                \(wrong.month.first), \(-wrong.amount), \(wrong.isAdvance), \(today), \(wrong.number), \(payment),
-                \(reason), \(by), \(now))
-            on conflict do nothing
-            """)
-        return wrong.month
-    }
-}

@@ -59,28 +59,30 @@ struct RegisterForms: Sendable {
     }
 
     func reverse(_ visit: Visit) async throws -> Answer {
-        let id: UUID = try visit.uuid("remittance")
         let reason: String = try await visit.formReader().read(Self.whyReversed)
         return try await change(visit) { parties, _, tx in
-            let reversal: ReverseRegisterPayment = .init(
-                payment: id, parties: parties, reason: reason, by: visit.viewer.personID)
-            guard let month = try reversal.run(in: tx, on: visit.today, at: visit.now) else { throw Problem.notFound }
-            return month
+            try parties.lock(in: tx)
+            let payment: RegisterAccount.Payment = try Self.named(of: parties, visit, in: tx)
+            try RecordedOrder(kind: .certificates, id: payment.id)
+                .cancel(reason: reason, by: visit.viewer.personID, on: visit.today, in: tx, at: visit.now)
+            return payment.month
         }
     }
 
     func order(_ visit: Visit) async throws -> Answer {
-        let id: UUID = try visit.uuid("remittance")
-        let order: PaymentOrder? = try await database.read { tx in
+        try await database.read { tx -> RecordedOrder in
             let parties: RegisterParties = try .named(by: visit, in: tx)
-            let account: RegisterAccount = try .of(parties, in: tx)
-            guard let payment = account.payments.first(where: { $0.id == id }) else { throw Problem.notFound }
-            return try RegisterDetails(of: parties, in: tx).order(of: payment)
-        }
-        guard let order else {
-            throw Problem(.conflict, "A payment order needs a payment that stands, and the details of both sides.")
-        }
-        return order.download(madeOn: visit.today)
+            let payment: RegisterAccount.Payment = try Self.named(of: parties, visit, in: tx)
+            guard payment.amount > .zero else { throw Problem.notFound }
+            let file: PaymentOrder? = try RegisterDetails(of: parties, in: tx).order(of: payment)
+            return RecordedOrder(kind: .certificates, id: payment.id, isCancelled: payment.reversal != nil, file: file)
+        }.download(madeOn: visit.today)
+    }
+
+    private static func named(of parties: RegisterParties, _ visit: Visit, in tx: borrowing Transaction) throws -> RegisterAccount.Payment {
+        let id: UUID = try visit.uuid("remittance")
+        guard let payment = try RegisterAccount.of(parties, in: tx).payments.first(where: { $0.id == id }) else { throw Problem.notFound }
+        return payment
     }
 
     func saveDetails(_ visit: Visit) async throws -> Answer {

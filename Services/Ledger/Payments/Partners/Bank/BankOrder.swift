@@ -8,14 +8,8 @@ import Web
 ///
 /// Lines and orders are paired on every reading, so an order that is recorded late or recorded anew finds its line.
 struct BankOrder: Sendable, Record {
-    enum Kind: String, Sendable {
-        case supplier, provider, payout, certificates, holder
-        /// Another holder's order to this school.
-        case incoming
-    }
-
     let id: UUID
-    let kind: Kind
+    let kind: RecordedOrder.Kind
     /// The provider's account for an order to him, else the order's own id.
     let about: UUID
     let number: Int
@@ -35,7 +29,7 @@ struct BankOrder: Sendable, Record {
 
     init(row: DatabaseRow) throws {
         id = try row["id"]
-        kind = try Kind(rawValue: row["kind"]) ?? .supplier
+        kind = try RecordedOrder.Kind(rawValue: row["kind"]) ?? .supplier
         about = try row["about"]
         number = try row["number"]
         day = try row["day"]
@@ -76,9 +70,13 @@ struct BankOrder: Sendable, Record {
         return try compared(of: school, condition, in: tx)
     }
 
-    /// Returns the orders for which the bank has paid another sum than the books count. Without statements it reads no order.
+    /// Returns the orders for which the bank has paid another sum than the books count. Without a statement's line it compares nothing.
     static func paidOtherwise(of school: UUID, in tx: borrowing Transaction) throws -> [BankOrder] {
-        let hasStatements: SQL = "exists (select from bank_period where school_id = \(school))"
+        let hasStatements: SQL = """
+            (exists (select from bank_period where school_id = \(school))
+                or exists (select from holder_order h where h.other_school_id = \(school)
+                    and exists (select from register_decision d where d.order_id = h.id offset 0)))
+            """
         return try compared(of: school, "\(hasStatements) and paid is not null and (paid <> amount or not stands)", in: tx)
     }
 
