@@ -19,7 +19,7 @@ struct ImportRegisterCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
 
     func run() async throws {
-        let register = try PartnerRegister.read(TableFile.bytes(atPath: file), name: file, within: .command)
+        let register = try PaymentFiles.read(TableFile.bytes(atPath: file), name: file, within: .command)
         guard register.damage.isEmpty else {
             for sentence in register.damage.prefix(20) { print(sentence) }
             throw ValidationError("nothing was brought in: \(register.damage.count) faults.")
@@ -29,7 +29,7 @@ struct ImportRegisterCommand: AsyncParsableCommand {
             return day
         }
         let name = URL(fileURLWithPath: file).lastPathComponent
-        let (report, credited) = try await withParts(of: LedgerService.self, options) { parts -> (CellAccount, Int) in
+        let (report, credited, held) = try await withParts(of: LedgerService.self, options) { parts -> (CellAccount, Int, Int) in
             guard let partner = try await parts.database.read({ try $0.partners().first { $0.name == partner } }) else {
                 throw ValidationError("no partner is called «\(partner)».")
             }
@@ -43,17 +43,21 @@ struct ImportRegisterCommand: AsyncParsableCommand {
             if let unplaced, unplaced > 0 {
                 print("\(unplaced) payments belong to no known school: run it again with --school.")
             }
-            guard credit else { return (report, 0) }
+            guard credit else { return (report, 0, 0) }
             let waiting = try await parts.database.read { try $0.creditableByRegister(of: partner) }
             var count = 0
             for line in waiting {
                 let put = CreditByRegister(partner: partner.name, number: line.number, schoolID: line.schoolID)
                 if try await put.runUnlessRefused(in: parts.database, parts.outbox, at: Date()) { count += 1 }
             }
-            return (report, count)
+            guard (register as? BankStatement)?.excess != nil else { return (report, count, 0) }
+            return (report, count, try await parts.database.read { try HeldPayments.count(of: partner, in: $0) })
         }
         for line in report.lines { print(line) }
         if credit { print("\(credited) payments were put on their accounts by the register.") }
-        print("\(register.lines.count) payments of \(partner), \(register.lines.map(\.amount).total) in all.")
+        print("\(register.listed.count) payments of \(partner), \(register.listed.map(\.amount).total) in all.")
+        guard held > 0 else { return }
+        print("\(held) payments wait for the accountant, because their statement exceeds its own total.")
+        throw RefusedLines.status
     }
 }

@@ -131,12 +131,10 @@ extension EdgeSchool {
                 """
             }
             let statement: String = "1CClientBankExchange\nВерсияФормата=1.03\n\(documents.joined())КонецФайла\n"
-            let lines: [PartnerRegister.Line] = try PartnerRegister.read(Data(statement.utf8), name: "").lines
-            _ = try LoadCatererStatement(
-                lines: lines, file: "", schools: HeldSchools(of: world.caterer, in: tx), by: world.catererAccountant
-            )
-            .run(in: tx, at: Date())
-            return (statement, try ListedPayment.waiting(at: world.caterer, in: tx))
+            guard let read = try PaymentFiles.read(Data(statement.utf8), name: "") as? BankStatement else { throw Problem.notFound }
+            _ = try LoadCatererStatement(statement: read, schools: HeldSchools(of: world.caterer, in: tx), by: world.catererAccountant)
+                .run(in: tx, at: Date())
+            return (String(decoding: try JSONEncoder().encode(read), as: UTF8.self), try ListedPayment.waiting(at: world.caterer, in: tx))
         }
         let reader: String = "caterer's accountant"
         let path: String = "/ledger/caterers/{caterer}/bank-payments/{number}"
@@ -155,7 +153,9 @@ extension EdgeSchool {
             send(.get, "/ledger/caterers/{caterer}/\(page)", by: reader, [contract])
         }
         let door: String = "/ledger/caterers/{caterer}/statement-lists"
-        name(["list": try await upload(statement, at: door, by: world.catererAccountant, in: database)], at: door)
+        let list: UUID = try await upload(statement, at: door, by: world.catererAccountant, in: database)
+        try await database.execute("update brought_list set is_document = true where id = \(list)")
+        name(["list": list], at: door)
     }
 
     /// Gives the municipality a category, and the caterer a product, a cyclic menu and two uploaded files.

@@ -244,10 +244,11 @@ struct TwoTreasurers: Sendable {
             "Сумма=\(MoneyHistory.transfer / 100).00", "Плательщик=Агеева Мария", "НазначениеПлатежа=Питание, лицевой счёт 0270000000",
             "КонецДокумента", "КонецФайла",
         ]
-        let register: PartnerRegister = try PartnerRegister.read(Data(lines.joined(separator: "\n").utf8), name: "")
+        let register: any PaymentFile = try PaymentFiles.read(Data(lines.joined(separator: "\n").utf8), name: "")
         let ready: [ListedPayment] = try await ledger.transaction { tx in
             guard let bank = try SchoolBank.open(school, in: tx, at: now) else { return [] }
-            try register.bring(of: bank, file: "kl_to_1c.txt", by: RegisterBringer(school: school, desks: [school]), in: tx, at: now)
+            let bringer: RegisterBringer = RegisterBringer(school: school, desks: [school])
+            _ = try register.bringAndReport(of: bank, file: "kl_to_1c.txt", days: [], by: bringer, in: tx, at: now)
             return try PaymentQueue(at: school, in: tx, at: now).ready + PaymentQueue(at: canteens.school(1), in: tx, at: now).ready
         }
         let payment: ListedPayment = try #require(ready.first)

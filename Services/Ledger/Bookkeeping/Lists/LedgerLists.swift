@@ -29,28 +29,14 @@ enum LedgerLists {
             .init("works_as", "учимся как", "как учимся", "день недели", value: .weekday),
             .init("name", "название", "причина"),
         ])
-    /// The column that tells a bank statement's rows from a settlement file's, also once stored for a preview.
-    static let statementNumberKey = "statement_number"
-    /// The columns that only a bank statement's rows have. A settlement file's own column of payers is not read.
-    static let statementDayKey = "statement_dated"
-    static let statementPayerKey = "statement_payer"
-    static let statementPurposeKey = "statement_purpose"
-    static let statementPayeeKey: String = "statement_payee"
-    static let statementFactKey: String = "statement_fact"
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
     static let register = TableKind(
         "register",
         [
             .init("txn_id", "номер платежа", "№ платежа", "номер операции", "id операции", value: .number, isRequired: true),
-            .init(statementNumberKey, "номер документа в выписке", value: .number, gives: ["txn_id"]),
             .init("date", "дата", "дата платежа", "дата операции", value: .line, isRequired: true),
             .init("account", "лицевой счёт", "л/с", "номер лицевого счёта", value: .number, isRequired: true),
             .init("sum", "сумма", "сумма платежа", "сумма, руб.", value: .decimal, isRequired: true),
-            .init(statementDayKey, "составлен по выписке", value: .line),
-            .init(statementPayerKey, "кто платил по выписке", value: .line),
-            .init(statementPurposeKey, "за что по выписке", value: .line),
-            .init(statementPayeeKey, "кому по выписке", value: .line),
-            .init(statementFactKey, "сведения выписки", value: .line),
         ])
 }
 

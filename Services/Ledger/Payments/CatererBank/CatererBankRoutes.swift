@@ -19,7 +19,9 @@ struct CatererBankRoutes {
         book.page("/ledger/caterer/statements", .keepCatererBank, about: .anySchool, inputs: query) {
             try await CatererStatementsPage(for: $0, database)
         }
-        book.post("/ledger/caterers/{caterer}/statement-credits", .keepCatererBank, about: caterer) { try await forms.creditAll($0) }
+        book.post("/ledger/caterers/{caterer}/statement-credits", .keepCatererBank, about: caterer, inputs: HeldPayments.input) {
+            try await forms.creditAll($0)
+        }
         book.page(
             "/ledger/caterers/{caterer}/bank-payments/{number}", .keepCatererBank, about: caterer,
             inputs: partner.and(CatererPaymentForms.account)

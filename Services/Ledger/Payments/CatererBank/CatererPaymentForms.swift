@@ -29,6 +29,14 @@ struct CatererPaymentForms: Sendable {
     /// Credits each in a transaction of its own, so that no till waits for all of them.
     func creditAll(_ visit: Visit) async throws -> Answer {
         let caterer: UUID = try visit.uuid("caterer")
+        let held: UUID? = try await visit.formReader().read(HeldPayments.input)
+        if let held {
+            try await database.transaction { tx in
+                try tx.lockRegisters()
+                try CatererQueue(HeldSchools(of: caterer, in: tx), in: tx).held.first { $0.id == held }?
+                    .release(by: visit.viewer.personID, in: tx, at: visit.now)
+            }
+        }
         let queue: CatererQueue = try await database.read { try CatererQueue(HeldSchools(of: caterer, in: $0), in: $0) }
         var count: Int = 0
         for (payment, _) in queue.ready {

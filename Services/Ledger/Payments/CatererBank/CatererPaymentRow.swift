@@ -65,6 +65,7 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
             visit.tr(
                 "its number is among the set-aside rows of the opening balances; hand it to the school (%@)", schools.name(of: school) ?? ""
             )
+        case .beyondTotal: PaymentRow(payment, doubt: .beyondTotal, visit).state
         case .beforeOpening: PaymentRow(payment, doubt: .beforeOpening, visit).state
         }
     }

@@ -20,12 +20,16 @@ struct CatererQueue: Sendable {
         case beforeOpening
         /// Its former number is that of a row which this school has set aside, and so has no account.
         case setAside(at: UUID)
+        /// See ``HeldPayments``.
+        case beyondTotal
     }
 
     private(set) var ready: [(payment: ListedPayment, school: UUID)] = []
     private(set) var unclear: [(payment: ListedPayment, doubt: Doubt)] = []
     /// The present accounts of the payments whose former number fits exactly one.
     private(set) var byFormerNumber: [StatementNumbers.Key: String] = [:]
+
+    var held: [HeldPayments] { HeldPayments.all(among: unclear.filter { $0.doubt == .beyondTotal }.map(\.payment)) }
 
     init(_ schools: HeldSchools, in tx: borrowing Transaction) throws {
         try self.init(of: ListedPayment.waiting(at: schools.caterer, in: tx), schools, in: tx)
@@ -60,6 +64,8 @@ struct CatererQueue: Sendable {
                 unclear.append((payment, .maybeCredited))
             } else if !account.isOpen {
                 unclear.append((payment, .closedAccount))
+            } else if payment.excess != nil {
+                unclear.append((payment, .beyondTotal))
             } else {
                 ready.append((payment, account.school))
             }
@@ -94,10 +100,11 @@ extension ListedPayment {
         return try all(ofCaterer: caterer, "s.document = \(document) order by l.day desc, l.number limit \(limit)", in: tx)
     }
 
-    /// Returns a caterer's uncredited payments that wait at a school, that a school has disowned, or that were set aside since a moment.
+    /// Returns a caterer's uncredited payments that wait at a school, that a school has disowned, that exceed their order,
+    /// or that were set aside since a moment.
     static func passedOn(byCaterer caterer: UUID, since: Date, in tx: borrowing Transaction) throws -> [ListedPayment] {
         let condition: SQL = """
-            s.person_id is null and p.number is null and (d.decided_at >= \(since) or l.school_id <> \(caterer)
+            s.person_id is null and p.number is null and (d.decided_at >= \(since) or \(beyondOrder) > 0 or l.school_id <> \(caterer)
                 and (d.number is null or d.outcome = 'notOurs' and not d.is_of_acquirer and d.deposit_id is null and d.order_id is null))
             order by l.day desc, l.number
             """

@@ -27,7 +27,8 @@ struct CatererStatementsPage: Page {
     let done: String?
     let ready: [Ready]
     let creditAllPath: String
-    /// One page of them, with those that a school has not taken.
+    let held: [HeldPayments.Notice]
+    /// One page of them, with those that a school has not taken and those that exceed their order.
     let unclear: [CatererPaymentRow]
     let unclearCount: Int
     let pages: Pager?
@@ -73,9 +74,12 @@ extension CatererStatementsPage {
             return Ready(name: terms.schoolName, text: text)
         }
         creditAllPath = Routes.address("/ledger/caterers/{caterer}/statement-credits", held.caterer)
-        func isSentBack(_ payment: ListedPayment) -> Bool { payment.school != held.caterer && payment.isDisowned }
+        self.held = queue.held.map { $0.notice(visit) }
+        func isOpen(_ payment: ListedPayment) -> Bool {
+            payment.school != held.caterer && payment.isDisowned || payment.beyondOrder > .zero
+        }
         let open: [CatererPaymentRow] =
-            passed.filter(isSentBack).map { CatererPaymentRow($0, held, visit) }
+            passed.filter(isOpen).map { CatererPaymentRow($0, held, visit) }
             + queue.unclear.map { CatererPaymentRow($0.payment, doubt: $0.doubt, held, visit) }
         let rows = LatestRows(for: visit)
         unclear = Array(open.dropFirst(rows.offset).prefix(rows.count))
@@ -84,6 +88,6 @@ extension CatererStatementsPage {
             Routes.address("/ledger/caterer/statements", query: ["page": $0])
         }
         atSchools = passed.filter(\.waits).map { CatererPaymentRow($0, held, visit) }
-        setAside = passed.filter { !$0.waits && !isSentBack($0) }.map { CatererPaymentRow($0, held, visit) }
+        setAside = passed.filter { !$0.waits && !isOpen($0) }.map { CatererPaymentRow($0, held, visit) }
     }
 }

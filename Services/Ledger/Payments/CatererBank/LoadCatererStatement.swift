@@ -9,8 +9,8 @@ struct LoadCatererStatement {
         let keys: [StatementNumbers.Key]
         /// How many payments nobody had loaded, or have come to her from a school.
         let gained: Int
-        /// How many this loading has found to be the money of an order.
-        let recognised: Int
+        /// How many this loading has found to be the money of an order, has held or has released.
+        let changed: Int
         let creditedBefore: Int
         /// How many wait at a school.
         let elsewhere: Int
@@ -26,6 +26,7 @@ struct LoadCatererStatement {
         /// Whether a caterer's accountant has had it before.
         let wasKept: Bool
         let order: UUID?
+        let isHeld: Bool
 
         init(row: DatabaseRow) throws {
             key = try StatementNumbers.Key(partnerID: row["partner_id"], number: row["number"])
@@ -36,18 +37,19 @@ struct LoadCatererStatement {
             waits = try row["waits"]
             wasKept = try row["was_kept"]
             order = try row["order_id"]
+            isHeld = try row["is_held"]
         }
     }
 
     /// As families read it in their statements.
     static let bankTitle: String = "Банк поставщика питания"
 
-    let lines: [PartnerRegister.Line]
-    let file: String
+    let statement: BankStatement
     let schools: HeldSchools
     let by: UUID
 
     private var caterer: UUID { schools.caterer }
+    private var lines: [BankStatement.Line] { statement.lines }
 
     func run(in tx: borrowing Transaction, at now: Date) throws -> Loaded {
         try tx.lockRegisters()
@@ -55,8 +57,8 @@ struct LoadCatererStatement {
         let keys: [StatementNumbers.Key] = try StatementNumbers(lines, of: bank, at: caterer, in: tx).keys()
         let before: [Line] = try stored(keys, in: tx)
         // Without desks, every new line becomes the caterer's.
-        _ = try AddStatement(lines: lines, partner: bank, file: file, bringer: RegisterBringer(school: caterer, desks: [], person: by))
-            .run(in: tx, at: now)
+        let bringer: RegisterBringer = RegisterBringer(school: caterer, desks: [], person: by)
+        _ = try AddStatement(statement: statement, partner: bank, file: statement.fileName, bringer: bringer).run(in: tx, at: now)
         try takeOver(stored(keys, in: tx), in: tx)
         try tx.execute(
             """
@@ -75,9 +77,10 @@ struct LoadCatererStatement {
         let after: [Line] = try stored(keys, in: tx)
         let ofOthers: Set<StatementNumbers.Key> = Set(before.filter { $0.keeper != caterer }.map(\.key))
         let orders: [StatementNumbers.Key: UUID] = before.reduce(into: [:]) { $0[$1.key] = $1.order }
+        let held: Set<StatementNumbers.Key> = Set(before.filter(\.isHeld).map(\.key))
         return Loaded(
             keys: keys, gained: added.count + after.count { $0.keeper == caterer && ofOthers.contains($0.key) },
-            recognised: after.count { $0.order != nil && $0.order != orders[$0.key] },
+            changed: after.count { $0.order != nil && $0.order != orders[$0.key] || $0.isHeld != held.contains($0.key) },
             creditedBefore: after.count(where: \.isPaid), elsewhere: after.count { $0.waits && $0.keeper != caterer })
     }
 
@@ -101,7 +104,8 @@ struct LoadCatererStatement {
         try tx.records(
             """
             select k.partner_id, k.number, l.school_id, s.day, s.account_number, p.number is not null as is_paid,
-                p.number is null and d.number is null as waits, s.caterer_id is not null as was_kept, d.order_id
+                p.number is null and d.number is null as waits, s.caterer_id is not null as was_kept, d.order_id,
+                \(HeldPayments.isHeld) as is_held
             from \(Self.table(of: keys))
             join statement_payment s on s.partner_id = k.partner_id and s.number = k.number
             left join register_line l on l.partner_id = k.partner_id and l.number = k.number

@@ -65,7 +65,7 @@ struct SettleCatererPayment: Sendable {
         case nil: return queue.byFormerNumber[payment.statementKey] ?? payment.account
         case .noAccount, .notHeld, .setAside: throw Refusal.notHeld
         case .closedAccount: throw Refusal.closedAccount
-        case .maybeCredited, .sharedFormerNumber, .beforeOpening: throw Refusal.settledAlready
+        case .maybeCredited, .sharedFormerNumber, .beforeOpening, .beyondTotal: throw Refusal.settledAlready
         }
     }
 

@@ -5,10 +5,12 @@ import Postgres
 /// Adds the payments of a bank's statement to the lines of registers. It replaces nothing: a statement of the morning
 /// or of another bank account takes no payment of its day away.
 struct AddStatement {
-    let lines: [PartnerRegister.Line]
+    let statement: BankStatement
     let partner: Partner
     let file: String
     let bringer: RegisterBringer
+
+    private var lines: [BankStatement.Line] { statement.lines }
 
     /// - Returns: how many of its payments no statement has had before.
     func run(in tx: borrowing Transaction, at now: Date) throws -> Int {
@@ -37,6 +39,7 @@ struct AddStatement {
         let new: Set<StatementNumbers.Key> = added.union(unplaced)
         try list(brought, in: tx, at: now)
         try keepWords(brought, in: tx, at: now)
+        try HeldPayments.follow(statement, keys: keys, in: tx, at: now)
         try OwnTransfers(lines: lines, keys: keys, added: new, bringer: bringer).claim(in: tx, at: now)
         // Only when it first comes: an accountant may have let it wait again since.
         for (line, key) in zip(lines, keys) where new.contains(key) && AcquirerTransfer.matches(line.words) {

@@ -1,241 +1,101 @@
 import Foundation
 import Kernel
+import Postgres
 import Tables
 
-/// A bank's statement in the format 1CClientBankExchange (EX-8), as the rows of a register (EX-9).
-///
-/// An incoming payment whose purpose names no single account gets none, so it waits for the accountant. Of a payer only the name
-/// is read, and an organisation's INN. Balances and outgoing payments become rows that hold a ``StatementFact``.
-struct BankStatement {
-    struct Document {
-        let line: Int
-        var fields: [String: String] = [:]
+/// The days that a statement covers for one bank account.
+struct BankPeriod: Equatable, Codable, Sendable {
+    var owner: StatementPayee
+    let first: Day
+    let last: Day
+    /// Both are nil for a statement without balances.
+    let opening: Money?
+    let closing: Money?
+    /// What its documents bring, less what they take.
+    let turnover: Money
+}
 
-        subscript(_ key: String) -> String { fields[key] ?? "" }
+/// An outgoing line of a statement. It names nobody, since it may be a salary.
+struct BankDebit: Hashable, Codable, Sendable {
+    let account: String
+    let document: Int
+    let dated: Day
+    let amount: Money
+    /// The last four digits of the payee's account; empty where the statement lacks it.
+    let payeeEnding: String
+}
 
-        /// The bank accounts of one side: «Плательщик» or «Получатель».
-        func accounts(of side: String) -> Set<String> { Set([self[side + "Счет"], self[side + "РасчСчет"]]).subtracting([""]) }
-
-        func inn(of side: String) -> String { StatementPayee(in: self[side + "ИНН"]).inn }
+/// What Ledger takes from a bank's statement (EX-9). ``StatementFile`` reads it.
+struct BankStatement: PaymentFile, Codable {
+    /// An incoming payment.
+    struct Line: Codable, Sendable {
+        /// The payer's own number of the document, which is not unique.
+        let number: String
+        let day: Day
+        /// Empty unless the purpose names exactly one.
+        let account: String
+        let amount: Money
+        /// The day of the payer's document.
+        let dated: Day?
+        let words: PayerWords
+        let payee: StatementPayee
+        /// Empty unless an organisation has paid.
+        let payerINN: String
+        /// Whether the statement has the same document further up.
+        var isRepeat: Bool = false
     }
 
-    private static let read: Set = [
-        "Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "Плательщик", "Плательщик1",
-        "РасчСчет", "Получатель", "ПолучательИНН", "ПолучательСчет", "ПолучательРасчСчет", incomeKey, outgoKey,
-        "ПлательщикИНН", "ДатаНачала", "ДатаКонца", "НачальныйОстаток", "КонечныйОстаток",
-    ]
-    /// Enough for a section a day for ten years.
-    private static let mostSections: Int = 4_000
-    private static let incomeKey: String = "ВсегоПоступило"
-    private static let outgoKey: String = "ВсегоСписано"
+    let fileName: String
+    var lines: [Line] = []
+    var periods: [BankPeriod] = []
+    var debits: [BankDebit] = []
+    /// What the bank says has come in, in all; nil if it does not say.
+    var statedIncome: Money?
+    var faults: [PartnerRegister.Fault] = []
+    var account: CellAccount = CellAccount()
 
-    private(set) var documents: [Document] = []
-    /// The sections that give an account's days and balances.
-    private(set) var sections: [Document] = []
-    /// The fields outside all sections.
-    private(set) var head: Document = Document(line: 1)
-    /// The lines of the head that name an account.
-    private(set) var accountLines: [Document] = []
-    /// The bank accounts that the statement is for.
-    private(set) var own: Set<String> = []
-    /// The owner's INN for each account that has transfers between its owners, where the statement shows whose it is.
-    private(set) var owners: [String: String] = [:]
-    /// The bank's own totals of incoming and of outgoing money by their key, one for each day or account.
-    private var totals: [String: [String]] = [:]
-    /// The fields of the incoming payments so far.
-    private var seen: Set<[String: String]> = []
-    private var otherKeys: Set<String> = []
-    private var account = CellAccount()
+    var listed: [PartnerRegister.Line] { lines.map { .init(number: $0.number, day: $0.day, account: $0.account, amount: $0.amount) } }
 
-    /// - Returns: the statement as a table; nil for a file that is none.
-    static func table(of file: TableFile) throws(FileRefused) -> TableFile? {
-        guard let text = file.plainText, text.drop(while: { $0.isWhitespace || $0 == "\u{feff}" }).hasPrefix("1CClientBankExchange") else {
-            return nil
-        }
-        var budget = file.budget
-        try budget.spend(cells: text.count(where: \.isNewline))
-        var statement = try BankStatement(text)
-        let rows = statement.documents.compactMap { statement.row(of: $0) }
-        let facts: [Sheet.Row] = statement.factRows(hasIncoming: !rows.isEmpty)
-        guard !rows.isEmpty || !facts.isEmpty else {
-            throw FileRefused(Sentence("The statement has no incoming payment. Other documents in it: %@.", "\(statement.documents.count)"))
-        }
-        statement.compareTotals(with: rows)
-        statement.account.skip(
-            Sentence("Fields %@", statement.otherKeys.sorted().prefix(60).joined(separator: ", ")),
-            cells: statement.otherKeys.isEmpty ? [] : ["…"],
-            why: Sentence("Of a payment only the number, day, sum, payer, payee and purpose are read."))
-        let titles: [String] = [
-            "Номер документа в выписке", "Дата", "Лицевой счёт", "Сумма", "Составлен по выписке",
-            "Кто платил по выписке", "За что по выписке", "Кому по выписке", "Сведения выписки",
-        ]
-        let header = Sheet.Row(number: 1, cells: titles)
-        return TableFile(file, rows: [header] + (rows + facts).sorted { $0.number < $1.number }, leftOut: statement.account)
+    /// By how much its incoming payments exceed the bank's own total; nil if they do not. See ``HeldPayments``.
+    var excess: Money? { statedIncome.map { lines.map(\.amount).total - $0 }.flatMap { $0 > .zero ? $0 : nil } }
+
+    /// The statement as it is stored for a preview. A stray line of its file may have a payer's details.
+    var withoutExcerpts: BankStatement {
+        var bare: BankStatement = self
+        bare.account = account.withoutExcerpts
+        return bare
     }
 
-    private init(_ text: String) throws(FileRefused) {
-        let cutOff = FileRefused(Sentence("The statement is not whole: get it from the bank again."))
-        var open: Document?
-        var isEnded = false
-        var isInSection: Bool = false
-        for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
-            let name = line.prefix { $0 != "=" }
-            let key = String(name).trimmingCharacters(in: .whitespaces.union(["\u{feff}", "\u{1a}"]))
-            let value = String(line.dropFirst(name.count + 1)).trimmingCharacters(in: .whitespaces)
-            if !key.isEmpty { isEnded = key == "КонецФайла" }
-            switch key {
-            case "", "1CClientBankExchange", "КонецФайла": continue
-            case "СекцияРасчСчет":
-                guard sections.count < Self.mostSections else { throw TableLimits.tooLarge }
-                sections.append(Document(line: index + 1))
-                isInSection = true
-            case "КонецРасчСчет": isInSection = false
-            case "СекцияДокумент":
-                guard open == nil else { throw cutOff }
-                open = Document(line: index + 1)
-            case "КонецДокумента":
-                guard let document = open else { throw cutOff }
-                guard documents.count < TableLimits.rows else { throw TableLimits.tooLarge }
-                documents.append(document)
-                open = nil
-            case _ where name.endIndex == line.endIndex:
-                account.skip(row: index + 1, cells: [key], why: Sentence("It is no field of a statement."))
-            case _ where !value.isEmpty:
-                if open == nil, key == "РасчСчет", own.insert(value).inserted, !isInSection {
-                    accountLines.append(Document(line: index + 1, fields: [key: value]))
-                }
-                if open == nil, isInSection { sections[sections.count - 1].fields[key] = value }
-                if open == nil, !isInSection { head.fields[key] = value }
-                if open == nil, [Self.incomeKey, Self.outgoKey].contains(key) { totals[key, default: []].append(value) }
-                open?.fields[key] = value
-                if !Self.read.contains(key), !key.hasPrefix("НазначениеПлатежа") { otherKeys.insert(String(key.prefix(40))) }
-            default: continue
-            }
+    /// Adds the statement to what is known, and returns how many of its payments are new.
+    @discardableResult
+    func bring(
+        of partner: Partner, file: String, by bringer: RegisterBringer = RegisterBringer(), in tx: borrowing Transaction, at now: Date
+    ) throws -> Int {
+        try tx.lockRegisters()
+        let added: Int = try AddStatement(statement: self, partner: partner, file: file, bringer: bringer).run(in: tx, at: now)
+        if let school = bringer.school {
+            try KeepStatementFacts(periods: periods, debits: debits, school: school).run(in: tx, at: now)
+        } else {
+            try TendRegisters.placeLines(in: tx)
         }
-        guard open == nil, isEnded else { throw cutOff }
-        owners = ownersOfSharedAccounts()
+        return added
     }
 
-    /// Notes in the import report if a total of the bank's differs; not an error, as a bank may leave some documents out.
-    private mutating func compareTotals(with rows: [Sheet.Row]) {
-        func sum(_ written: [String]) -> Int64? {
-            written.reduce(Int64?.some(0)) { sum, text in
-                guard let sum, let amount = Money(text) else { return nil }
-                let (total, isOver) = sum.addingReportingOverflow(amount.kopecks)
-                return isOver ? nil : total
-            }
-        }
-        func difference(_ stated: [String]?, _ read: [String]) -> [String]? {
-            guard let said = stated.flatMap(sum), let found = sum(read), said != found else { return nil }
-            return [said, found].map { CellValue.decimal.shown("\(Money(kopecks: $0))") }
-        }
-        if let shown = difference(totals[Self.incomeKey], rows.map { $0[3] }) {
-            account.guess(Sentence("The statement says that %@ ₽ came in, and its incoming payments make %@ ₽.", all: shown))
-        }
-        if let shown = difference(totals[Self.outgoKey], documents.filter({ isOutgoing($0) }).map { $0["Сумма"] }) {
-            account.guess(Sentence("The statement says that %@ ₽ went out, and its outgoing payments make %@ ₽.", all: shown))
-        }
-    }
-
-    /// Some banks write into an incoming payment when the payer's own bank has debited it.
-    func isOutgoing(_ document: Document) -> Bool {
-        if let shared = sharedAccount(of: document) { return owners[shared] != document.inn(of: "Получатель") }
-        guard own.isDisjoint(with: document.accounts(of: "Плательщик")) else { return !isCreditedFromSameAccount(document) }
-        let isDebited: Bool = !document["ДатаСписано"].isEmpty && document["ДатаПоступило"].isEmpty
-        return isDebited && own.isDisjoint(with: document.accounts(of: "Получатель"))
-    }
-
-    /// A bank may name the owner's account on both sides of a cash deposit, and organisations share an account at the Treasury.
-    private func isCreditedFromSameAccount(_ document: Document) -> Bool {
-        let payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
-        return payers == document.accounts(of: "Получатель").intersection(own) && !document["ДатаПоступило"].isEmpty
-    }
-
-    /// Returns the account of a transfer between two of its owners whose days do not tell the direction; nil for other documents.
-    func sharedAccount(of document: Document) -> String? {
-        let isDebited: Bool = !document["ДатаСписано"].isEmpty
-        // A file with neither days nor balances holds orders for the bank.
-        guard isDebited != document["ДатаПоступило"].isEmpty, isDebited || !sections.isEmpty else { return nil }
-        let payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
-        let inns: Set<String> = Set([document["ПлательщикИНН"], document["ПолучательИНН"]]).subtracting([""])
-        return inns.count == 2 && payers == document.accounts(of: "Получатель").intersection(own) ? payers.min() : nil
-    }
-
-    /// Converts a document to a row of a settlement file; nil for an outgoing payment or one to another account.
-    private mutating func row(of document: Document) -> Sheet.Row? {
-        let payer = document.accounts(of: "Плательщик")
-        let payee = document.accounts(of: "Получатель")
-        let number = String(document["Номер"].prefix(40))
-        let sum = document["Сумма"]
-        let day = document["ДатаПоступило"].isEmpty ? document["Дата"] : document["ДатаПоступило"]
-        let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
-        let mention: PaymentMention = PaymentMention(number: digits, day: day, sum: sum)
-        let place: Sentence = mention.place
-        let isToUs = !own.isDisjoint(with: payee)
-        if isOutgoing(document) {
-            if let shared = sharedAccount(of: document), owners[shared] != document.inn(of: "Плательщик") {
-                account.guess(Sentence("Payment %@ of %@, %@ ₽: the statement does not say whether it came in.", all: place.values))
-            }
-            let debited: Sentence = debit(of: document).map { PaymentMention($0).place } ?? place
-            account.skip(debited, cells: ["…"], why: Sentence("It is an outgoing payment: nothing is credited."))
-            return nil
-        }
-        if !own.isEmpty, !payee.isEmpty, !isToUs {
-            account.skip(place, cells: ["…"], why: Sentence("It goes to another bank account than the statement's: nothing is credited."))
-            return nil
-        }
-        let lines = (1...6).map { document["НазначениеПлатежа\($0)"] }.joined(separator: " ")
-        let purpose: String = document["НазначениеПлатежа"].isEmpty ? lines : document["НазначениеПлатежа"]
-        var named = Self.account(in: purpose)
-        let isIncoming = isToUs || !document["ДатаПоступило"].isEmpty && document["ДатаСписано"].isEmpty
-        let name: String = document["Плательщик1"].isEmpty ? document["Плательщик"] : document["Плательщик1"]
-        if named == nil, AcquirerTransfer.matches(PayerWords(payer: name, purpose: purpose)) {
-            account.guess(Sentence("Payment %@ of %@, %@ ₽, is ЮKassa's transfer of card payments: it is not credited.", all: place.values))
-        } else if named == nil, CashDeposit.speaksOfCash(PayerWords(purpose: purpose)) {
-            account.guess(mention.mayBeCash)
-        } else if named == nil {
-            account.guess(mention.namesNoAccount)
-        } else if !isIncoming, !payer.isEmpty || !payee.isEmpty {
-            named = nil
-            account.guess(
-                Sentence("Payment %@ of %@, %@ ₽: the statement does not say whether it came in.", all: place.values))
-        } else if !isIncoming {
-            account.guess(Sentence("Payments that name neither side are read as incoming."))
-        }
-        if !seen.insert(document.fields).inserted {
-            account.guess(Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: each one counts.", all: place.values))
-        }
-        let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
-        // A person's INN has twelve digits, and is not read.
-        let inn: String = document.inn(of: "Плательщик")
-        let fact: String = inn.count == 10 ? StatementFact.payer(inn: inn).cell : ""
-        let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose), receiver(of: document).cell, fact]
-        return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)
-    }
-
-    /// A document that does not name its payee's account has reached the statement's, if that has only one.
-    private func receiver(of document: Document) -> StatementPayee {
-        let named: [String] = ["ПолучательСчет", "ПолучательРасчСчет", "ПолучательИНН", "Получатель"].map { document[$0] }
-        return StatementPayee(in: (named + (own.count == 1 ? Array(own) : [])).map { $0.prefix(200) }.joined(separator: " "))
-    }
-
-    /// The one account number in the purpose of a payment: ten digits that are not called a tax number, a phone or a contract.
-    static func account(in purpose: String) -> String? {
-        var found: Set<String> = []
-        var label = ""
-        var words = purpose.prefix(1000).lowercased().split { !$0.isLetter && !$0.isNumber }[...]
-        while let word = words.popFirst() {
-            let letters = word.prefix(while: \.isLetter)
-            if !letters.isEmpty { label = String(letters) }
-            var digits = String(word.dropFirst(letters.count))
-            let isAccount = ["с", "лс", "сч", "счет", "счёт", "счету", "счёту"].contains(label)
-            // «л/с 0270 000 001», as the pages show it.
-            while isAccount, !digits.isEmpty, let next = words.first, next.allSatisfy(\.isNumber), digits.count + next.count <= 10 {
-                digits += words.removeFirst()
-            }
-            let isOther = ["инн", "тел", "дог", "паспорт", "серт", "контракт"].contains(where: label.hasPrefix)
-            if PartnerWords.isAccount(digits), !isOther { found.insert(digits) }
-        }
-        return found.count == 1 ? found.first : nil
+    /// The report names the recognised lines as a preview does.
+    func bringAndReport(
+        of partner: Partner, file: String, days: [Day] = [], by bringer: RegisterBringer, in tx: borrowing Transaction, at now: Date
+    ) throws -> CellAccount {
+        try tx.lockRegisters()
+        // The operator keeps no desk, so his report reads the queue of the school that he names.
+        var reader: RegisterBringer = bringer
+        reader.desks = bringer.desks ?? bringer.school.map { [$0] }
+        let loaded: LoadedStatement = try LoadedStatement(before: self, of: partner, by: reader, in: tx)
+        try bring(of: partner, file: file, by: bringer, in: tx, at: now)
+        let found: RecognisedLines = try RecognisedLines(of: self, keys: loaded.lineKeys, at: bringer.school, in: tx)
+        var report: CellAccount = account
+        try report.withdraw(found.withdrawn + loaded.notesSettled(in: self, by: loaded.waiting(in: tx, at: now)))
+        if found.matchedDebits > 0 { report.guess(Sentence("Outgoing payments matched to orders: %@.", "\(found.matchedDebits)")) }
+        for note in excessRemarks + found.remarks + found.doubts { report.guess(note) }
+        return report
     }
 }

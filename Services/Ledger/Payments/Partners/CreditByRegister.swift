@@ -20,7 +20,7 @@ struct CreditByRegister {
         guard payment.outcome == nil || payment.paidAccount == payment.account else {
             throw DecidePayment.Refusal.settledAlready
         }
-        guard !payment.hasTwin, !payment.hasDoubtfulFormerNumber else { throw DecidePayment.Refusal.maybeCredited }
+        guard !payment.hasTwin, !payment.hasDoubtfulFormerNumber, payment.excess == nil else { throw DecidePayment.Refusal.maybeCredited }
         if payment.isByFormerNumber, payment.waits {
             // The line names another number than the payment gets, which would otherwise stand as a difference with the bank.
             try transaction.execute(
@@ -166,10 +166,7 @@ extension Transaction {
     }
 
     /// Whether a register names pupils who were never at these schools, or would replace another school's lines.
-    ///
-    /// A statement replaces nothing, and its payment for such a pupil waits like any unclear one.
     func speaksOfOthers(_ register: PartnerRegister, of partner: Partner, days: [Day], than schools: [UUID]) throws -> Bool {
-        guard !register.isStatement else { return false }
         try lockRegisters()
         let lines = try register.numbered(of: partner, replacing: days, in: self)
         let reached = try RegisterBringer(desks: schools).owners(of: lines.map(\.account), in: self)

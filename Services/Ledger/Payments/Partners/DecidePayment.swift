@@ -22,7 +22,7 @@ struct DecidePayment: Sendable {
         case noAccount
         /// Somebody has settled it in another way.
         case settledAlready
-        /// It has a twin, so only a decision credits it.
+        /// It has a twin or another doubt, so only a decision credits it.
         case maybeCredited
     }
 

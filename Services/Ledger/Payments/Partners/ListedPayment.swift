@@ -45,6 +45,12 @@ struct ListedPayment: Sendable, Equatable {
     var paysOrder: Bool { paysHolder || paysSupplier }
     let paysHolder: Bool
     let paysSupplier: Bool
+    /// What it has brought beyond the sum of the order between holders that it pays.
+    let beyondOrder: Money
+    /// By how much its statement exceeds the bank's own total; nil unless it is held for that. See ``HeldPayments``.
+    let excess: Money?
+    /// Whether that statement has the same document twice.
+    let isRepeat: Bool
     /// Whether it names no account and comes from the operator who held the opening balances.
     let isFromFormerOperator: Bool
     let outcome: Outcome?
@@ -64,6 +70,9 @@ struct ListedPayment: Sendable, Equatable {
         left join register_decision d
             on d.partner_id = l.partner_id and d.number = l.number and d.day = l.day and d.amount = l.amount
         """
+
+    /// A line `l` less the standing order between holders that its decision `d` names; null without one.
+    static let beyondOrder: SQL = "(select l.amount - o.amount from holder_order o where o.id = d.order_id and o.cancelled_at is null)"
 
     /// Returns a school's payments that wait, oldest first.
     static func waiting(at school: UUID, in tx: borrowing Transaction) throws -> [ListedPayment] {
@@ -220,6 +229,8 @@ struct ListedPayment: Sendable, Equatable {
                 coalesce(s.payee_account, '') as payee_account, coalesce(s.payee_inn, '') as payee_inn, s.caterer_id,
                 coalesce(d.is_of_acquirer, false) as is_of_acquirer, d.deposit_id is not null as is_deposit,
                 exists (select from holder_order o where o.id = d.order_id and o.cancelled_at is null offset 0) as pays_holder,
+                greatest(\(beyondOrder), 0) as beyond_order, coalesce(s.is_repeat, false) as is_repeat,
+                case when p.number is null and \(HeldPayments.isHeld) then s.excess end as excess,
                 exists (select from supplier_payment o where o.id = d.order_id
                     and not exists (select from supplier_payment r where r.reverses = o.id offset 0) offset 0) as pays_supplier,
                 l.account_number = '' and coalesce(s.payer_inn, '') <> '' and exists (
@@ -251,7 +262,8 @@ extension ListedPayment: Record {
             payee: StatementPayee(account: row["payee_account"], inn: row["payee_inn"]), caterer: row["caterer_id"],
             paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
             isOfAcquirer: row["is_of_acquirer"], isDeposit: row["is_deposit"], paysHolder: row["pays_holder"],
-            paysSupplier: row["pays_supplier"], isFromFormerOperator: row["is_from_former_operator"],
+            paysSupplier: row["pays_supplier"], beyondOrder: row["beyond_order"], excess: row["excess"], isRepeat: row["is_repeat"],
+            isFromFormerOperator: row["is_from_former_operator"],
             outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
             paper: row["paper"], hasTwin: row["has_twin"])
     }

@@ -7,7 +7,7 @@ import Tables
 struct LoadedStatement {
     struct Waiting {
         var ready = 0
-        /// One for each unclear payment; nil if it names no account, which the reading of the file has told already.
+        /// One for each unclear payment; nil if the reading of the file has told its doubt already.
         var notes: [Sentence?] = []
         /// How many were another school's until this loading.
         var takenOver = 0
@@ -26,7 +26,7 @@ struct LoadedStatement {
 
     /// Reads what is known of a statement's payments before it is brought in.
     init(
-        before statement: PartnerRegister, of partner: Partner, by bringer: RegisterBringer,
+        before statement: BankStatement, of partner: Partner, by bringer: RegisterBringer,
         in tx: borrowing Transaction
     ) throws {
         let all: [StatementNumbers.Key] = try StatementNumbers(statement.lines, of: partner, at: bringer.school, in: tx)
@@ -69,7 +69,7 @@ struct LoadedStatement {
     }
 
     /// Returns the reader's notes that a line names no account, for the lines that a former account number settles.
-    func notesSettled(in statement: PartnerRegister, by waiting: Waiting) -> [Sentence] {
+    func notesSettled(in statement: BankStatement, by waiting: Waiting) -> [Sentence] {
         zip(statement.lines, lineKeys).filter { $0.0.account.isEmpty && waiting.byFormerNumber.contains($0.1) }
             .map { PaymentMention($0.0).namesNoAccount }
     }
@@ -81,7 +81,7 @@ struct LoadedStatement {
     private static func note(on payment: ListedPayment, _ doubt: PaymentQueue.Doubt) -> Sentence? {
         let number: String = payment.shownNumber
         return switch doubt {
-        case .noAccount: nil
+        case .noAccount, .beyondTotal: nil
         case .unknownAccount: Sentence("Payment %@ waits: the school has no account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: the pupil has left, and owes less than this.", number)
         case .writtenOff: Sentence("Payment %@ waits: the pupil has left, and his debt was written off.", number)

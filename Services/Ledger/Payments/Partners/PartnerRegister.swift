@@ -5,46 +5,25 @@ import Postgres
 import Tables
 
 /// What a partner says it took, by one of its daily registers: `txn_id,date,account,sum`.
-struct PartnerRegister: Equatable, Sendable {
+struct PartnerRegister: PaymentFile, Equatable {
     struct Line: Equatable, Sendable {
         let number: String
         let day: Day
         let account: String
         let amount: Money
-        /// The day of the payer's document, and what it says; only a bank's statement has them.
-        var dated: Day?
-        var words = PayerWords()
-        var payee: StatementPayee = StatementPayee()
-        /// Empty unless an organisation has paid.
-        var payerINN: String = ""
     }
 
     /// What cannot be read; 0 is the register as a whole.
-    struct Fault: Equatable, Sendable {
+    struct Fault: Equatable, Codable, Sendable {
         let line: Int
         let why: Sentence
     }
 
     let lines: [Line]
-    /// With any of them nothing is brought in.
     let faults: [Fault]
-    /// Whether its numbers are the payers' own, as in a bank's statement.
-    private(set) var isStatement = false
-    /// What a statement says beside its incoming payments.
-    private(set) var periods: [BankPeriod] = []
-    private(set) var debits: [BankDebit] = []
-    /// What of its file was not used, and what was guessed.
     private(set) var account = CellAccount()
 
-    /// The faults as sentences with the number of the line.
-    var damage: [String] { faults.map { $0.line > 0 ? "line \($0.line): \($0.why)" : "\($0.why)" } }
-
-    /// Reads a register that was pasted; what would refuse a file is a fault of the register as a whole.
-    init(_ text: String) {
-        do { self = try Self.read(Data(text.utf8), name: "") } catch {
-            self = PartnerRegister(lines: [], faults: [Fault(line: 0, why: error.sentence)])
-        }
-    }
+    var listed: [Line] { lines }
 
     /// Reads a register whose columns were recognised; a total has to be that of all its lines, or of those since the total above.
     init(_ table: Table) {
@@ -61,70 +40,46 @@ struct PartnerRegister: Equatable, Sendable {
             faults.append(Fault(line: total.line, why: Sentence("The total says %@, and the rows make %@.", total["sum"], "\(sum)")))
         }
         self.init(lines: register.lines, faults: register.faults + faults)
-        (isStatement, account) = (register.isStatement, register.account)
-        periods = register.periods
-        debits = register.debits
+        account = register.account
     }
 
     /// Reads the file of a partner, whatever program has made it.
     ///
     /// - Throws: `FileRefused`.
     static func read(_ file: Data, name: String, within budget: TableBudget = .page) throws(FileRefused) -> PartnerRegister {
-        var isStatement = false
         do {
-            return PartnerRegister(try table(file, name: name, budget, isStatement: &isStatement))
+            return PartnerRegister(try table(file, name: name, within: budget))
         } catch {
             // Nothing at all is the register of a day on which nothing was paid; and what is missing is said as it always was.
-            guard !error.isTooLarge, !isStatement, let text = file.isEmpty ? "" : try? TableFile(file, name: name, within: budget).plainText
+            guard !error.isTooLarge, let text = file.isEmpty ? "" : try? TableFile(file, name: name, within: budget).plainText
             else { throw error }
             let rows = text.allSatisfy(\.isWhitespace) ? "txn_id,date,account,sum" : text
             return PartnerRegister(try NamedRows(text: rows, using: keys, within: budget))
         }
     }
 
-    /// The rows of a register or of a bank's statement; nil where its columns are not recognised.
-    static func table(_ file: Data, name: String) -> Table? {
-        var isStatement = false
-        return try? table(file, name: name, .page, isStatement: &isStatement)
-    }
-
-    private static func table(_ content: Data, name: String, _ budget: TableBudget, isStatement: inout Bool) throws(FileRefused) -> Table {
-        let file = try TableFile(content, name: name, within: budget)
-        // Set before the statement is read, so that a refused one is not tried as a table.
-        isStatement = true
-        let statement = try BankStatement.table(of: file)
-        isStatement = statement != nil
-        return try Table(statement ?? file, as: [LedgerLists.register])
+    static func table(_ content: Data, name: String, within budget: TableBudget = .page) throws(FileRefused) -> Table {
+        try Table(TableFile(content, name: name, within: budget), as: [LedgerLists.register])
     }
 
     private static let keys = ["txn_id", "date", "account", "sum"]
 
-    private init(lines: [Line], faults: [Fault]) {
+    init(lines: [Line], faults: [Fault]) {
         self.lines = lines
         self.faults = faults
     }
 
     private init(_ table: NamedRows) {
         var faults = table.damage.map { Fault(line: $0.line, why: $0.why) }
-        (isStatement, account) = (table.columns.contains(LedgerLists.statementNumberKey), table.account)
-        let numberKey = isStatement ? LedgerLists.statementNumberKey : "txn_id"
+        account = table.account
         let missing = Self.keys.filter { !table.columns.contains($0) }
         if !missing.isEmpty { faults.append(Fault(line: 0, why: Sentence("Columns are missing: %@.", missing.joined(separator: ", ")))) }
         var lines: [Line] = []
         var seen: Set<String> = []
         for row in missing.isEmpty ? table.rows : [] {
             func refuse(_ why: Sentence) { faults.append(Fault(line: row.line, why: why)) }
-            let fact: StatementFact? = isStatement ? StatementFact(cell: row[LedgerLists.statementFactKey]) : nil
-            if case .period(let period) = fact {
-                periods.append(period)
-                continue
-            }
-            if case .debit(let debit) = fact {
-                debits.append(debit)
-                continue
-            }
-            guard let number = try? PartnerWords.number(NumberSpelling.whole(row[numberKey])) else {
-                refuse(Sentence("«%@» is no number of a payment.", row[numberKey]))
+            guard let number = try? PartnerWords.number(NumberSpelling.whole(row["txn_id"])) else {
+                refuse(Sentence("«%@» is no number of a payment.", row["txn_id"]))
                 continue
             }
             guard let day = Self.day(row["date"]) else {
@@ -136,7 +91,7 @@ struct PartnerRegister: Equatable, Sendable {
                 continue
             }
             // A bank may begin each day with 1.
-            guard isStatement || seen.insert(RegisterNumber.canHaveDay(number) ? "\(day) \(number)" : number).inserted else {
+            guard seen.insert(RegisterNumber.canHaveDay(number) ? "\(day) \(number)" : number).inserted else {
                 refuse(Sentence("The payment %@ stands in the statement twice.", number))
                 continue
             }
@@ -145,30 +100,10 @@ struct PartnerRegister: Equatable, Sendable {
             if LostZeros.account(digits) != digits {
                 account.guess(Sentence("Account numbers of fewer than ten digits get zeros in front."))
             }
-            var line = Line(number: number, day: day, account: LostZeros.account(digits), amount: amount)
-            if isStatement {
-                line.dated = Self.day(row[LedgerLists.statementDayKey])
-                line.payee = StatementPayee(in: row[LedgerLists.statementPayeeKey])
-                if case .payer(let inn) = fact { line.payerINN = inn }
-                line.words = PayerWords(
-                    payer: PayerWords.text(ofCell: row[LedgerLists.statementPayerKey]),
-                    purpose: PayerWords.text(ofCell: row[LedgerLists.statementPurposeKey]))
-            }
-            lines.append(line)
+            lines.append(Line(number: number, day: day, account: LostZeros.account(digits), amount: amount))
         }
         self.lines = lines
         self.faults = faults
-        for period in periods { compareBalances(of: period) }
-    }
-
-    /// Notes a period whose payments do not lead from its opening balance to its closing one.
-    private mutating func compareBalances(of period: BankPeriod) {
-        guard let opening = period.opening, let closing = period.closing, opening + period.turnover != closing else { return }
-        let sums: [String] = [closing, opening + period.turnover].map { CellValue.decimal.shown("\($0)") }
-        account.guess(
-            Sentence(
-                "The statement gives account %@ on %@ a balance of %@ ₽, and its payments lead to %@ ₽.",
-                all: [period.owner.account, period.last.dotted] + sums))
     }
 
     /// `2026-11-20`, `20.11.2026`, `20261120124700`, `20.11.2026_12:47:00`, or a day as in any other list; a time is left out.
@@ -180,34 +115,21 @@ struct PartnerRegister: Equatable, Sendable {
         return PartnerWords.date(String(first), .plain) ?? (try? WrittenDay(text))?.day
     }
 
-    /// Puts a register in the place of what was known of its days; a bank's statement adds to that.
-    ///
-    /// - Parameter days: days that it speaks of though no line of it does.
-    /// - Returns: how many payments of a statement were not known before; 0 for a register.
-    @discardableResult
-    func bring(
-        of partner: Partner, file: String, days: [Day] = [], by bringer: RegisterBringer = RegisterBringer(),
-        in transaction: borrowing Transaction, at now: Date
-    ) throws -> Int {
-        try transaction.lockRegisters()
-        var added: Int = 0
-        if isStatement {
-            added = try AddStatement(lines: lines, partner: partner, file: file, bringer: bringer)
-                .run(in: transaction, at: now)
-            if let school = bringer.school {
-                try KeepStatementFacts(periods: periods, debits: debits, school: school).run(in: transaction, at: now)
-            }
-        } else {
-            try replace(of: partner, file: file, days: days, by: bringer, in: transaction, at: now)
-        }
-        if bringer.school == nil { try TendRegisters.placeLines(in: transaction) }
-        return added
+    func bringAndReport(
+        of partner: Partner, file: String, days: [Day] = [], by bringer: RegisterBringer, in tx: borrowing Transaction, at now: Date
+    ) throws -> CellAccount {
+        try bring(of: partner, file: file, days: days, by: bringer, in: tx, at: now)
+        return account
     }
 
-    private func replace(
-        of partner: Partner, file: String, days more: [Day], by bringer: RegisterBringer,
+    /// Puts a register in the place of what was known of its days.
+    ///
+    /// - Parameter more: days that it speaks of though no line of it does.
+    func bring(
+        of partner: Partner, file: String, days more: [Day] = [], by bringer: RegisterBringer = RegisterBringer(),
         in transaction: borrowing Transaction, at now: Date
     ) throws {
+        try transaction.lockRegisters()
         let owners: [String: UUID] = try bringer.owners(of: self.lines.map(\.account), in: transaction)
         let days = Array(Set(lines.map(\.day) + more))
         let lines = try numbered(of: partner, replacing: days, in: transaction)
@@ -229,6 +151,7 @@ struct PartnerRegister: Equatable, Sendable {
             set day = excluded.day, account_number = excluded.account_number, amount = excluded.amount,
                 school_id = excluded.school_id
             """)
+        if bringer.school == nil { try TendRegisters.placeLines(in: transaction) }
     }
 }
 

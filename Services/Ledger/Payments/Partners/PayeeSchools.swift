@@ -18,7 +18,7 @@ struct PayeeSchools {
 
     private let named: [Named]
 
-    init(of lines: [PartnerRegister.Line], in tx: borrowing Transaction) throws {
+    init(of lines: [BankStatement.Line], in tx: borrowing Transaction) throws {
         let payees: Set<StatementPayee> = Set(lines.map(\.payee).filter { !$0.account.isEmpty })
         let accounts: [String] = Array(Set(payees.map(\.account)))
         let found: [Named] = try tx.records(
@@ -41,13 +41,12 @@ struct PayeeSchools {
     }
 }
 
-extension PartnerRegister {
-    /// Returns those of an accountant's schools that may get lines of this file when she loads it at one of them.
+extension BankStatement {
+    /// Returns those of an accountant's schools that may get lines of this statement when she loads it at one of them.
     ///
-    /// A partner's register may name accounts of all her schools. A statement's money lies in one payee's bank account,
-    /// so it concerns another school only if that school's details name the account.
+    /// Its money lies in one payee's bank account, so it concerns another school only if that school's details name the account.
     func reach(from school: UUID, among desks: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
-        guard isStatement, desks.count > 1 else { return desks }
+        guard desks.count > 1 else { return desks }
         let paid: PayeeSchools = try PayeeSchools(of: lines, in: tx)
         return desks.filter { $0 == school || paid.contains($0) }
     }

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 
 /// What a bank's statement says of a payment in words. These are personal data, and kept only while they are needed.
-struct PayerWords: Equatable, Sendable {
+struct PayerWords: Equatable, Codable, Sendable {
     /// How long the words of a payment stay after a person has decided about it.
     static let lifeAfterDecision: TimeInterval = 30 * 86_400
     /// How long digests stay, and the words of a payment that nobody settles.
@@ -23,19 +23,12 @@ struct PayerWords: Equatable, Sendable {
     /// Stands for the purpose, however a bank breaks its lines; empty without one.
     var purposeDigest: String { Self.digest(purpose.foldedWords) }
 
-    /// Returns a text as the cell of a table: one short line in quotes, so that «Итого за май» is not read as a total.
-    static func cell(_ text: String) -> String {
+    /// Returns a text as one short line without control characters.
+    static func line(_ text: String) -> String {
         let scalars: [Unicode.Scalar] = text.unicodeScalars.prefix(300).map {
             [.control, .format, .unassigned].contains($0.properties.generalCategory) ? " " : $0
         }
-        let words: [Substring] = String(String.UnicodeScalarView(scalars)).split(whereSeparator: \.isWhitespace)
-        return words.isEmpty ? "" : "«\(words.joined(separator: " "))»"
-    }
-
-    /// Returns the text of such a cell.
-    static func text(ofCell cell: String) -> String {
-        let bare: Substring = cell.hasPrefix("«") && cell.hasSuffix("»") ? cell.dropFirst().dropLast() : cell[...]
-        return String(String.UnicodeScalarView(bare.unicodeScalars.prefix(300)))
+        return String(String.UnicodeScalarView(scalars)).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
     private static func digest(_ words: [String]) -> String {

@@ -21,6 +21,14 @@ struct PaymentForms: Sendable {
     /// Credits each in a transaction of its own, so that no till waits for all of them.
     func creditAll(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
+        let held: UUID? = try await visit.formReader().read(HeldPayments.input)
+        if let held {
+            try await database.transaction { tx in
+                try tx.lockRegisters()
+                try PaymentQueue(at: school, in: tx, at: visit.now).held.first { $0.id == held }?
+                    .release(by: visit.viewer.personID, in: tx, at: visit.now)
+            }
+        }
         let queue: PaymentQueue = try await database.read { try PaymentQueue(at: school, in: $0, at: visit.now) }
         var count = 0
         for payment in queue.ready {

@@ -21,11 +21,15 @@ struct PaymentQueue: Sendable {
         case beforeOpening
         /// Its number of the former system is that of a row which was set aside, and so has no account.
         case setAside
+        /// See ``HeldPayments``.
+        case beyondTotal
     }
 
     /// The payments that can be credited together.
     private(set) var ready: [ListedPayment] = []
     private(set) var unclear: [(payment: ListedPayment, doubt: Doubt)] = []
+
+    var held: [HeldPayments] { HeldPayments.all(among: unclear.filter { $0.doubt == .beyondTotal }.map(\.payment)) }
 
     init(at school: UUID, in tx: borrowing Transaction, at now: Date) throws {
         try self.init(of: ListedPayment.waiting(at: school, in: tx), at: school, in: tx, at: now)
@@ -48,6 +52,8 @@ struct PaymentQueue: Sendable {
             } else if let debt = debts[payment.account], debt < payment.amount {
                 let isWrittenOff: Bool = try !WrittenOffDebt.all(of: payment.account, in: tx).isEmpty
                 unclear.append((payment, isWrittenOff ? .writtenOff : .closedAccount))
+            } else if payment.excess != nil {
+                unclear.append((payment, .beyondTotal))
             } else {
                 ready.append(payment)
                 if let debt = debts[payment.account] { debts[payment.account] = debt - payment.amount }

@@ -15,6 +15,7 @@ struct PaymentQueueView: Encodable, Sendable, Equatable {
     let ready: [PaymentRow]
     let readyText: String
     let creditAllPath: String
+    let held: [HeldPayments.Notice]
     let unclear: [PaymentRow]
     let unclearCount: Int
     let decided: [PaymentRow]
@@ -29,6 +30,7 @@ struct PaymentQueueView: Encodable, Sendable, Equatable {
             visit.money(queue.ready.map(\.amount).total))
         creditAllPath = Routes.address("/ledger/schools/{school}/register-credits", id)
         unclear = queue.unclear.prefix(Self.maximumRows).map { PaymentRow($0.payment, doubt: $0.doubt, visit) }
+        held = queue.held.map { $0.notice(visit) }
         unclearCount = queue.unclear.count
         self.decided = decided.prefix(Self.maximumRows).map { PaymentRow($0, visit) }
     }

@@ -14,7 +14,7 @@ struct PaymentRoutes {
         let forms = PaymentForms(database: database, outbox: outbox)
         let partner: Input<String> = PaymentForms.partner
         BankForm(database: database).add(to: &book)
-        book.post("/ledger/schools/{school}/register-credits", .topUpAtDesk, about: school) {
+        book.post("/ledger/schools/{school}/register-credits", .topUpAtDesk, about: school, inputs: HeldPayments.input) {
             try await forms.creditAll($0)
         }
         book.page("/ledger/schools/{school}/registers/{number}", .topUpAtDesk, about: school, inputs: partner) {

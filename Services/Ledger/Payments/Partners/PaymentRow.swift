@@ -60,6 +60,11 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         if payment.isOfAcquirer { return visit.tr("ЮKassa's transfer of card payments, which are credited one by one") }
         if payment.isDeposit { return visit.tr("cash from the desk, which is on the accounts already") }
         if payment.paysSupplier { return visit.tr("a school's payment to its supplier, which the school has recorded") }
+        if payment.beyondOrder > .zero {
+            return visit.tr(
+                "another holder's payment, of which %@ is in no order; the school records the order as it was paid",
+                visit.money(payment.beyondOrder))
+        }
         if payment.paysHolder { return visit.tr("another holder's payment of money that is on the pupils' accounts already") }
         if payment.outcome == .notOurs { return visit.tr("not for pupils' accounts") }
         if payment.outcome == .returned {
@@ -79,6 +84,9 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         case .sharedFormerNumber: visit.tr("its former account number fits several accounts")
         case .beforeOpening: visit.tr("it is not later than the opening day, so the opening balance may contain it")
         case .setAside: visit.tr("its number is among the set-aside rows of the opening balances; the director sees whose it is")
+        case .beyondTotal where payment.isRepeat:
+            visit.tr("it stands twice in a statement that exceeds its own total; if it came once, mark this one as not ours")
+        case .beyondTotal: visit.tr("its statement's payments exceed the bank's own total")
         case nil: ""
         }
     }

@@ -41,21 +41,20 @@ struct ReconciliationForm: Sendable {
         let pasted = reader.read(inputs.text, noting: &wrong) ?? ""
         let file: FormFile? = reader[inputs.file]
         let place = file == nil ? inputs.text.name : inputs.file.name
-        // Nothing at all is the register of a day on which nothing was paid.
-        var register = PartnerRegister(pasted.isEmpty ? "txn_id,date,account,sum" : pasted)
-        if let file {
-            do throws(FileRefused) { register = try PartnerRegister.read(file.content, name: file.name) } catch {
-                wrong[inputs.file] = error.sentence.filled(visit.tr(error.sentence.text))
-            }
-            if !pasted.isEmpty { wrong[inputs.file] = visit.tr("There is a file and a pasted text too: bring in one of them.") }
+        let content: Data = file?.content ?? Data(pasted.utf8)
+        let fileName = file?.name ?? visit.tr("typed at the desk")
+        var register: any PaymentFile = PartnerRegister(lines: [], faults: [])
+        do throws(FileRefused) { register = try PaymentFiles.read(content, name: fileName) } catch {
+            wrong[place] = error.sentence.filled(visit.tr(error.sentence.text))
         }
+        if file != nil, !pasted.isEmpty { wrong[inputs.file] = visit.tr("There is a file and a pasted text too: bring in one of them.") }
         if !register.faults.isEmpty {
             let faults = register.faults.prefix(3).map { ($0.line > 0 ? "\(visit.tr("Row")) \($0.line): " : "") + visit.tr($0.why) }
             wrong[place] = visit.tr("Nothing was brought in: %@", faults.joined(separator: " "))
         }
         let day: Day? = reader.read(inputs.day, noting: &wrong)
         let days = day.map { [$0] } ?? []
-        if register.lines.isEmpty, register.periods.isEmpty, register.debits.isEmpty, days.isEmpty, wrong.messages.isEmpty {
+        if register is PartnerRegister, register.listed.isEmpty, days.isEmpty, wrong.messages.isEmpty {
             wrong[place] =
                 file == nil && pasted.isEmpty
                 ? visit.tr("Choose the file or paste the statement. If nothing was paid, name the day.")
@@ -66,25 +65,31 @@ struct ReconciliationForm: Sendable {
         if known == nil { wrong[inputs.partner] = visit.tr("Choose whose statement it is.") }
         try wrong.throwIfAny()
         guard let partner = known else { throw Problem.notFound }
-        let fileName = file?.name ?? visit.tr("typed at the desk")
         let isLook = reader[inputs.look] == true && days.isEmpty
-        let table = isLook ? PartnerRegister.table(file?.content ?? Data(pasted.utf8), name: fileName) : nil
+        let table: Table? = isLook && register is PartnerRegister ? try? PartnerRegister.table(content, name: fileName) : nil
         let next = try await database.transaction { [register] tx -> String? in
             let school: UUID = try visit.school(among: tx.deskSchools(of: visit.viewer), in: tx)
             // A partner's register may name accounts of all her schools.
-            let schools = try tx.deskSchools(of: visit.viewer.at(nil))
-            let all = Array(Set(register.lines.map(\.day) + days))
-            if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return nil }
-            if let refusal = try register.refusalAsCaterers(at: schools, in: tx) {
-                throw FieldErrors([place: refusal.filled(visit.tr(refusal.text))])
+            var schools = try tx.deskSchools(of: visit.viewer.at(nil))
+            if let statement = register as? BankStatement {
+                if let refusal = try statement.refusalAsCaterers(at: schools, in: tx) {
+                    throw FieldErrors([place: refusal.filled(visit.tr(refusal.text))])
+                }
+                if isLook {
+                    return try ListDoor.registers.keep(
+                        document: statement.withoutExcerpts, named: fileName, school, about: partner.name, for: visit, in: tx)
+                }
+                schools = try statement.reach(from: school, among: schools, in: tx)
+            } else if let register = register as? PartnerRegister {
+                let all = Array(Set(register.lines.map(\.day) + days))
+                if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return nil }
+                if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
             }
-            if let table { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
-            let reach: [UUID] = try register.reach(from: school, among: schools, in: tx)
-            let bringer = RegisterBringer(school: school, desks: reach, person: visit.viewer.personID)
+            let bringer = RegisterBringer(school: school, desks: schools, person: visit.viewer.personID)
             let report: CellAccount = try register.bringAndReport(
                 of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
             try Self.keep(report, of: fileName, school, visit, in: tx)
-            return Routes.address("/ledger/desk/registers", query: ["lines": register.lines.count])
+            return Routes.address("/ledger/desk/registers", query: ["lines": register.listed.count])
         }
         guard let next else {
             throw FieldErrors([place: visit.tr("It speaks of accounts of other schools too: the operator brings it in by a command.")])

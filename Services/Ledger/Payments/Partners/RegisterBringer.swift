@@ -6,7 +6,7 @@ import Postgres
 struct RegisterBringer: Sendable {
     /// The school that gets the lines with unclear accounts; nil where the operator names none.
     var school: UUID?
-    /// The accountant's schools that the file concerns (`PartnerRegister.reach`); nil for the operator, who loads for all.
+    /// The accountant's schools that the file concerns (`BankStatement.reach`); nil for the operator, who loads for all.
     var desks: [UUID]?
     /// The accountant; nil for the operator.
     var person: UUID?

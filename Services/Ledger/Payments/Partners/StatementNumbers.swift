@@ -60,7 +60,7 @@ struct StatementNumbers {
     /// How many days a document may take to reach the payee's bank.
     private static let daysOnTheWay = 14
 
-    private let lines: [PartnerRegister.Line]
+    private let lines: [BankStatement.Line]
     private let partnerID: UUID
     private let school: UUID?
     /// By the last digits of their numbers.
@@ -68,7 +68,7 @@ struct StatementNumbers {
     private let taken: Set<String>
 
     /// - Parameter school: whose accountant brings the statement.
-    init(_ lines: [PartnerRegister.Line], of partner: Partner, at school: UUID?, in tx: borrowing Transaction) throws {
+    init(_ lines: [BankStatement.Line], of partner: Partner, at school: UUID?, in tx: borrowing Transaction) throws {
         let days: [Day] = Array(Set(lines.map(\.day)))
         let numbers: [String] = lines.map(\.number)
         self.lines = lines
@@ -122,7 +122,7 @@ struct StatementNumbers {
         }
     }
 
-    private func isSameDocument(_ known: Known, _ line: PartnerRegister.Line) -> Bool {
+    private func isSameDocument(_ known: Known, _ line: BankStatement.Line) -> Bool {
         guard known.amount == line.amount, !known.payee.contradicts(line.payee) else { return false }
         if line.account.isEmpty, !known.payerNumber.isEmpty, !["", known.payerNumber].contains(line.words.payerNumber) { return false }
         if known.day == line.day || known.dated == (line.dated ?? line.day) { return true }
@@ -131,7 +131,7 @@ struct StatementNumbers {
     }
 
     private func has(
-        _ likeness: Likeness, _ known: Known, _ line: PartnerRegister.Line, _ digests: (payer: String, purpose: String)
+        _ likeness: Likeness, _ known: Known, _ line: BankStatement.Line, _ digests: (payer: String, purpose: String)
     ) -> Bool {
         let isOfPartner: Bool = known.key.partnerID == partnerID
         switch likeness {
@@ -152,7 +152,7 @@ struct StatementNumbers {
     }
 
     private static func candidates(
-        for lines: [PartnerRegister.Line], _ partner: UUID, _ school: UUID?, in tx: borrowing Transaction
+        for lines: [BankStatement.Line], _ partner: UUID, _ school: UUID?, in tx: borrowing Transaction
     ) throws -> [Known] {
         let days: [Day] = Array(Set(lines.map(\.day)))
         guard let first = days.min(), let last = days.max() else { return [] }
@@ -171,12 +171,12 @@ struct StatementNumbers {
             """
             select partner_id, number, day, dated, account_number, amount, school_id, payer_digest, purpose_digest,
                 true as is_of_statement, false as came_online, payer_number, payee_account, payee_inn,
-                array[school_id, caterer_id] && array(\(sharers)) as shares_caterer
+                array[school_id, caterer_id] && array(\(sharers)) as shares_caterer, is_repeat
             from statement_payment
             where document = any(\(documents)) and day between \(first - daysOnTheWay) and \(last + daysOnTheWay)
             union all
             select o.partner_id, o.number, o.day, o.day, o.account_number, o.amount, o.school_id, '', '', false,
-                o.came_online, '', '', '', false
+                o.came_online, '', '', '', false, false
             from (
                 select partner_id, number, day, account_number, amount, school_id, false as came_online
                 from register_decision where \(near)
@@ -190,7 +190,7 @@ struct StatementNumbers {
                     and partner_day between \(first - daysToBook) and \(last)
             ) o
             where not exists (select from statement_payment s where s.partner_id = o.partner_id and s.number = o.number)
-            order by is_of_statement desc, partner_id, number
+            order by is_of_statement desc, is_repeat, partner_id, number
             """, as: Known.self)
     }
 }

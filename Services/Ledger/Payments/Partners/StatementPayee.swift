@@ -1,10 +1,9 @@
 /// Whose bank account a payment of a statement has reached. A number that the statement lacks is empty.
-struct StatementPayee: Hashable, Sendable {
+struct StatementPayee: Hashable, Comparable, Codable, Sendable {
     var account: String = ""
     var inn: String = ""
 
-    /// Both numbers as one cell of a table.
-    var cell: String { PayerWords.cell("\(account) \(inn)") }
+    static func < (one: StatementPayee, other: StatementPayee) -> Bool { (one.account, one.inn) < (other.account, other.inn) }
 
     /// Whether both name an account or an INN, and these differ.
     func contradicts(_ other: StatementPayee) -> Bool {

@@ -29,8 +29,8 @@ private struct CashDesk: Sendable {
             Плательщик=Агеева Нина\nНазначениеПлатежа=\(purpose)\nКонецДокумента\n
             """
         }
-        let register: PartnerRegister = try PartnerRegister.read(
-            Data("1CClientBankExchange\n\(documents.joined())КонецФайла".utf8), name: "")
+        let register: BankStatement = try BankStatement.read(
+            Data("1CClientBankExchange\n\(documents.joined())КонецФайла".utf8))
         let bringer: RegisterBringer = RegisterBringer(school: school.school, desks: [school.school])
         try await school.database.transaction { tx in
             guard let bank = try SchoolBank.open(school.school, in: tx, at: school.now) else { return }

@@ -28,11 +28,11 @@ private struct BankDesk: Sendable {
     func address(_ number: Int) -> String { "/ledger/schools/\(school.school.text)/registers/\(number)" }
 
     func load(_ text: String, under partner: Partner? = nil) async throws {
-        let register: PartnerRegister = try PartnerRegister.read(Data(text.utf8), name: "")
+        let register: any PaymentFile = try PaymentFiles.read(Data(text.utf8), name: "")
         let bringer = RegisterBringer(school: school.school, desks: [school.school])
         try await school.database.transaction { tx in
             guard let bank = try partner ?? SchoolBank.open(school.school, in: tx, at: school.now) else { return }
-            try register.bring(of: bank, file: "", by: bringer, in: tx, at: school.now)
+            _ = try register.bringAndReport(of: bank, file: "", days: [], by: bringer, in: tx, at: school.now)
         }
     }
 

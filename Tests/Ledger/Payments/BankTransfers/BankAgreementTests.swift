@@ -101,7 +101,7 @@ private struct Desk {
 extension SchoolOfTests {
     /// Loads a statement as the accountant of any school, and returns the payments that wait there.
     fileprivate func bring(_ file: Data, at desk: UUID) async throws -> [ListedPayment] {
-        let register: PartnerRegister = try PartnerRegister.read(file, name: "")
+        let register: BankStatement = try BankStatement.read(file)
         return try await database.transaction { tx in
             guard let bank = try SchoolBank.open(desk, in: tx, at: now) else { return [] }
             try register.bring(of: bank, file: "", by: RegisterBringer(school: desk, desks: [desk], person: accountant), in: tx, at: now)
@@ -112,7 +112,7 @@ extension SchoolOfTests {
 
 @Suite("The chain of a bank's statements") struct BankChainTests {
     private static func gaps(_ files: Data...) throws -> [String] {
-        let periods: [BankPeriod] = try files.flatMap { try PartnerRegister.read($0, name: "").periods }
+        let periods: [BankPeriod] = try files.flatMap { try BankStatement.read($0).periods }
         return BankChain.all(of: periods).flatMap(\.gaps).map { "\($0.first.iso) \($0.last.iso) \($0.amount.kopecks)" }
     }
 
@@ -241,7 +241,7 @@ extension SchoolOfTests {
             let bank: Partner = TerminalOfTests.partner(.osmp, name: "sber", method: .bankRegister)
             try await school.database.transaction { try $0.keep(bank, at: school.now) }
             let file: Data = statement(outgoing(2, 400, on: 18), outgoing(3, 50, on: 18, to: "40817810000000000002"))
-            let register: PartnerRegister = try PartnerRegister.read(file, name: "")
+            let register: BankStatement = try BankStatement.read(file)
             // As the operator's command loads it, without and with `--school`.
             for (named, unused) in [(nil, ["2", "3"]), (school.school, ["3"])] as [(UUID?, [String])] {
                 let report: CellAccount = try await school.database.transaction {
@@ -308,7 +308,7 @@ extension SchoolOfTests {
                 try await school.database.read { try $0.compensations(of: school.school).map(\.paper) }
             }
             let unsent: Data = statement(outgoing(12, 700, on: 20).replacing("ДатаСписано=20.11.2026\n", with: ""))
-            expectNil(try? PartnerRegister.read(unsent, name: ""))
+            expectNil(try? PaymentFiles.read(unsent, name: "").listed)
             _ = try await desk.browser.get(desk.preview(file))
             try await expectEqual(papers(), [isLate ? "12" : nil])
             try await expectEqual(school.account(school.masha)?.balance, .roubles(isLate ? 300 : 500))

@@ -42,7 +42,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             ("л/с 0270 000 001 за ноябрь", "0270000001"), ("за обеды 0270000001, тел. 9160000001", "0270000001"),
             ("л/с 0270000001 и 0270000002", ""), ("по договору № 0270000001", ""), ("счёт 40817810000000000002", ""), ("питание", ""),
         ])
-    func purposes(_ text: String, _ account: String) { expectEqual(BankStatement.account(in: text) ?? "", account) }
+    func purposes(_ text: String, _ account: String) { expectEqual(StatementFile.account(in: text) ?? "", account) }
 
     @Test("a register is read as spreadsheets spell it, but a sum that may be another is refused") func spellings() throws {
         let rows: [String] = [
@@ -59,21 +59,21 @@ private func statement(_ documents: String..., end: String = "КонецФайл
     func lines() throws {
         let paid = document(1, "300.00", "л/с 0270000001")
         let refund = document(2, "50.00", "Возврат, л/с 0270000001", isOutgoing: true)
-        let register = try PartnerRegister.read(statement(paid, refund, document(3, "7.50", "питание")), name: "kl_to_1c.txt")
+        let register = try BankStatement.read(statement(paid, refund, document(3, "7.50", "питание")))
         expect(register.faults.isEmpty && register.lines.map { "\($0.account) \($0.amount.kopecks)" } == ["0270000001 30000", " 750"])
         let said = register.account.lines.joined(separator: "\n")
         for words in ["Payment 2 of 20.11.2026, 50,00 ₽ (…): It is an outgoing", "7,50 ₽: its", "ПлательщикСчет"] {
             #expect(said.contains(words), "\(words)")
         }
         for (file, words) in [(statement(paid, end: ""), "not whole"), (statement(refund), "no incoming payment")] {
-            expectEqual(#expect(throws: FileRefused.self) { try PartnerRegister.read(file, name: "") }?.description.contains(words), true)
+            expectEqual(#expect(throws: FileRefused.self) { try BankStatement.read(file) }?.description.contains(words), true)
         }
     }
 
     @Test("A payment that stands twice and a total that differs are told") func doubts() throws {
         func said(_ total: String, _ documents: String) throws -> String {
             let file = statement("СекцияРасчСчет\nВсегоПоступило=\(total)\nКонецРасчСчет\n", documents)
-            return try PartnerRegister.read(file, name: "").account.lines.joined(separator: "\n")
+            return try BankStatement.read(file).account.lines.joined(separator: "\n")
         }
         let paid = document(1, "300.00", "л/с 0270000001")
         let sound = try said("300", paid)
@@ -94,7 +94,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
                 КонецРасчСчет
 
                 """
-            let register: PartnerRegister = try PartnerRegister.read(statement(section, documents), name: "")
+            let register: BankStatement = try BankStatement.read(statement(section, documents))
             expect(register.faults.isEmpty)
             return register.account.lines.joined(separator: "\n")
         }
@@ -108,13 +108,12 @@ private func statement(_ documents: String..., end: String = "КонецФайл
 
     @Test("EX-9: documents that are numbered from 1 keep their numbers, also in what is kept for the preview")
     func numberedFromOne() throws {
-        let file = try TableFile(statement(document(1, "3.00", "л/с 0270000001"), document(2, "4.00", "л/с 0270000001")), name: "")
-        let table = try Table(try #require(try BankStatement.table(of: file)), as: [LedgerLists.register])
-        for read in [table, try Table(try TableFile(text: table.bare), as: [LedgerLists.register])] {
-            let register = PartnerRegister(read)
-            expect(register.faults.isEmpty && register.lines.map(\.number.last) == ["1", "2"])
-            expectEqual(register.lines.map(\.payee.account), [ours, ours])
-        }
+        let read: BankStatement = try .read(statement(document(1, "3.00", "л/с 0270000001"), document(2, "1 004,50", "л/с 0270000001")))
+        let stored: BankStatement = try JSONDecoder().decode(BankStatement.self, from: JSONEncoder().encode(read.withoutExcerpts))
+        expectEqual(stored.lines.map { "\($0.number) \($0.amount) \($0.payee.account)" }, ["1 3.00 \(ours)", "2 1004.50 \(ours)"])
+        expectEqual(stored.periods, read.periods)
+        let damaged: BankStatement = try .read(statement(document(1, "0", "питание"), document(2, "5", "питание", day: "вчера")))
+        expectEqual(damaged.faults.map(\.line), [5, 14])
     }
 
     @Test("Nothing that is added to a register, a list of subsidies or a calendar vanishes")
@@ -150,7 +149,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             let terminal = try await cabinet.terminal(partner)
             _ = try await terminal.pay("555", "0270000003", "5.00")
             func credit(_ file: Data) async throws -> Int {
-                let register = try PartnerRegister.read(file, name: "")
+                let register = try BankStatement.read(file)
                 return try await school.database.transaction { tx in
                     try register.bring(of: partner, file: "kl_to_1c.txt", in: tx, at: school.now)
                     let waiting = try tx.creditableByRegister(of: partner)
@@ -182,12 +181,11 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             let partner = TerminalOfTests.partner(.osmp)
             _ = try await cabinet.terminal(partner)
             let other = UUID.v7()
-            let known = try PartnerRegister.read(statement(document(1, "300.00", "л/с 0270000001")), name: "")
-            let new = try PartnerRegister.read(statement(document(1, "9.00", "питание")), name: "")
+            let known = try BankStatement.read(statement(document(1, "300.00", "л/с 0270000001")))
+            let new = try BankStatement.read(statement(document(1, "9.00", "питание")))
             let bringer = RegisterBringer(school: other, desks: [other])
             let sums = try await school.database.transaction { tx -> [[Money]] in
                 try known.bring(of: partner, file: "", in: tx, at: school.now)
-                if try tx.speaksOfOthers(new, of: partner, days: new.lines.map(\.day), than: [other]) { return [] }
                 try new.bring(of: partner, file: "", by: bringer, in: tx, at: school.now)
                 return try [school.school, other].map { try ListedPayment.waiting(at: $0, in: tx).map(\.amount) }
             }

@@ -27,11 +27,11 @@ import Testing
         "СекцияРасчСчет\nДатаНачала=20.11.2026\nНачальныйОстаток=\(opening).00\nКонечныйОстаток=\(closing).00\nКонецРасчСчет\n"
     }
 
-    private static func read(_ parts: String...) throws -> PartnerRegister {
-        try PartnerRegister.read(Data("1CClientBankExchange\nРасчСчет=\(shared)\n\(parts.joined())КонецФайла\n".utf8), name: "")
+    private static func read(_ parts: String...) throws -> BankStatement {
+        try BankStatement.read(Data("1CClientBankExchange\nРасчСчет=\(shared)\n\(parts.joined())КонецФайла\n".utf8))
     }
 
-    private static func check(_ register: PartnerRegister, of owner: String, incoming: [Int64], outgoing: [Int64]) {
+    private static func check(_ register: BankStatement, of owner: String, incoming: [Int64], outgoing: [Int64]) {
         expectEqual(register.lines.map(\.amount.kopecks), incoming)
         expectEqual(register.debits.map(\.amount.kopecks), outgoing)
         expectEqual(register.periods.map(\.owner.inn), [owner])
@@ -56,7 +56,7 @@ import Testing
 
     @Test("EX-9: the balances outweigh a parent's payment that names the other owner's INN") func mistyped() throws {
         let paid: String = Self.document(50, "ПлательщикСчет=\(Self.bank)", "ПолучательСчет=\(Self.shared)", "ПолучательИНН=\(Self.payee)")
-        let register: PartnerRegister = try Self.read(Self.balances(from: 500, to: 250), Self.transfer(), paid)
+        let register: BankStatement = try Self.read(Self.balances(from: 500, to: 250), Self.transfer(), paid)
         Self.check(register, of: Self.payer, incoming: [5_000], outgoing: [30_000])
     }
 

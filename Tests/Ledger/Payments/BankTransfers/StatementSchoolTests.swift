@@ -80,9 +80,9 @@ private struct TwoDesks: Sendable {
 
     /// Imports a file as the operator's command does.
     func bring(_ content: Data, school: UUID? = nil) async throws {
-        let register: PartnerRegister = try PartnerRegister.read(content, name: "")
+        let register: any PaymentFile = try PaymentFiles.read(content, name: "")
         try await home.database.transaction { tx in
-            _ = try register.bringAndReport(of: partner, file: "", by: RegisterBringer(school: school), in: tx, at: home.now)
+            _ = try register.bringAndReport(of: partner, file: "", days: [], by: RegisterBringer(school: school), in: tx, at: home.now)
             _ = try TendRegisters.tend(in: tx, at: home.now)
         }
     }

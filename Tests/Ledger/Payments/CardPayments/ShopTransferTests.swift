@@ -30,7 +30,7 @@ import Testing
             Сумма=\(transfer ?? 700).00\nПлательщик=\(payer)\nПолучательИНН=\(inn)\nНазначениеПлатежа=\(purpose)
             КонецДокумента\nКонецФайла
             """
-        let register: PartnerRegister = try PartnerRegister.read(Data(text.utf8), name: "")
+        let register: BankStatement = try BankStatement.read(Data(text.utf8))
         let bringer = RegisterBringer(school: school.school, desks: [school.school])
         let now: Date = school.now + Double(days) * 86_400
         try await school.database.transaction { [school] tx in

@@ -93,10 +93,10 @@ struct CatererBankOfTests: Sendable {
 
     /// Loads a statement as the caterer's accountant or as a school's.
     func load(_ payments: [Paid], at keeper: UUID) async throws {
-        let register: PartnerRegister = try PartnerRegister.read(Self.statement(payments), name: "")
+        let register: BankStatement = try BankStatement.read(Self.statement(payments))
         try await database.transaction { tx in
             if keeper == caterer {
-                _ = try LoadCatererStatement(lines: register.lines, file: "", schools: HeldSchools(of: caterer, in: tx), by: clerk)
+                _ = try LoadCatererStatement(statement: register, schools: HeldSchools(of: caterer, in: tx), by: clerk)
                     .run(in: tx, at: home.now)
             } else if let bank = try SchoolBank.open(keeper, in: tx, at: home.now) {
                 try register.bring(of: bank, file: "", by: RegisterBringer(school: keeper, desks: [keeper]), in: tx, at: home.now)

@@ -61,6 +61,14 @@ import Testing
             try await expectEqual(bank.waiting(at: bank.caterer).map(\.shownNumber), ["109"])
             try await expectEqual(bank.waiting(at: school.school).count, 0)
             try await expectEqual(bank.database.read { try $0.nextOrderNumber(of: school.school, on: school.today) }, 1)
+
+            // A line settles only the sum of its order.
+            try await bank.database.execute("update holder_order set amount = 20000")
+            try await expectEqual(debts().map(\.unpaid), [Money(roubles: 150)])
+            let clerk: Browser = try await cabinet.reader(bank.clerk, sections: [CatererStatementsPage.menuSection])
+            try await expect(clerk.get("/ledger/caterer/statements").body.contains("нет ни в одном поручении"))
+            let differing: [BankOrder] = try await bank.database.read { try BankOrder.paidOtherwise(of: school.school, in: $0) }
+            expectEqual(differing.map(\.paid), [Money(roubles: 350)])
         }
     }
 
@@ -100,8 +108,10 @@ import Testing
             let line: ListedPayment = try #require(
                 await bank.database.read { try ListedPayment.decided(at: bank.caterer, since: bank.home.now - 1, in: $0) }.first)
             try await expectEqual(bank.settle(line, .reopen), .settledAlready)
-            let reversal = ReverseSupplierPayment(payment: pay.id, school: school, reason: "Ошибка", by: bank.home.accountant)
-            _ = try await bank.database.transaction { try reversal.run(in: $0, on: bank.home.today, at: bank.home.now) }
+            try await bank.database.transaction {
+                try RecordedOrder(kind: .supplier, id: pay.id)
+                    .cancel(reason: "Ошибка", by: bank.home.accountant, on: bank.home.today, in: $0, at: bank.home.now)
+            }
             try await expectEqual(bank.settle(line, .reopen), nil)
         }
     }

@@ -71,7 +71,7 @@ struct BankChain: Sendable {
             guard let first = own.map(\.first).min(), let last = own.map(\.last).max() else { return nil }
             return BankChain(owner: owner, periods: own.sorted { $0.first < $1.first }, first: first, last: last)
         }
-        return chains.sorted { $0.owner.cell < $1.owner.cell }
+        return chains.sorted { $0.owner < $1.owner }
     }
 
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [BankChain] {

@@ -14,7 +14,11 @@ struct KeepStatementFacts {
     }
 
     private func keepPeriods(in tx: borrowing Transaction, at now: Date) throws {
-        let ids: [UUID] = periods.map { .derived(from: school, StatementFact.period($0).cell) }
+        let ids: [UUID] = periods.map { period in
+            let sums: [String] = [period.opening, period.closing, period.turnover].map { $0.map { "\($0.kopecks)" } ?? "" }
+            let parts: [String] = [period.owner.account, period.owner.inn, period.first.iso, period.last.iso] + sums
+            return .derived(from: school, "«period/\(parts.joined(separator: "/"))»")
+        }
         try tx.execute(
             """
             insert into bank_period (id, school_id, account, inn, first_on, last_on, opening, closing, turnover, brought_at)
@@ -33,7 +37,8 @@ struct KeepStatementFacts {
         var counts: [BankDebit: Int] = [:]
         return debits.map { debit in
             counts[debit, default: 0] += 1
-            return .derived(from: school, "\(StatementFact.debit(debit).cell) \(counts[debit, default: 0])")
+            let parts: [String] = [debit.account, "\(debit.document)", debit.dated.iso, "\(debit.amount.kopecks)", debit.payeeEnding]
+            return .derived(from: school, "«debit/\(parts.joined(separator: "/"))» \(counts[debit, default: 0])")
         }
     }
 

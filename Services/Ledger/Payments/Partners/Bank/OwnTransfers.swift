@@ -35,7 +35,7 @@ struct OwnTransfers {
     /// How many days after its own an order may be sent.
     private static let daysToSend: Int = 30
 
-    let lines: [PartnerRegister.Line]
+    let lines: [BankStatement.Line]
     let keys: [StatementNumbers.Key]
     /// The lines that no earlier statement has had.
     let added: Set<StatementNumbers.Key>
@@ -50,7 +50,7 @@ struct OwnTransfers {
         forOrderOf day: Day, to school: UUID, by person: UUID, in tx: borrowing Transaction, at now: Date
     ) throws {
         let caterers: SQL = "array(select caterer_id from supply_contract where school_id = \(school) and not is_cancelled)"
-        let stored: [(StatementNumbers.Key, PartnerRegister.Line)] = try tx.records(
+        let stored: [(StatementNumbers.Key, BankStatement.Line)] = try tx.records(
             """
             select s.partner_id, s.number, s.document, s.day, s.dated, s.account_number, s.amount, coalesce(s.purpose, '') as purpose,
                 s.payee_account, s.payee_inn, s.payer_inn
@@ -61,7 +61,7 @@ struct OwnTransfers {
             order by s.day, s.number
             """
         ) { row in
-            let line: PartnerRegister.Line = try PartnerRegister.Line(
+            let line: BankStatement.Line = try BankStatement.Line(
                 number: row["document"], day: row["day"], account: row["account_number"], amount: row["amount"],
                 dated: row["dated", as: Day.self], words: PayerWords(purpose: row["purpose"]),
                 payee: StatementPayee(account: row["payee_account"], inn: row["payee_inn"]), payerINN: row["payer_inn"])
@@ -91,7 +91,7 @@ struct OwnTransfers {
         }
     }
 
-    private func matches(_ line: PartnerRegister.Line, _ order: Order, isByNumber: Bool) -> Bool {
+    private func matches(_ line: BankStatement.Line, _ order: Order, isByNumber: Bool) -> Bool {
         let dated: Day = line.dated ?? line.day
         guard !line.payee.contradicts(order.payee) else { return false }
         if order.isToSupplier {

@@ -27,7 +27,7 @@ struct PaymentMention: Hashable {
         ]
     }
 
-    init(_ line: PartnerRegister.Line) { self.init(number: line.number, day: line.day.iso, sum: "\(line.amount)") }
+    init(_ line: BankStatement.Line) { self.init(number: line.number, day: line.day.iso, sum: "\(line.amount)") }
 
     init(_ debit: BankDebit) { self.init(number: "\(debit.document)", day: debit.dated.iso, sum: "\(debit.amount)") }
 }

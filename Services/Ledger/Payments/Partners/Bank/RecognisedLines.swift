@@ -20,12 +20,12 @@ struct RecognisedLines {
     ///
     /// - Parameter keys: those of its incoming lines, in their order.
     /// - Parameter school: nil where the operator names none, so that its outgoing lines are not kept.
-    init(of statement: PartnerRegister, keys: [StatementNumbers.Key], at school: UUID?, in tx: borrowing Transaction) throws {
+    init(of statement: BankStatement, keys: [StatementNumbers.Key], at school: UUID?, in tx: borrowing Transaction) throws {
         try readIncoming(statement.lines, keys: keys, in: tx)
         if let school { try readOutgoing(statement.debits, at: school, in: tx) }
     }
 
-    private mutating func readIncoming(_ lines: [PartnerRegister.Line], keys: [StatementNumbers.Key], in tx: borrowing Transaction) throws {
+    private mutating func readIncoming(_ lines: [BankStatement.Line], keys: [StatementNumbers.Key], in tx: borrowing Transaction) throws {
         let states: [(Bool, Bool, Bool, Bool)] = try tx.rows(
             """
             select d.deposit_id is not null, d.order_id is not null, d.number is null and p.number is null,

@@ -13,7 +13,7 @@ struct StatementReview {
     private let strangers: [StatementPayee]
 
     /// Reads what is known before the statement is brought in.
-    init(before statement: PartnerRegister, at school: UUID, on today: Day, in tx: borrowing Transaction) throws {
+    init(before statement: BankStatement, at school: UUID, on today: Day, in tx: borrowing Transaction) throws {
         self.school = school
         self.today = today
         earlier = Set(try BankAgreement(of: school, on: today, in: tx)?.differences.map(\.subject) ?? [])
@@ -23,8 +23,7 @@ struct StatementReview {
         if let paidInto = terms.paidInto { parties.append(paidInto) }
         let owners: [StatementPayee] =
             try parties.map { StatementPayee(account: $0.account, inn: $0.inn) } + BankChain.all(of: school, in: tx).map(\.owner)
-        strangers = Set(statement.periods.map(\.owner)).filter { owner in owners.allSatisfy(owner.contradicts) }
-            .sorted { $0.cell < $1.cell }
+        strangers = Set(statement.periods.map(\.owner)).filter { owner in owners.allSatisfy(owner.contradicts) }.sorted()
     }
 
     func hasAddedFacts(in tx: borrowing Transaction) throws -> Bool { try Self.countFacts(of: school, in: tx) != known }

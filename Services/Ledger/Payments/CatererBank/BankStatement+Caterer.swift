@@ -5,10 +5,9 @@ import Kernel
 import Postgres
 import Tables
 
-extension PartnerRegister {
+extension BankStatement {
     /// Returns why these schools may not load it: it is the statement of their caterer, whose own accountant reads its payers (CT-6).
     func refusalAsCaterers(at schools: [UUID], in tx: borrowing Transaction) throws -> Sentence? {
-        guard isStatement else { return nil }
         let payees: Set<StatementPayee> = Set(lines.map(\.payee))
         let caterers: [UUID] = try tx.rows(
             """

@@ -1,24 +1,18 @@
 import Foundation
 import Kernel
-import Tables
 
-extension BankStatement {
-    /// Returns a row for each period and each outgoing payment. Their sum is zero, which no reader takes for a payment.
-    ///
-    /// A file of orders for the bank looks like a statement, but has neither balances nor days of debiting, and gives no rows.
-    func factRows(hasIncoming: Bool) -> [Sheet.Row] {
-        var facts: [(line: Int, day: Day, fact: StatementFact)] = []
-        for document in documents where isOutgoing(document) && !(sections.isEmpty && document["ДатаСписано"].isEmpty) {
-            if let debit = debit(of: document) { facts.append((document.line, debit.dated, .debit(debit))) }
-        }
-        let isStatement: Bool = hasIncoming || !facts.isEmpty
+extension StatementFile {
+    /// A file of orders for the bank looks like a statement, but has neither balances nor days of debiting.
+    var debits: [BankDebit] {
+        documents.filter { isOutgoing($0) && !(sections.isEmpty && $0["ДатаСписано"].isEmpty) }.compactMap(debit(of:))
+    }
+
+    /// An account without a section of its own gets a period only in a file with payments.
+    func periods(hasPayments: Bool) -> [BankPeriod] {
         let described: Set<String> = Set(sections.map(writtenAccount(of:)))
-        let bare: [Document] = isStatement ? accountLines.filter { !described.contains($0["РасчСчет"]) } : []
+        let bare: [Document] = hasPayments ? accountLines.filter { !described.contains($0["РасчСчет"]) } : []
         let movements: [String: [Movement]] = Dictionary(grouping: documents.flatMap(movements(of:)), by: \.account)
-        for section in sections + bare {
-            if let period = period(of: section, movements) { facts.append((section.line, period.last, .period(period))) }
-        }
-        return facts.map { Sheet.Row(number: $0.line, cells: ["0", $0.day.dotted, "", "0", "", "", "", "", $0.fact.cell]) }
+        return (bare + sections).compactMap { period(of: $0, movements) }
     }
 
     /// What a document does to one of the statement's accounts.
@@ -30,7 +24,7 @@ extension BankStatement {
     }
 
     private func movements(of document: Document) -> [Movement] {
-        guard let amount = Self.money(document["Сумма"]) else { return [] }
+        guard let amount = Money(document["Сумма"]) else { return [] }
         var payers: Set<String> = document.accounts(of: "Плательщик").intersection(own)
         var payees: Set<String> = document.accounts(of: "Получатель").intersection(own)
         if payers == payees {
@@ -55,14 +49,14 @@ extension BankStatement {
     func ownersOfSharedAccounts() -> [String: String] {
         var gains: [String: [String: Money]] = [:]
         for document in documents {
-            guard let shared = sharedAccount(of: document), let amount = Self.money(document["Сумма"]) else { continue }
+            guard let shared = sharedAccount(of: document), let amount = Money(document["Сумма"]) else { continue }
             gains[shared, default: [:]][document.inn(of: "Получатель"), default: .zero] += amount
             gains[shared, default: [:]][document.inn(of: "Плательщик"), default: .zero] += -amount
         }
         guard !gains.isEmpty else { return [:] }
         var changes: [String: Money] = [:]
         for section in sections {
-            guard let opening = Self.money(section["НачальныйОстаток"]), let closing = Self.money(section["КонечныйОстаток"]) else {
+            guard let opening = Money(section["НачальныйОстаток"]), let closing = Money(section["КонечныйОстаток"]) else {
                 continue
             }
             changes[writtenAccount(of: section), default: .zero] += closing - opening
@@ -102,15 +96,15 @@ extension BankStatement {
             let last = Self.day(section["ДатаКонца"]) ?? start ?? Self.day(head["ДатаКонца"]) ?? all.lazy.map(\.day).max(), first <= last
         else { return nil }
         let inn: String = Self.ownerINN(in: all)
-        let opening: Money? = Self.money(section["НачальныйОстаток"])
-        let closing: Money? = Self.money(section["КонечныйОстаток"])
+        let opening: Money? = Money(section["НачальныйОстаток"])
+        let closing: Money? = Money(section["КонечныйОстаток"])
         return BankPeriod(
             owner: StatementPayee(account: account, inn: inn), first: first, last: last, opening: closing == nil ? nil : opening,
             closing: opening == nil ? nil : closing, turnover: all.filter { first <= $0.day && $0.day <= last }.map(\.amount).total)
     }
 
     func debit(of document: Document) -> BankDebit? {
-        guard let dated = Self.day(document["Дата"]) ?? Self.day(document["ДатаСписано"]), let amount = Self.money(document["Сумма"]),
+        guard let dated = Self.day(document["Дата"]) ?? Self.day(document["ДатаСписано"]), let amount = Money(document["Сумма"]),
             amount > .zero
         else { return nil }
         func account(of side: String) -> String { StatementPayee(in: "\(document[side + "Счет"]) \(document[side + "РасчСчет"])").account }
@@ -120,15 +114,5 @@ extension BankStatement {
             payeeEnding: String(account(of: "Получатель").suffix(4)))
     }
 
-    private static func day(_ text: String) -> Day? { text.isEmpty ? nil : PartnerRegister.day(text) }
-
-    /// Reads a sum or a balance, which an overdraft makes negative.
-    private static func money(_ text: String) -> Money? {
-        let written: String = text.filter { !$0.isWhitespace }.replacing(",", with: ".")
-        let isNegative: Bool = written.hasPrefix("-")
-        guard let sum = Money(String(written.dropFirst(isNegative ? 1 : 0))), (0...StatementFact.mostKopecks).contains(sum.kopecks) else {
-            return nil
-        }
-        return isNegative ? -sum : sum
-    }
+    static func day(_ text: String) -> Day? { text.isEmpty ? nil : PartnerRegister.day(text) }
 }
