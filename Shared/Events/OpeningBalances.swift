@@ -21,6 +21,23 @@ public struct OpeningListSent: VersionedEvent {
         }
     }
 
+    /// A row that matches no pupil, or that matched none in an earlier list.
+    public struct SetAsideRow: Codable, Sendable, Equatable {
+        /// The same in every list of the school that has the row.
+        public let id: UUID
+        public let amount: Money
+        public let formerNumber: String?
+        /// Whether this list has the row among its `balances`.
+        public let isPosted: Bool
+
+        public init(id: UUID, amount: Money, formerNumber: String? = nil, isPosted: Bool = false) {
+            self.id = id
+            self.amount = amount
+            self.formerNumber = formerNumber
+            self.isPosted = isPosted
+        }
+    }
+
     public let listID: UUID
     public let version: Int64
     public let schoolID: UUID
@@ -32,13 +49,17 @@ public struct OpeningListSent: VersionedEvent {
     public let setAside: Money
     /// The former account numbers of those rows; nil from a Canteen that does not tell them.
     public let setAsideNumbers: [String]?
+    /// Those rows, and the earlier lists' rows that this one posts; nil from a Canteen that does not tell them.
+    public let setAsideRows: [SetAsideRow]?
+    /// True for a list that corrects earlier ones without an act of its own.
+    public let isCorrection: Bool?
     public let sentBy: UUID
     public let sentAt: Date
     public let ended: Bool
 
     public init(
         listID: UUID, schoolID: UUID, day: Day, balances: [Balance], setAside: Money = .zero, setAsideNumbers: [String]? = nil,
-        sentBy: UUID, sentAt: Date
+        setAsideRows: [SetAsideRow]? = nil, isCorrection: Bool? = nil, sentBy: UUID, sentAt: Date
     ) {
         self.listID = listID
         version = 1
@@ -47,6 +68,8 @@ public struct OpeningListSent: VersionedEvent {
         self.balances = balances
         self.setAside = setAside
         self.setAsideNumbers = setAsideNumbers
+        self.setAsideRows = setAsideRows
+        self.isCorrection = isCorrection
         self.sentBy = sentBy
         self.sentAt = sentAt
         ended = false
@@ -58,7 +81,9 @@ public struct OpeningListSent: VersionedEvent {
         OpeningListSent(
             listID: Example.request, schoolID: Example.school, day: Example.day,
             balances: [Balance(personID: Example.child, amount: Money(kopecks: 35_000), formerNumber: "0041200731")],
-            setAside: Money(kopecks: 1_200), setAsideNumbers: ["0041200739"], sentBy: Example.teacher, sentAt: Example.moment)
+            setAside: Money(kopecks: 1_200), setAsideNumbers: ["0041200739"],
+            setAsideRows: [.init(id: .derived(from: Example.request, "2"), amount: Money(kopecks: 1_200), formerNumber: "0041200739")],
+            isCorrection: false, sentBy: Example.teacher, sentAt: Example.moment)
     }
 }
 
@@ -89,17 +114,22 @@ public struct OpeningReviewChanged: VersionedEvent {
     public let sentAt: Date
     /// Nil while the list waits.
     public let decision: Decision?
+    /// Its set-aside rows that are paid out; nil while Ledger does not know its rows.
+    public let paidOut: [UUID]?
     public let ended: Bool
 
-    public init(listID: UUID, schoolID: UUID, day: Day, total: Money, sentBy: UUID, sentAt: Date, decision: Decision? = nil) {
+    public init(
+        listID: UUID, schoolID: UUID, day: Day, total: Money, sentBy: UUID, sentAt: Date, decision: Decision? = nil, paidOut: [UUID]? = nil
+    ) {
         self.listID = listID
-        version = decision == nil ? 1 : 2
+        version = decision == nil ? 1 : 2 + Int64(paidOut?.count ?? 0)
         self.schoolID = schoolID
         self.day = day
         self.total = total
         self.sentBy = sentBy
         self.sentAt = sentAt
         self.decision = decision
+        self.paidOut = paidOut
         ended = false
     }
 
@@ -108,6 +138,7 @@ public struct OpeningReviewChanged: VersionedEvent {
     public static var example: OpeningReviewChanged {
         OpeningReviewChanged(
             listID: Example.request, schoolID: Example.school, day: Example.day, total: Money(kopecks: 36_200), sentBy: Example.teacher,
-            sentAt: Example.moment, decision: Decision(isConfirmed: true, by: Example.accountant, at: Example.later))
+            sentAt: Example.moment, decision: Decision(isConfirmed: true, by: Example.accountant, at: Example.later),
+            paidOut: [.derived(from: Example.request, "2")])
     }
 }

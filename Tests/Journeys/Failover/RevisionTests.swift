@@ -23,6 +23,7 @@ import Testing
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "files", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacherIDs", CardChanged.name: "changedAt",
+        OpeningListSent.name: "setAsideRows",
         ConsentChanged.name: "isGiven", MealCategoryChanged.name: "titledBy", AbsenceNoteChanged.name: "writtenBy",
     ]
 

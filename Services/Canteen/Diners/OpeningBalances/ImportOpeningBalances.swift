@@ -14,12 +14,12 @@ extension ListDoor {
         .init(
             title: "Load opening balances", field: "The list of balances",
             hint: "A row for each pupil: name, class, account number in the former system and balance. Write a debt with a minus."),
-        kind: ImportOpeningBalances.kind,
+        kind: ImportOpeningBalances.kind, reading: .asking { _, _ in nil },
         example: [("ФИО", "Белова Анна Игоревна"), ("Класс", "5А"), ("Лицевой счёт", "0041200731"), ("Остаток", "350,00")]
     ) { table, context, tx, _ in
-        try tx.lock(.openingLists, of: context.school)
+        let roll: OpeningRoll = try OpeningRoll(of: context.school, after: OpeningList.locked(of: context.school, in: tx), in: tx)
         defer { context.done.add(table.rows.count) }
-        let list: ImportOpeningBalances = try ImportOpeningBalances(table, roll: OpeningRoll(of: context.school, in: tx))
+        let list: ImportOpeningBalances = ImportOpeningBalances(table, roll: roll, answers: context.answers)
         if list.canBeLoaded, !context.isPreview {
             try list.store(at: context.school, by: context.viewer.personID, now: context.now, in: tx)
         }
@@ -36,12 +36,7 @@ struct ImportOpeningBalances {
                 "former_number", "лицевой счёт", "л/с", "лс", "счёт", "номер счёта", "№ счёта", "номер лицевого счёта", "№ лицевого счёта",
                 "№ л/с", value: .number),
             .init("pupil_code", "ИДН", value: .line),
-            .init(
-                "balance", "остаток", "баланс", "сальдо", "сумма", "остаток, руб.", "баланс, руб.", "сумма, руб.", "остаток средств",
-                "остаток на счёте", "текущий баланс", "исходящий остаток", "остаток на конец периода", "переплата", "аванс", value: .balance
-            ),
-            .init("debt", "долг", "задолженность", "долг, руб.", "сумма долга", "сумма задолженности", value: .balance),
-        ]
+        ] + BalanceColumns.columns
     ).readingHeadings()
 
     struct Entry {
@@ -51,6 +46,8 @@ struct ImportOpeningBalances {
         let formerNumber: String?
         let amount: Money
         var match: OpeningRoll.Match
+        /// The row that an earlier list has set aside, if this is the same.
+        var asideID: UUID?
 
         var child: ChildRecord? { if case .pupil(let child) = match { child } else { nil } }
     }
@@ -59,36 +56,66 @@ struct ImportOpeningBalances {
     /// The rows without a readable sum. With any of them the list cannot be compared with the act.
     private var unreadable: [ListOutcome.BadRow]
     private var account: CellAccount = CellAccount()
+    private var questions: [ListQuestion]
     private let hasSums: Bool
     private let roll: OpeningRoll
 
-    var canBeLoaded: Bool { hasSums && unreadable.isEmpty && entries.contains { $0.child != nil } }
+    var canBeLoaded: Bool {
+        hasSums && unreadable.isEmpty && paidAgain.isEmpty && entries.contains { $0.child != nil || $0.asideID != nil }
+    }
 
-    init(_ table: Table, roll: OpeningRoll) {
+    /// The pupils' rows whose money was paid out while it was set aside.
+    private var paidAgain: [Entry] {
+        entries.filter { $0.child != nil && $0.amount > .zero && $0.asideID.map(roll.sent.setAside.paidOut.contains) == true }
+    }
+
+    init(_ table: Table, roll: OpeningRoll, answers: [String: String]) {
+        let columns: BalanceColumns = BalanceColumns(table, answers: answers)
         unreadable = table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
-        hasSums = table.place(of: "balance") != nil || table.place(of: "debt") != nil
+        hasSums = columns.hasSums
+        questions = columns.questions
         self.roll = roll
-        for row in hasSums ? table.rows : [] { read(row, roll) }
+        columns.noteUnused(in: &account)
+        for row in hasSums ? table.rows : [] {
+            switch columns.sum(of: row) {
+            case .refused(let why): unreadable.append(.init(line: row.line, why: why))
+            case .read(let amount): read(row, amount: amount)
+            }
+            if columns.isEmpty(row) { account.guess(Sentence("An empty balance is read as zero.")) }
+        }
         // Neither of two rows is surely the pupil's: one may be that of a namesake who has left.
         let places: [UUID?: [Int]] = Dictionary(grouping: entries.indices) { entries[$0].child?.id }
         for (child, same) in places where child != nil && same.count > 1 {
             let why: Sentence = Sentence("Several rows match this pupil: leave one, or add a column «ИДН».")
             for place in same { entries[place].match = .none(why: why) }
         }
+        recogniseSetAsideRows(answers)
     }
 
-    private mutating func read(_ row: Table.Row, _ roll: OpeningRoll) {
-        guard let balance = WrittenBalance.sum(row["balance"]), let debt = WrittenBalance.sum(row["debt"]) else {
-            let cell: String = WrittenBalance.sum(row["balance"]) == nil ? row["balance"] : row["debt"]
-            unreadable.append(.init(line: row.line, why: Sentence("«%@» is no balance: write it like 350,00 or -128,00.", cell)))
-            return
+    /// Asks about each row that only resembles one which is set aside.
+    private mutating func recogniseSetAsideRows(_ answers: [String: String]) {
+        let entries: [Entry] = entries
+        let written: [SetAsideRows.Written] = entries.map {
+            .init(personID: $0.child?.id, name: $0.name, className: $0.className, formerNumber: $0.formerNumber, amount: $0.amount)
         }
-        // Some programs repeat a negative balance in the column of debts.
-        guard balance >= .zero || debt == .zero || debt.absolute == -balance else {
-            unreadable.append(.init(line: row.line, why: Sentence("«%@» and «%@» contradict each other.", row["balance"], row["debt"])))
-            return
+        var asked: [ListQuestion] = []
+        let ids: [UUID?] = roll.sent.setAside.ids(of: written) { row, place in
+            let entry: Entry = entries[place]
+            let label: Sentence = Sentence(
+                "Is «%@» with %@ ₽ the set-aside row «%@» with %@ ₽?", entry.name, Self.shown(entry.amount),
+                row.label.isEmpty ? "—" : row.label, Self.shown(row.amount))
+            let question: ListQuestion = ListQuestion(
+                "\(entry.line) is \(row.asideID?.text ?? "")", label,
+                among: [.init("same", Sentence("The same person")), .init("other", Sentence("Different people"))], answers: answers)
+            asked.append(question)
+            // Until it is answered, the row is not asked about again.
+            return question.value != "other"
         }
-        if row["balance"].isEmpty, row["debt"].isEmpty { account.guess(Sentence("An empty balance is read as zero.")) }
+        questions += asked
+        for (place, id) in ids.enumerated() { self.entries[place].asideID = id }
+    }
+
+    private mutating func read(_ row: Table.Row, amount: Money) {
         let number: String? = WrittenBalance.number(row["former_number"])
         if number == nil, !row["former_number"].isEmpty {
             account.guess(Sentence("«%@» is not kept as a former account number, which has only digits.", row["former_number"]))
@@ -96,8 +123,7 @@ struct ImportOpeningBalances {
         let name: String = ImportCategories.name(in: row)
         entries.append(
             Entry(
-                line: row.line, name: name, className: row["class"], formerNumber: number,
-                amount: balance < .zero ? balance : balance - debt.absolute,
+                line: row.line, name: name, className: row["class"], formerNumber: number, amount: amount,
                 match: roll.match(name: name, className: row["class"], pupilCode: row["pupil_code"], formerNumber: number)))
     }
 
@@ -116,11 +142,18 @@ struct ImportOpeningBalances {
             [.init("balances of pupils", entries.count - unmatched.count), .init("rows to set aside", unmatched.count)],
             isNews: canBeLoaded, bad: (unreadable + unmatched).sorted { $0.line < $1.line }, remarks: remarks, account: account,
             stored: changing + same)
-        outcome.heading =
-            changing.isEmpty
-            ? Sentence("The list repeats what is sent already")
-            : Sentence("The list is stored. Go on, and enter the day and the total of the act")
+        let next: Sentence =
+            roll.sent.amounts.isEmpty
+            ? Sentence("The list is stored. Go on, and enter the day and the total of the act")
+            : Sentence("The list is stored. Go on, and send it to the accountant")
+        outcome.heading = changing.isEmpty && setAsideChanges.isEmpty ? Sentence("The list repeats what is sent already") : next
+        outcome.questions = questions
         return outcome
+    }
+
+    /// What each row adds to the set-aside money, where that is not zero.
+    private var setAsideChanges: [Money] {
+        entries.map { roll.sent.setAside.change(by: $0.asideID, amount: $0.amount, isPosted: $0.child != nil) }.filter { $0 != .zero }
     }
 
     private func isChanging(_ entry: Entry) -> Bool {
@@ -144,7 +177,10 @@ struct ImportOpeningBalances {
         let known: [Money] = entries.compactMap { entry in entry.child.flatMap { roll.sent.amounts[$0.id] } }
         guard !known.isEmpty else { return nil }
         let count: Int = entries.count(where: isChanging)
-        guard count > 0 else { return Sentence("This list changes no balance and no former number. There is no need to send it.") }
+        guard count > 0 else {
+            return setAsideChanges.isEmpty
+                ? Sentence("This list changes no balance and no former number. There is no need to send it.") : nil
+        }
         let after: Money = entries.filter { $0.child != nil }.map(\.amount).total
         return Sentence(
             "This list corrects an earlier one. Rows that change: %@. Its pupils' opening balances were %@ ₽, and become %@ ₽.",
@@ -173,6 +209,13 @@ struct ImportOpeningBalances {
         guard unreadable.isEmpty else { return [Sentence("The list can be loaded only when every row has a readable sum.")] }
         var remarks: [Sentence] = [Sentence("All rows make %@ ₽.", Self.shown(entries.map(\.amount).total))]
         if let correction { remarks.append(correction) }
+        if !paidAgain.isEmpty {
+            let names: String = Self.few(paidAgain.map(\.name))
+            return [Sentence("The set-aside money of these pupils is paid out, so take their rows out: %@.", names)]
+        }
+        if !roll.sent.amounts.isEmpty, !setAsideChanges.isEmpty {
+            remarks.append(Sentence("The set-aside money changes by %@ ₽.", Self.shown(setAsideChanges.total)))
+        }
         let listed: Set<UUID> = Set(entries.compactMap { $0.child?.id })
         let missing: [String] = roll.unlisted.filter { !listed.contains($0.id) }.map { $0.listedName }
         if !missing.isEmpty {
@@ -195,14 +238,18 @@ struct ImportOpeningBalances {
         let names: [String] = entries.map { $0.child == nil ? String($0.name.prefix(200)) : "" }
         let classes: [String] = entries.map { String($0.className.prefix(40)) }
         let numbers: [String] = entries.map { $0.formerNumber ?? "" }
+        let asideIDs: [String] = entries.enumerated().map { place, entry in
+            entry.asideID?.text ?? (entry.child == nil ? OpeningList.asideID(of: place + 1, in: id).text : "")
+        }
         try tx.execute("delete from opening_list where school_id = \(school) and sent_at is null")
-        try tx.execute("insert into opening_list (id, school_id, loaded_by, loaded_at) values (\(id), \(school), \(by), \(now))")
+        try tx.execute(
+            "insert into opening_list (id, school_id, loaded_by, loaded_at, is_linked) values (\(id), \(school), \(by), \(now), true)")
         try tx.execute(
             """
-            insert into opening_row (list_id, line, person_id, name, class_name, former_number, amount_kopecks)
-            select \(id)::uuid, line, nullif(person, '')::uuid, name, class_name, nullif(number, ''), amount
-            from unnest(\(people), \(names), \(classes), \(numbers), \(entries.map(\.amount)))
-                with ordinality as new (person, name, class_name, number, amount, line)
+            insert into opening_row (list_id, line, person_id, name, class_name, former_number, amount_kopecks, aside_id)
+            select \(id)::uuid, line, nullif(person, '')::uuid, name, class_name, nullif(number, ''), amount, nullif(aside, '')::uuid
+            from unnest(\(people), \(names), \(classes), \(numbers), \(entries.map(\.amount)), \(asideIDs))
+                with ordinality as new (person, name, class_name, number, amount, aside, line)
             """)
     }
 

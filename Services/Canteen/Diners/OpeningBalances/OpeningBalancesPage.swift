@@ -7,13 +7,21 @@ import Web
 
 /// A school's lists of opening balances, with the form that sends the draft to the accountant.
 struct OpeningBalancesPage: Page {
+    struct Row: Encodable, Sendable, Equatable {
+        let line: Int
+        let text: String
+        let isNamed: Bool
+        /// Ledger's page for asking its payout; nil unless it has money to pay out.
+        let payout: String?
+    }
+
     struct List: Encodable, Sendable, Equatable {
         let id: UUID
         let heading: String
         let summary: String
         let state: String
-        /// A line for each row that matches no pupil.
-        let setAside: [String]
+        /// The rows that match no pupil, unless a later list has posted or repeated them.
+        let setAside: [Row]
     }
 
     static let template: String = "opening/index"
@@ -25,6 +33,9 @@ struct OpeningBalancesPage: Page {
     let draft: List?
     /// The URL of the draft's form; nil unless the reader has loaded it.
     let action: String?
+    let blanking: String
+    /// Whether an earlier list stands, so that the draft needs no act.
+    let mayCorrect: Bool
     let fields: [Field]
     let isSetAside: Bool
     /// Whether the draft changes nothing, and whether the reader has chosen to send it all the same.
@@ -41,20 +52,26 @@ struct OpeningBalancesPage: Page {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let inputs: SendOpeningList = SendOpeningList.inputs
         let unsent: OpeningList? = lists.first { $0.sentAt == nil }
+        let known: SentBalances = SentBalances(lists)
         title = visit.tr("Opening balances")
         schoolName = name
         upload = ListDoor.openingBalances.address(of: school)
         alarm = form.errors[inputs.list]
-        draft = unsent.map { Self.shown($0, visit) }
+        draft = unsent.map { Self.shown($0, known.setAside, visit) }
         action = unsent?.loadedBy == visit.viewer.personID ? Routes.address("/canteen/schools/{school}/opening-balances", school) : nil
-        fields = [form.field(inputs.day), form.field(inputs.total)]
+        blanking = Routes.address("/canteen/schools/{school}/opening-balances/blanking", school)
+        mayCorrect = lists.contains(where: \.stands)
+        fields =
+            mayCorrect
+            ? [form.field(inputs.day.optional), form.field(inputs.total.optional)]
+            : [form.field(inputs.day), form.field(inputs.total)]
         isSetAside = form.errors[inputs.list] == nil && form.reader?[inputs.setsAside] == true
-        isRepeat = unsent.map(SentBalances(lists).isRepeated) ?? false
+        isRepeat = unsent.map(known.isRepeated) ?? false
         isRepeatMeant = form.errors[inputs.list] == nil && form.reader?[inputs.repeats] == true
-        sent = lists.filter { $0.sentAt != nil }.map { Self.shown($0, visit) }
+        sent = lists.filter { $0.sentAt != nil }.map { Self.shown($0, known.setAside, visit) }
     }
 
-    private static func shown(_ list: OpeningList, _ visit: Visit) -> List {
+    private static func shown(_ list: OpeningList, _ known: SetAsideRows, _ visit: Visit) -> List {
         let aside: [OpeningList.Row] = list.setAside
         let state: String =
             switch list.isConfirmed {
@@ -62,15 +79,24 @@ struct OpeningBalancesPage: Page {
             case true?: visit.tr("confirmed by the accountant")
             case false?: visit.tr("declined by the accountant")
             }
+        let act: String? = list.day.map { visit.tr("Act of %@: %@", visit.format.date($0), visit.format.money(list.total)) }
+        let listed: [OpeningList.Row] = aside.filter { !list.stands || known.isCurrent($0) }
         return List(
             id: list.id,
-            heading: list.day.map { visit.tr("Act of %@: %@", visit.format.date($0), visit.format.money(list.total)) }
-                ?? visit.tr("Loaded list"),
+            heading: list.isCorrection ? visit.tr("Correction: %@", visit.format.money(list.total)) : act ?? visit.tr("Loaded list"),
             summary: visit.tr("Pupils: %@. Rows that match nobody: %@.", list.rows.count - aside.count, aside.count), state: state,
-            setAside: aside.map { row in
-                let name: String = row.name.isEmpty ? visit.tr("no name is kept") : row.name
-                return [name, row.className, row.formerNumber ?? "", visit.format.money(row.amount)].filter { !$0.isEmpty }
-                    .joined(separator: " · ")
-            })
+            setAside: listed.map { shown($0, of: list, known, visit) })
+    }
+
+    private static func shown(_ row: OpeningList.Row, of list: OpeningList, _ known: SetAsideRows, _ visit: Visit) -> Row {
+        let isPaid: Bool = row.asideID.map(known.paidOut.contains) ?? false
+        let words: [String] = [
+            row.name.isEmpty ? visit.tr("no name is kept") : "", row.label, visit.format.money(row.amount),
+            isPaid ? visit.tr("paid out to the family") : "",
+        ]
+        let isPayable: Bool = list.isConfirmed == true && list.paidOut != nil && row.amount > .zero && !isPaid
+        return Row(
+            line: row.line, text: words.filter { !$0.isEmpty }.joined(separator: " · "), isNamed: !row.name.isEmpty,
+            payout: isPayable ? Routes.address("/ledger/schools/{school}/set-aside", list.school, query: ["row": row.asideID]) : nil)
     }
 }

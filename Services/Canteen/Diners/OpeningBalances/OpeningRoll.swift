@@ -28,10 +28,10 @@ struct OpeningRoll {
     let names: [UUID: String]
     private let bySurname: [String: [Candidate]]
 
-    init(of school: UUID, in tx: borrowing Transaction) throws {
+    /// - Parameter lists: the school's, the newest first.
+    init(of school: UUID, after lists: [OpeningList], in tx: borrowing Transaction) throws {
         let present: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
         var earlier: [UUID: [OpeningList.Row]] = [:]
-        let lists: [OpeningList] = try OpeningList.all(of: school, in: tx)
         for list in lists where list.stands {
             for row in list.rows { if let person = row.personID { earlier[person, default: []].append(row) } }
         }

@@ -5,9 +5,11 @@ import Kernel
 struct SentBalances {
     private(set) var amounts: [UUID: Money] = [:]
     private(set) var formerNumbers: [UUID: String] = [:]
+    let setAside: SetAsideRows
 
     /// - Parameter lists: the newest first.
     init(_ lists: [OpeningList]) {
+        setAside = SetAsideRows(lists)
         for row in lists.reversed().filter(\.stands).flatMap(\.rows) {
             guard let person = row.personID else { continue }
             amounts[person] = row.amount
@@ -27,8 +29,11 @@ struct SentBalances {
         return OpeningRoll.withoutZeros(known) == OpeningRoll.withoutZeros(number) ? nil : known
     }
 
-    /// Whether a draft changes nothing for any of its pupils.
+    /// Whether a draft changes nothing for any of its pupils, and no set-aside row.
     func isRepeated(by draft: OpeningList) -> Bool {
-        !draft.rows.contains { row in row.personID.map { isChanged($0, by: row.amount, formerNumber: row.formerNumber) } ?? false }
+        !draft.rows.contains { row in
+            setAside.change(by: row.asideID, amount: row.amount, isPosted: row.personID != nil) != .zero
+                || row.personID.map { isChanged($0, by: row.amount, formerNumber: row.formerNumber) } == true
+        }
     }
 }

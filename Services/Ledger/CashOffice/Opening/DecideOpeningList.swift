@@ -19,7 +19,7 @@ struct DecideOpeningList: Sendable {
     }
 
     enum Refusal: Error, Equatable {
-        case noList, decidedOtherwise, ownList, unknownAccounts
+        case noList, decidedOtherwise, ownList, unknownAccounts, paidOut
     }
 
     let list: UUID
@@ -30,7 +30,8 @@ struct DecideOpeningList: Sendable {
     /// - Throws: ``Refusal``.
     func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         try tx.lock(.openingBalances, of: school)
-        guard let found = try OpeningList.all(of: school, in: tx).first(where: { $0.id == list }) else { throw Refusal.noList }
+        let lists: [OpeningList] = try OpeningList.all(of: school, in: tx)
+        guard let found = lists.first(where: { $0.id == list }) else { throw Refusal.noList }
         if let earlier = found.decision {
             let made: Decision = earlier.isConfirmed ? .confirm(formerOperator: found.formerOperator) : .decline
             guard made == decision else { throw Refusal.decidedOtherwise }
@@ -38,6 +39,7 @@ struct DecideOpeningList: Sendable {
         }
         if case .confirm(let formerOperator) = decision {
             guard found.sentBy != by else { throw Refusal.ownList }
+            guard try !SetAsideMoney(lists, in: tx).isPaidAgain(by: found) else { throw Refusal.paidOut }
             let posted: Money = try post(found, in: tx, outbox, at: now)
             let today: Day = try Directory.zone(of: school, in: tx).day(of: now)
             try tx.execute(

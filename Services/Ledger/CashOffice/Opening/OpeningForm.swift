@@ -43,6 +43,7 @@ struct OpeningForm: Inputs {
             again: { try await OpeningPage(for: $0, database, errors: $1) }
         ) { try await decide($0.formReader().read(inputs.list), .decline, $0, database, outbox) }
         book.askAgain(before: .post, path)
+        SetAsideForm.add(to: &book, database, outbox)
     }
 
     private static func decide(
@@ -58,6 +59,7 @@ struct OpeningForm: Inputs {
                 case .noList: throw Problem.notFound
                 case .decidedOtherwise: visit.tr("This list has been decided in another way meanwhile.")
                 case .ownList: visit.tr("You have loaded this list, so another person must confirm it.")
+                case .paidOut: visit.tr("This list posts a set-aside row that is paid out already. Decline it.")
                 case .unknownAccounts: visit.tr("Some pupils of the list have no account yet. Try again in a minute.")
                 }
             throw FieldErrors(inputs.list, words)

@@ -36,6 +36,12 @@ struct OpeningList: Sendable, Record {
     let day: Day
     let total: Money
     let setAside: Money
+    /// The rows that it sets aside, and the earlier ones that it posts; nil until Canteen has told them.
+    let setAsideRows: [OpeningListSent.SetAsideRow]?
+    /// Whether it corrects earlier lists without an act of its own.
+    let isCorrection: Bool
+    /// The rows that were paid out with the sums of this list.
+    private let paidOut: [UUID]
     let sentBy: UUID
     let sentAt: Date
     let decision: OpeningReviewChanged.Decision?
@@ -46,7 +52,9 @@ struct OpeningList: Sendable, Record {
     let formerOperator: BankParty?
 
     var review: OpeningReviewChanged {
-        OpeningReviewChanged(listID: id, schoolID: school, day: day, total: total, sentBy: sentBy, sentAt: sentAt, decision: decision)
+        OpeningReviewChanged(
+            listID: id, schoolID: school, day: day, total: total, sentBy: sentBy, sentAt: sentAt, decision: decision,
+            paidOut: setAsideRows == nil ? nil : paidOut)
     }
 
     init(row: DatabaseRow) throws {
@@ -55,6 +63,9 @@ struct OpeningList: Sendable, Record {
         day = try row["day"]
         total = try row["total"]
         setAside = try row["set_aside"]
+        setAsideRows = try row["set_aside_rows", as: JSON<[OpeningListSent.SetAsideRow]>?.self]?.value
+        isCorrection = try row["is_correction"]
+        paidOut = try row["paid_out"]
         sentBy = try row["sent_by"]
         sentAt = try row["sent_at"]
         decision = try row["is_confirmed", as: Bool?.self].map {
@@ -119,8 +130,11 @@ struct OpeningList: Sendable, Record {
     private static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [OpeningList] {
         try tx.records(
             """
-            select id, school_id, day, total, set_aside, sent_by, sent_at, is_confirmed, decided_by, decided_at, posted, posted_on, operator
-            from opening_list where \(condition)
+            select id, school_id, day, total, set_aside, sent_by, sent_at, is_confirmed, decided_by, decided_at, posted, posted_on, operator,
+                set_aside_rows, is_correction, array(
+                    select row_id from set_aside_payout p
+                    where p.school_id = o.school_id and p.list_id = o.id and p.confirmed_at is not null order by 1) as paid_out
+            from opening_list o where \(condition)
             """, as: OpeningList.self)
     }
 }

@@ -5,6 +5,8 @@ import Postgres
 import Web
 
 /// The oldest list of opening balances that waits for the accountant, in account numbers and sums, and the decided lists.
+///
+/// It also shows the set-aside money, with the oldest payout that waits.
 struct OpeningPage: Page {
     struct Fact: Encodable, Sendable, Equatable {
         let name: String
@@ -16,6 +18,16 @@ struct OpeningPage: Page {
         let formerNumber: String
         let amountText: String
         let differenceText: String
+    }
+
+    struct WaitingPayout: Encodable, Sendable, Equatable {
+        let row: UUID
+        let text: String
+        let paper: Field
+        let mayBeByOperator: Bool
+        let isByOperator: Bool
+        let action: String
+        let declining: String
     }
 
     static let template: String = "opening/show"
@@ -35,24 +47,32 @@ struct OpeningPage: Page {
     let declining: String
     /// A line for each decided list, the newest first.
     let decided: [String]
+    /// The sum of the rows that are on no account; nil without any.
+    let setAside: String?
+    let payout: WaitingPayout?
     let holdersPath: String
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let (terms, lists, listed, shared) = try await database.read { tx in
+        let (terms, lists, listed, shared, aside) = try await database.read { tx in
             let lists: [OpeningList] = try OpeningList.all(of: school, in: tx)
             let waiting: OpeningList? = lists.first { $0.decision == nil }
-            return try (SupplyTerms(of: school, in: tx), lists, waiting?.lines(in: tx) ?? [], waiting?.sharedNumbers(in: tx) ?? [])
+            return try (
+                SupplyTerms(of: school, in: tx), lists, waiting?.lines(in: tx) ?? [], waiting?.sharedNumbers(in: tx) ?? [],
+                SetAsideMoney(lists, in: tx)
+            )
         }
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let inputs: OpeningForm = OpeningForm.inputs
         let waiting: OpeningList? = lists.first { $0.decision == nil }
         title = visit.tr("Opening balances")
         schoolName = terms.schoolName
-        alarm = form.errors[inputs.list]
+        alarm = form.errors[inputs.list] ?? form.errors[SetAsideForm.inputs.row]
         list = waiting?.id
         facts = waiting.map { Self.facts(of: $0, listed, visit) } ?? []
-        warnings = Self.warnings(about: listed, sharedNumbers: shared, visit)
+        let paidAgain: String = visit.tr("This list posts a set-aside row that is paid out already. Decline it.")
+        let isPaidAgain: Bool = waiting.map(aside.isPaidAgain(by:)) ?? false
+        warnings = isPaidAgain ? [paidAgain] : Self.warnings(about: listed, sharedNumbers: shared, visit)
         lines = (listed.filter { $0.difference != .zero } + listed.filter { $0.difference == .zero }).map { line in
             Line(
                 account: line.number?.spacedNumber ?? "—", formerNumber: line.formerNumber ?? "",
@@ -75,13 +95,23 @@ struct OpeningPage: Page {
         action = Routes.address("/ledger/schools/{school}/opening-balances", school)
         declining = Routes.address("/ledger/schools/{school}/opening-balances/refusal", school)
         decided = lists.reversed().compactMap { Self.words(ofDecided: $0, visit) }
+        setAside = aside.rows.isEmpty ? nil : visit.money(aside.total)
+        payout = aside.asked.first.map { _, row in
+            WaitingPayout(
+                row: row.id, text: visit.words(row), paper: form.field(SetAsideForm.inputs.paper),
+                mayBeByOperator: last?.formerOperator != nil, isByOperator: form.reader?[SetAsideForm.inputs.isByOperator] == true,
+                action: Routes.address("/ledger/schools/{school}/set-aside/payout", school),
+                declining: Routes.address("/ledger/schools/{school}/set-aside/refusal", school))
+        }
         holdersPath = Routes.address("/ledger/schools/{school}/holders", school)
     }
 
     private static func facts(of list: OpeningList, _ lines: [OpeningList.Line], _ visit: Visit) -> [Fact] {
         [
             Fact(name: visit.tr("Day of the act"), value: list.day.dotted),
-            Fact(name: visit.tr("Total of the act"), value: visit.money(list.total)),
+            Fact(
+                name: list.isCorrection ? visit.tr("Sum of the corrected rows") : visit.tr("Total of the act"),
+                value: visit.money(list.total)),
             Fact(name: visit.tr("Set aside, on no account"), value: visit.money(list.setAside)),
             Fact(name: visit.tr("Accounts that change"), value: "\(lines.count { $0.difference != .zero })"),
             Fact(name: visit.tr("To be posted"), value: visit.signed(lines.map(\.difference).total)),
@@ -104,6 +134,11 @@ struct OpeningPage: Page {
 
     private static func words(ofDecided list: OpeningList, _ visit: Visit) -> String? {
         guard let decision = list.decision else { return nil }
+        if list.isCorrection {
+            return decision.isConfirmed
+                ? visit.tr("Correction of %@: confirmed, %@ posted", (list.postedOn ?? list.day).dotted, visit.signed(list.posted))
+                : visit.tr("Correction for %@: declined", visit.money(list.total))
+        }
         guard decision.isConfirmed else { return visit.tr("Act of %@ for %@: declined", list.day.dotted, visit.money(list.total)) }
         return visit.tr("Act of %@ for %@: confirmed, %@ posted", list.day.dotted, visit.money(list.total), visit.signed(list.posted))
     }

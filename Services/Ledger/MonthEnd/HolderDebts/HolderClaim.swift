@@ -22,6 +22,19 @@ struct HolderClaim: Sendable, Equatable {
         case paidInstead(order: Int)
         /// The debtor held the balances that the list with the act of this day has brought in or corrected.
         case opening(act: Day)
+        /// The same for the list's rows that are on no account. A row that it posts lessens the sum.
+        case setAside(act: Day)
+        /// The debtor has paid a set-aside row to its family himself.
+        case setAsidePaid
+        /// The school's holder has changed, with the set-aside money.
+        case setAsideHandover
+
+        var isOfSetAsideMoney: Bool {
+            switch self {
+            case .setAside, .setAsidePaid, .setAsideHandover: true
+            default: false
+            }
+        }
     }
 
     let debtor: MoneyHolder
@@ -57,6 +70,10 @@ struct HolderClaims {
     let today: Day
 
     private var school: UUID { terms.school }
+
+    private var handoverDays: [Day] {
+        terms.changes.filter { $0 <= today && terms.holder(on: $0 - 1).organisation != terms.holder(on: $0).organisation }
+    }
 
     func all(in tx: borrowing Transaction) throws -> [HolderClaim] {
         let crossings: [Crossing] = try tx.records(
@@ -96,18 +113,31 @@ struct HolderClaims {
     }
 
     /// Whoever held the opening balances owes them to the holder of the day on which they were posted (IN-3).
-    /// A later handover passes them on with all other balances.
+    /// A later handover passes them on with all other balances. So it is with the set-aside money.
     private func openingBalances(in tx: borrowing Transaction) throws -> [HolderClaim] {
         let lists: [OpeningList] = try OpeningList.all(of: school, in: tx).confirmed
         guard let first = lists.first else { return [] }
         let former: MoneyHolder? = lists.last?.formerOperator.map { MoneyHolder(school: school, kind: .agent, name: $0.name, details: $0) }
         let debtor: MoneyHolder = former ?? terms.holder(on: first.day)
-        return lists.compactMap { list in
-            guard let day = list.postedOn else { return nil }
-            let creditor: MoneyHolder = terms.holder(on: day)
-            if debtor.inn != nil, debtor.inn == creditor.inn { return nil }
-            return HolderClaim(debtor: debtor, creditor: creditor, day: day, ground: .opening(act: list.day), amount: list.posted)
+        let aside: SetAsideMoney = try SetAsideMoney(lists, in: tx)
+        func claim(_ ground: HolderClaim.Ground, _ amount: Money?, on day: Day?) -> HolderClaim? {
+            guard let day, let amount, debtor.inn == nil || debtor.inn != terms.holder(on: day).inn else { return nil }
+            return HolderClaim(debtor: debtor, creditor: terms.holder(on: day), day: day, ground: ground, amount: amount)
         }
+        var claims: [HolderClaim?] = []
+        for list in lists {
+            claims.append(claim(.opening(act: list.day), list.posted, on: list.postedOn))
+            claims.append(claim(.setAside(act: list.day), aside.changes[list.id], on: list.postedOn))
+        }
+        claims += aside.paid.values.filter(\.isByOperator).sorted { $0.rowID < $1.rowID }
+            .map { claim(.setAsidePaid, -$0.amount, on: $0.paidOn) }
+        for day in handoverDays {
+            claims.append(
+                HolderClaim(
+                    debtor: terms.holder(on: day - 1), creditor: terms.holder(on: day), day: day, ground: .setAsideHandover,
+                    amount: aside.total(before: day)))
+        }
+        return claims.compactMap(\.self)
     }
 
     /// Whoever has received another's cash owes it, even if his entry as the holder was cancelled later.
@@ -135,7 +165,7 @@ struct HolderClaims {
     ///
     /// A meal counts by its own day, whenever it was booked, because that day's holder pays for it.
     private func handovers(_ crossings: [Crossing], _ zone: SchoolZone, in tx: borrowing Transaction) throws -> [HolderClaim] {
-        let days: [Day] = terms.changes.filter { $0 <= today && terms.holder(on: $0 - 1).organisation != terms.holder(on: $0).organisation }
+        let days: [Day] = handoverDays
         guard !days.isEmpty else { return [] }
         let served: [ServedMeals] = try ServedMeals.all(under: terms, in: tx)
         var claims: [HolderClaim] = []

@@ -37,11 +37,12 @@ struct HolderDebtPage: Page {
 extension HolderDebtPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let (debt, number, paidInto, differing) = try await database.read { tx in
+        let (debt, number, paidInto, differing, aside) = try await database.read { tx in
             let debt: HolderDebt = try HolderDebt.named(by: visit, in: tx)
             return try (
                 debt, tx.nextOrderNumber(of: school, on: visit.today), SupplyTerms(of: debt.creditor.school, in: tx).paidInto,
-                debt.orders.isEmpty ? [] : BankOrder.paidOtherwise(of: school, in: tx)
+                debt.orders.isEmpty ? [] : BankOrder.paidOtherwise(of: school, in: tx),
+                debt.claims.contains(where: \.ground.isOfSetAsideMoney) ? SetAsideMoney(of: school, in: tx).total : nil
             )
         }
         let form = try await FormRenderer(for: visit, errors: errors)
@@ -50,12 +51,13 @@ extension HolderDebtPage {
         title = visit.tr("Debt for the parents' money")
         back = Routes.address("/ledger/schools/{school}/holders", school)
         bankDifferences = differing.filter { order in debt.orders.contains { $0.id == order.id } }.compactMap { $0.warning(visit) }
-        facts = [
+        let sums: [SupplierPaymentPage.Fact] = [
             .init(name: visit.tr("Payer"), value: visit.name(of: debt.debtor)),
             .init(name: visit.tr("Payee"), value: visit.name(of: debt.creditor)),
             .init(name: visit.tr("In orders that wait for the bank"), value: visit.money(debt.ordered)),
             .init(name: visit.tr("Not in any order yet"), value: visit.money(debt.left)),
         ]
+        facts = sums + (aside.map { [.init(name: visit.tr("Set aside now, in all"), value: visit.money($0))] } ?? [])
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = form.errors[inputs.id] ?? (mayOrder ? nil : form.errors[inputs.amount])
         if debt.hasExcessOrders {
@@ -108,6 +110,10 @@ extension HolderDebtPage {
         switch claim.ground {
         case .handover: visit.tr("All balances at the change of holder")
         case .opening(let act): visit.tr("Opening balances by the act of %@", act.dotted)
+        case .setAside(let act) where claim.amount > .zero: visit.tr("Set-aside rows by the act of %@", act.dotted)
+        case .setAside(let act): visit.tr("Set-aside rows that are debts, posted or corrected, by the act of %@", act.dotted)
+        case .setAsidePaid: visit.tr("A set-aside row that the former operator has paid to the family")
+        case .setAsideHandover: visit.tr("Set-aside money at the change of holder")
         case .strayTransfers: visit.tr("Parents' transfers that reached the account of %@", visit.name(of: claim.debtor))
         case .paidInstead(let order): visit.tr("Paid to the supplier for another holder, by order no. %@", order)
         case .deskCash: visit.tr("Cash at the school's desk: %@", visit.monthWithYear(Month(of: claim.day)))

@@ -12,6 +12,7 @@ struct AccountantsQueues {
         var hasCrossingsOrOrders: Bool = false
         var missingDeposits: Int = 0
         var openingLists: Int = 0
+        var isPayoutAsked: Bool = false
         var elsewhere: [WaitingElsewhere] = []
 
         init() {}
@@ -23,6 +24,7 @@ struct AccountantsQueues {
             hasCrossingsOrOrders = try row["may_owe"]
             missingDeposits = try row["missing_deposits"]
             openingLists = try row["opening_lists"]
+            isPayoutAsked = try row["is_payout_asked"]
             elsewhere = try row["elsewhere", as: JSON<[WaitingElsewhere]>.self].value
         }
     }
@@ -41,6 +43,11 @@ struct AccountantsQueues {
         lines.append(
             WaitingLine(
                 title: visit.tr("Opening balances to confirm"), count: counts.openingLists,
+                address: Routes.address("/ledger/schools/{school}/opening-balances", school)))
+        lines.append(
+            try WaitingLine(
+                title: visit.tr("Payouts of set-aside money to confirm"),
+                count: counts.isPayoutAsked ? SetAsideMoney(of: school, in: tx).asked.count : 0,
                 address: Routes.address("/ledger/schools/{school}/opening-balances", school)))
         lines.append(WaitingLine(title: visit.tr("Requests for money back"), count: counts.cashOuts, address: "/ledger/cash-outs"))
         lines += try bankPayments(in: tx)
@@ -145,6 +152,7 @@ struct AccountantsQueues {
                     or exists (select from cash_deposit where school_id = \(school) and cancelled_at is null and holder is not null)
                     or exists (select from holder_order where school_id = \(school) or other_school_id = \(school)) as may_owe,
                 (select count(*) from opening_list where school_id = \(school) and is_confirmed is null) as opening_lists,
+                exists (select from set_aside_payout where school_id = \(school) and confirmed_at is null) as is_payout_asked,
                 \(CashDeposit.countOfMissing(at: school)) as missing_deposits,
                 \(WaitingElsewhere.column(of: others)) as elsewhere
             """, as: Counts.self)

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Lists
 import Postgres
 import Service
 import Support
@@ -161,6 +162,79 @@ private struct Head {
             let draft: OpeningList? = try await head.lists().first { $0.sentAt == nil }
             try await expectEqual(head.send(draft, total: "350"), 422)
             try await expectEqual(head.send(draft, total: "350", repeats: true), 303)
+        }
+    }
+
+    @Test("IN-4, IN-6: a later list needs no act, and recognises the set-aside rows", arguments: [false, true])
+    func settingAside(isStoredUnlinked: Bool) async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let database: Database = head.canteen.database
+            let first: String = "ФИО;Класс;Остаток\nКим Мария;3Б;350\nКим Тимур;8А;900\nГромов Пётр;5А;40\n"
+            func draft() async throws -> OpeningList? { try await head.lists().first { $0.sentAt == nil } }
+            func correct() async throws -> Int {
+                // Lists are ordered by the moment of loading, and the test's clock may stand still.
+                try await database.execute("update opening_list set loaded_at = loaded_at - interval '1 hour'")
+                let form: [String: String] = try await ["list": draft()?.id.text ?? "", "set-aside": "yes"]
+                return try await head.browser.post(head.root + "/opening-balances", form).status.code
+            }
+            try await head.load(first)
+            try await expectEqual(correct(), 422)
+            try await expectEqual(head.send(draft(), total: "1290", setsAside: true), 303)
+            try await head.load("ФИО;Класс;Остаток\nКим Тимур;7А;900\n")
+            try await expectEqual(correct(), 303)
+            if isStoredUnlinked {
+                try await database.execute("update opening_row set aside_id = null")
+                try await database.execute("update opening_list set is_linked = false")
+            }
+            let lists: [OpeningList] = try await database.transaction { try OpeningList.locked(of: head.canteen.school, in: $0) }
+            let rows: [[OpeningListSent.SetAsideRow]] = lists.compactMap { $0.event?.setAsideRows }
+            expectEqual(rows.map { $0.map(\.isPosted) }, [[true], [false, false]])
+            expectEqual(rows.first?.first?.id, rows.last?.first?.id)
+            expectEqual(lists.map(\.isCorrection), [true, false])
+            let page: String = try await head.browser.get(head.root + "/opening-balances").body
+            expect(page.contains("Громов Пётр") && !page.contains("Ким Тимур · 8А"))
+
+            try await head.load(first)
+            try await expectEqual(draft()?.setAside.map(\.asideID), lists.last?.setAside.map(\.asideID))
+            try await expectEqual(correct(), 422)
+            let blanking: [String: String] = ["list": lists.last?.id.text ?? "", "line": "3"]
+            try await expectEqual(head.browser.post(head.root + "/opening-balances/blanking", blanking).status, .seeOther)
+            try await expectEqual(head.lists().flatMap(\.setAside).map(\.name), ["Ким Тимур", "", "Ким Тимур", ""])
+            try await expect(head.load(first).contains("это отложенная строка"))
+        }
+    }
+
+    @Test("IN-1: a column of debts with both signs is not loaded before the answer") func bothSigns() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let preview: String = try await head.load("ФИО;Класс;Задолженность\nКим Мария;3Б;128,00\nКим Тимур;7А;-350,00\n")
+            expect(preview.contains("Что означает минус в столбце «Задолженность»?"))
+            try await expect(head.lists().isEmpty)
+        }
+    }
+
+    @Test("IN-1: signs and the sides of a turnover sheet are read by the answer, in CSV as in XLSX") func sides() throws {
+        let sheet: String = """
+            ФИО;Класс;Сальдо на начало периода;;Обороты за период;;Сальдо на конец периода;
+            ;;Дебет;Кредит;Дебет;Кредит;Дебет;Кредит
+            Ким Мария;3Б;;10;200;62;128;
+            Ким Тимур;7А;5;;45;400;;350
+            """
+        let short: String = "ФИО;Класс;Сальдо;\n;;Дебет;Кредит\nКим Мария;3Б;128;\nКим Тимур;7А;;350"
+        let files: [(file: Data, question: String)] = [
+            (Data(sheet.utf8), "sides"), (SampleBook(sheet, merges: ["A1:A2", "B1:B2", "C1:D1", "E1:F1", "G1:H1"]).xlsx, "sides"),
+            (Data(short.utf8), "sides"), (Data("ФИО;Долг\nКим Мария;128\nКим Тимур;-350".utf8), "minus in debt"),
+            (Data("ФИО;Сальдо\nКим Мария;128\nКим Тимур;-350".utf8), "minus in balance"),
+        ]
+        for (file, question) in files {
+            let table: Table = try Table(TableFile(file, name: ""), as: [ImportOpeningBalances.kind])
+            expectEqual(BalanceColumns(table, answers: [:]).questions.map(\.key), [question])
+            for (answer, expected) in [("money", ["-128.00", "350.00"]), ("debt", ["128.00", "-350.00"])] {
+                let columns: BalanceColumns = BalanceColumns(table, answers: [question: answer])
+                let sums: [String] = table.rows.map { if case .read(let sum) = columns.sum(of: $0) { "\(sum)" } else { "refused" } }
+                expectEqual(sums, expected, "\(table.header)")
+            }
         }
     }
 
