@@ -9,11 +9,12 @@ from repository import ROOT
 
 # zvonok_tools imports Debian's psycopg2.
 sys.path += [str(ROOT / "deploy"), "/usr/lib/python3/dist-packages"]
-from zvonok_tools import restore  # noqa: E402
+from zvonok_tools import after_restore, restore  # noqa: E402
 from zvonok_tools.installation import Installation  # noqa: E402
 from zvonok_tools.pitr import health, moments, recovery  # noqa: E402
 from zvonok_tools.pitr.archive import Archive, BaseBackup, read_ini  # noqa: E402
 from zvonok_tools.pitr.server import Server  # noqa: E402
+from zvonok_tools.protective_acts import Review  # noqa: E402
 from zvonok_tools.setup import staging  # noqa: E402
 from zvonok_tools.system import Failed  # noqa: E402
 
@@ -37,24 +38,23 @@ def test_a_time_is_answered_in_the_offset_that_was_typed() -> None:
 def test_lost_sales_are_promised_back_only_if_one_service_remembers_them(
     services: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
 ) -> None:
-    monkeypatch.setattr(restore, "data_checks", lambda *_: [])
-    restore.conclude(Installation(), dict.fromkeys(services, "noon"), [])
+    monkeypatch.setattr(after_restore, "data_checks", lambda *_: [])
+    after_restore.conclude(Installation(), Review(Installation(), argparse.Namespace()), dict.fromkeys(services, "noon"), [], "")
     said = capsys.readouterr().out
     assert ("/canteen/sales/differences" in said, "neither charged" in said) == (len(services) == 1, len(services) == 2)
 
 
 @pytest.mark.parametrize(("services", "page", "phrases"), [
-    (["identity"], "backup.md", ["withdrawals of consent", "ends of roles and of caterers' admissions", "closings of schools"]),
-    (["ledger"], "failover.md", ["Tell each school's accountant", "only she can load the caterer's statements again"]),
-    (["ledger", "canteen"], "failover.md", ["Tell each school's accountant", "only she can load the caterer's statements again"]),
-    (["canteen"], "failover.md", ["Tell each school's accountant"]),
-    (["journal"], "failover.md", ["Tell the schools"]),
+    (["identity"], "backup.md", ["the schools must repeat them"]),
+    (["ledger"], "backup.md", ["only she can load the caterer's statements again"]),
+    (["ledger", "canteen"], "backup.md", ["only she can load the caterer's statements again"]),
+    (["canteen"], "backup.md", ["Tell each school's accountant"]),
 ])
 def test_a_restore_names_what_the_manual_leaves_to_people(
     services: list[str], page: str, phrases: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
 ) -> None:
-    monkeypatch.setattr(restore, "data_checks", lambda *_: [])
-    restore.conclude(Installation(), dict.fromkeys(services, "noon"), [])
+    monkeypatch.setattr(after_restore, "data_checks", lambda *_: [])
+    after_restore.conclude(Installation(), Review(Installation(), argparse.Namespace()), dict.fromkeys(services, "noon"), [], "")
     said = capsys.readouterr().out
     manual = " ".join((ROOT / "deploy/manual" / page).read_text().split())
     assert [phrase for phrase in phrases if phrase not in said or phrase not in manual] == []

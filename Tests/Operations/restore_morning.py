@@ -1,5 +1,7 @@
 """Part of `deploy/test Restore`: all services are restored on a school morning, and the lost entries make nobody absent.
 
+The protective acts of the lost period stay in force, and its payment is listed.
+
 It has a small installation of its own, and runs alone at any hour:
 
     .run-tools/tests/bin/python -m pytest -v Tests/Operations/restore_morning.py
@@ -43,11 +45,13 @@ class Morning:
         self.demo.save(zone=f"Etc/GMT{-ahead:+d}")
         self.school = school = SmallSchool(self.demo, folder)
         write(folder / "staff.csv", ["school", "staff_number", "surname", "given_name", "gender", "role"],
-              [[school.code, f"{school.code}-G", "Зуев", "Пётр", "m", "guard"]])
+              [[school.code, f"{school.code}-{who}", surname, "Пётр", "m", role]
+               for who, surname, role in [("G", "Зуев", "guard"), ("A", "Лосев", "accountant")]])
         self.demo.run("identity", "import-roster", "--wait", folder / "staff.csv")
         self.enter(0, 1)
         self.teacher, self.guard = school.signed_in("T"), school.signed_in("G")
-        for pupil in LOST:
+        self.accountant, careful = school.signed_in("A"), school.mother(0)
+        for pupil in (1, *LOST):
             school.mother(pupil)
         self.wait_for_confirmation(site.value("select now()"))
         self.back_up()
@@ -56,7 +60,10 @@ class Morning:
         site.settle()
         self.mothers_cookies = self.sign_in_as_mother(LOST[0])
         self.demo.run("access", "register-device", "--name", "yard", "--place", "Двор", "--school", school.name)
-        self.advice = site.deploy("restore", "all")
+        self.protect_and_pay(careful)
+        self.listed = site.deploy("restore", "all", "--list-acts")
+        mistake = next(line.split()[0] for line in self.listed.splitlines() if "password changed; Белова" in line)
+        self.advice = site.deploy("restore", "all", "--leave-out", mistake)
         restored_at = site.value("select now()")
 
         self.wait_for_confirmation(restored_at)
@@ -72,6 +79,16 @@ class Morning:
         for pupil in pupils:
             self.school.enter(pupil)
         eventually("Journal has the entries", lambda: int(self.site.value(count)) == expected)
+
+    def protect_and_pay(self, mother: Browser) -> None:
+        """The first pupil's card is blocked, he gets an allergy and money, and the passwords of two people are changed."""
+        child = self.school.pupils[0]
+        card = self.site.value(f"select id from access.card where person_id = '{child}'")
+        self.demo.send(mother, f"/access/cards/{card}/lost", {})
+        self.demo.send(mother, f"/canteen/children/{child}/diet", {"kind": "allergy", "what": "арахис"})
+        self.demo.send(self.accountant, f"/ledger/children/{child}/top-ups", {"id": child, "amount": "317", "receipt": "Д-17"})
+        for who in ("M0", "M1"):
+            self.school.signed_in(who)
 
     def sign_in_as_mother(self, pupil: int) -> http.cookiejar.CookieJar:
         cookies = http.cookiejar.CookieJar()
@@ -167,3 +184,23 @@ def test_a_lost_sign_in_is_not_blamed_on_the_password(morning: Morning) -> None:
 def test_the_operator_is_told_to_register_devices_again(morning: Morning) -> None:
     assert morning.demo.ask("select name from access.device") == [[morning.school.code.lower()]]
     assert re.search(r"^access: .* Register the devices of that time again", morning.advice, re.MULTILINE), morning.advice
+
+
+def test_protective_acts_are_printed_and_stay_in_force(morning: Morning) -> None:
+    child = morning.school.pupils[0]
+    assert [kind for kind in ("card blocked; Агеев", "password changed; Агеева") if kind not in morning.listed] == []
+    assert "арахис" not in morning.listed + morning.advice
+    assert morning.site.value(f"select status from access.card where person_id = '{child}'") == "blocked"
+    assert morning.demo.ask(f"select what from canteen.diet where person_id = '{child}' and ended_at is null") == [["арахис"]]
+
+
+def test_a_changed_password_is_blocked_unless_the_operator_leaves_it_out(morning: Morning) -> None:
+    code = morning.school.code.lower()
+    morning.demo.sign_in(f"{code}-m1", PASSWORD)
+    with pytest.raises(SystemExit, match="could not sign in"):
+        morning.demo.sign_in(f"{code}-m0", PASSWORD)
+
+
+def test_the_accountant_finds_the_lost_payment(morning: Morning) -> None:
+    said = morning.words(morning.school.signed_in("A"), f"/ledger/schools/{morning.school.id}/lost-payments")
+    assert "317" in said and "Д-17" in said

@@ -159,7 +159,7 @@ def test_a_restored_reader_learns_what_it_missed_and_a_restored_owner_wins(site:
     site.deploy("restore", "journal")
     assert known_to("journal")
     said = site.deploy("restore", "identity")
-    assert re.search(r"what it accepted after [\d-]{10} [\d:]{8} is lost\. Repeat the erasures", said)
+    assert re.search(r"what it accepted after [\d-]{10} [\d:]{8} is lost\. Tell the schools", said)
     eventually("all have forgotten her with Identity", lambda: not any(map(known_to, SERVICES)))
     assert list((site.layout.folder / "backups" / "identity").glob("before-restore-*.dump"))
 

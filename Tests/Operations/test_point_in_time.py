@@ -1,5 +1,6 @@
 """The WAL archive with a real pgBackRest, on this installation's server. The tests are one story, in their order."""
 
+import argparse
 import os
 import tempfile
 import time
@@ -15,7 +16,9 @@ from zvonok_tools.installation import Checkout
 from zvonok_tools.pitr import archiving, health, moments, recovery
 from zvonok_tools.pitr.archive import Archive
 from zvonok_tools.pitr.command import back_up_if_due
+from zvonok_tools.pitr.restoring import carry_acts
 from zvonok_tools.pitr.server import Server, give_to_postgres
+from zvonok_tools.protective_acts import Review
 from zvonok_tools.system import Failed
 
 
@@ -75,7 +78,8 @@ def restore(site: Site, archive: Archive, target: float) -> recovery.Outcome:
         return [int(site.value(sql)) for sql in [*epochs, "select last_value from ledger.partner_payment_own_number_seq"]]
 
     before = counters()
-    outcome = recovery.recover(Checkout(), archive, target)
+    review = Review(Checkout(), argparse.Namespace(leave_out=[], leave_out_from=None, list_acts=False))
+    outcome = recovery.recover(Checkout(), archive, target, None, lambda server, _: carry_acts(Checkout(), review, server))
     for service in SERVICES:
         Checkout().start(service)
     eventually("every counter is ahead", lambda: all(new > old for new, old in zip(counters(), before, strict=True)))
@@ -116,11 +120,14 @@ def test_the_server_goes_to_a_moment_to_a_later_one_and_to_where_it_was(site: Si
     enter(site, "LATE", "Зимина,Дарья")
     eventually("all know both", lambda: who_knows(site, "EARLY") == who_knows(site, "LATE") == set(SERVICES))
     second = next_moment(site)
+    site.demo.run("identity", "set-password", "--number", "S001", "--login", "petrova")
     site.settle()
     dead_letters = site.demo.queued()[1]
 
     assert restore(site, archive, first).reached <= first
     assert who_knows(site, "EARLY") == set(SERVICES) and not who_knows(site, "LATE")
+    assert site.value("select state from identity.protective_act where kind = 'password-changed' order by at desc limit 1") == "applied"
+    assert float(site.value("select extract(epoch from max(at)) from identity.protective_act")) >= second
     enter(site, "BETWEEN", "Лосева,Анна")
     (undo,) = restore(site, archive, second).notes
     assert who_knows(site, "LATE") == set(SERVICES) and not who_knows(site, "BETWEEN")
@@ -149,7 +156,7 @@ def test_a_moment_after_a_gap_changes_nothing_and_latest_says_where_it_stopped(s
     after_gap = time.time()
     enter(site, "BEYOND", "Белова,Ирина")
     with pytest.raises(Failed, match="has a gap before that time"):
-        recovery.recover(Checkout(), archive, next_moment(site))
+        recovery.recover(Checkout(), archive, next_moment(site), None, lambda *_: None)
     eventually("all run and know her", lambda: all(map(site.has_caught_up, SERVICES)) and who_knows(site, "BEYOND") == set(SERVICES))
     outcome = restore(site, archive, moments.LATEST)
     assert outcome.reached < after_gap and not who_knows(site, "BEYOND")

@@ -1,7 +1,8 @@
 """Restores services from their newest backups, with every step.
 
-It checks the dumps, stops the services, copies what it is about to replace, loads and migrates, raises the epochs, starts the services,
-and waits until they have caught up. A dump that is damaged, too new, another service's or another installation's changes nothing.
+It checks the dumps, prints the protective acts that they lack, stops the services, and copies what it is about to replace. It then loads
+and migrates, raises the epochs, applies those acts again, starts the services, and waits until they have caught up.
+A dump that is damaged, too new, another service's or another installation's changes nothing.
 With --to, all services go to one moment of the WAL archive instead.
 """
 
@@ -9,47 +10,21 @@ import argparse
 import contextlib
 import datetime
 import os
-import subprocess
 import urllib.parse
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import arguments, catching_up, handed_in, management, partner_numbers
-from .drill import data_checks
-from .dumps import BackupFolder, Dump
-from .installation import SERVICES, Checkout, Containers, Installation, of_this_machine
-from .pitr import archiving, moments, recovery
-from .pitr.archive import Archive
+from . import arguments, catching_up, handed_in, management, partner_numbers, protective_acts
+from .after_restore import conclude, known_schools, list_lost_payments, read_payments, republications, republish
+from .dumps import BackupFolder, Dump, identifiers_in
+from .installation import Checkout, Containers, Installation, of_this_machine
+from .pitr import archiving, moments
+from .pitr.restoring import restore_to_moment, run_setup
+from .protective_acts import Act, Review
 from .schema import Schema
 from .setup import staging
 from .setup.command import host_name, require_packages
-from .system import ERRORS, Failed, say, write_file
-
-#: By owner and queue, the events that are no states. Nobody catches up on these, so they are republished for the lost period.
-FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
-#: What people have to do about the time that a service has forgotten.
-LOST_PAYMENTS = (
-    "Tell each school's accountant: she enters the payments and refunds of that time again. "
-    "Tell each caterer's accountant too: only she can load the caterer's statements again.")
-AFTERMATH = {
-    "identity": (
-        "Repeat the erasures, withdrawals of consent, ends of roles and of caterers' admissions, and closings of schools of that time. "
-        "Register its terminals again."),
-    "access": (
-        "Cards that were blocked in that time open and pay again: let the school and the families block them anew. "
-        "Register the devices of that time again, and type their new passwords into them."),
-    "ledger": f"{LOST_PAYMENTS} The sales of that time are charged again automatically, and listed on /canteen/sales/differences.",
-    "canteen": (
-        "Tell each school's accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences. "
-        "Add the tills of that time again."),
-}
-#: When both go back, neither remembers the sales for the other.
-AFTERMATH_OF_BOTH = {
-    "ledger": LOST_PAYMENTS,
-    "canteen": (
-        "Tell each school's accountant and canteen: sales that Ledger has lost too are neither charged nor listed anywhere. "
-        "Add the tills of that time again."),
-}
+from .system import Failed, say, write_file
 
 
 @dataclass
@@ -66,21 +41,13 @@ class Target:
     is_replaced: bool = False
     #: How many handed-in files the backup lacked.
     missing_files: int = 0
+    #: What the operator is told of the payments that Ledger has lost.
+    lost_payments: str = ""
 
     @property
     def epoch_file(self) -> Path:
         """Remembers the last epoch for the case that the schema is lost again: two restores must never get the same one."""
         return self.folder.path / "epoch"
-
-
-def known_schools(installation: Installation) -> dict[str, set[str]]:
-    """The schools that each service of this machine knows; none where its database cannot be asked."""
-    known: dict[str, set[str]] = {service: set() for service in installation.services()}
-    for service in known:
-        with contextlib.suppress(*ERRORS):
-            schema = Schema(service, installation.setting(service, "postgres.url"))
-            known[service] = {row[0] for row in schema.rows("directory_school", "id::text")}
-    return known
 
 
 def refuse_other_schools(installation: Installation, targets: list[Target]) -> None:
@@ -90,11 +57,6 @@ def refuse_other_schools(installation: Installation, targets: list[Target]) -> N
             raise Failed(
                 f"{target.dump.path} knows none of this installation's schools: it is another installation's, or older than they are. "
                 "--other-schools restores it all the same")
-
-
-def republications(services: list[str]) -> list[tuple[str, str]]:
-    """The owners and queues of `FACTS` of which one of these services is the owner or the reader."""
-    return [(owner, queue) for owner, queue in FACTS if owner in services or queue.partition(".")[0] in services]
 
 
 def refuse_empty_broker(installation: Installation, service: str) -> None:
@@ -116,14 +78,24 @@ def copy_present_contents(target: Target) -> None:
     say(f"{target.service}: what it held is kept in {kept}")
 
 
-def load(installation: Installation, target: Target) -> None:
-    """Replaces the schema. The epoch and the outcomes of backups do not go back with it."""
+def acts_after(targets: list[Target], review: Review) -> list[Act]:
+    """Returns the protective acts that the live schemas have and the dumps lack."""
+    return [
+        act for target in targets
+        for act in review.read(target.schema, identifiers_in(target.dump.plain, target.service, protective_acts.TABLE))]
+
+
+def load(installation: Installation, target: Target, review: Review) -> None:
+    """Replaces the schema. The epoch, the protective acts and the outcomes of backups do not go back with it."""
     schema = target.schema
     epochs = [row[0] for row in schema.rows("owner_epoch", "epoch")]
     with contextlib.suppress(FileNotFoundError, ValueError):
         epochs.append(int(target.epoch_file.read_text()))
     outcomes = schema.rows("backup_outcome", "task, last_failed, succeeded_at, size_bytes, duration_seconds")
-    schema.replace(target.dump.plain, f"update {schema.name}.owner_epoch set epoch = greatest(epoch, {max(epochs, default=1)})")
+    payments = read_payments(installation, target.dump.made_at.astimezone()) if target.service == "ledger" else None
+    keep_epoch = f"update {schema.name}.owner_epoch set epoch = greatest(epoch, {max(epochs, default=1)})"
+    # The acts arrive with the data, so that a restore that is killed leaves no service without them.
+    schema.replace(target.dump.plain, f"{keep_epoch}; {review.insertion(target.service)}")
     target.is_replaced = True
     if target.dump.has_files_apart:
         target.missing_files = handed_in.load(schema, target.dump.path, target.private_key)
@@ -131,14 +103,19 @@ def load(installation: Installation, target: Target) -> None:
     installation.run(target.service, "migrate")
     if target.service == "ledger":
         schema.query(partner_numbers.JUMP)
+        target.lost_payments = list_lost_payments(installation, payments)
     for outcome in outcomes:
         schema.query(f"delete from {schema.name}.backup_outcome where task = %s", outcome[0])
         schema.record("values (%s, %s, %s, %s, %s)", *outcome)
     say(f"{target.service}: " + installation.run(target.service, "raise-epoch").strip())
     write_file(target.epoch_file, f"{schema.rows('owner_epoch', 'epoch')[0][0]}\n")
+    if review.has_acts_for(target.service):
+        # The dump of an earlier release got the table only from the migration.
+        schema.query(review.insertion(target.service))
+        installation.run(target.service, "apply-protections")
 
 
-def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
+def replace_all(installation: Installation, targets: list[Target], review: Review) -> list[str]:
     """Stops the services and loads all dumps or none. Returns the services that this machine has to start again."""
     stopped: list[str] = []
     try:
@@ -147,10 +124,12 @@ def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
                 stopped.append(target.service)
         for target in targets:
             target.schema.refuse_other_sessions()
+        # People may have acted since the operator saw the list.
+        review.choose(acts_after(targets, review))
         for target in targets:
             copy_present_contents(target)
         for target in targets:
-            load(installation, target)
+            load(installation, target, review)
     except BaseException as error:
         # Where putting back fails too, the services stay stopped.
         for target in (target for target in targets if target.is_replaced):
@@ -164,30 +143,10 @@ def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
     return stopped
 
 
-def republish(installation: Installation, pairs: list[tuple[str, str]], since: datetime.date) -> list[str]:
-    """Sends what no service asks for by itself. Returns what could not be done from here."""
-    left = []
-    schools = known_schools(installation)
-    for owner, queue in pairs:
-        words = ["republish", queue, "--since", since.isoformat(), "--only", FACTS[owner, queue]]
-        if owner not in schools:
-            left.append(f"on its machine: {owner} {' '.join(words)}")
-        elif not schools[owner] and any(schools.values()):
-            # What an owner does not name has ended, so one that has lost its data must not speak.
-            left.append(f"{owner} knows no school or cannot be reached: restore it, or run {owner} {' '.join(words)}")
-        else:
-            try:
-                counts = [line.partition("\t")[0] for line in installation.run(owner, *words).splitlines()]
-                say(f"{owner}: {sum(int(count) for count in counts if count.isdigit())} messages for {queue}")
-            except Failed as error:
-                left.append(f"{owner} {' '.join(words)}, which failed: {error}")
-    return left
-
-
-def restore(installation: Installation, targets: list[Target]) -> None:
+def restore(installation: Installation, targets: list[Target], review: Review) -> None:
     services = [target.service for target in targets]
     refuse_empty_broker(installation, services[0])
-    stopped = replace_all(installation, targets)
+    stopped = replace_all(installation, targets, review)
     left = [f"start {service} where it runs" for service in services if service not in stopped]
     left += [
         f"{target.service} lacks {target.missing_files} of its handed-in files, as named above: "
@@ -204,45 +163,8 @@ def restore(installation: Installation, targets: list[Target]) -> None:
     since = min(target.dump.made_at for target in targets).date() - datetime.timedelta(days=1)
     left += republish(installation, republications(services), since)
     left += catching_up.wait(installation, ready)
-    conclude(installation, {target.service: str(target.dump.made_at) for target in targets}, left)
-
-
-def conclude(installation: Installation, restored_to: dict[str, str], left: list[str]) -> None:
-    """Checks the data, and says what each service has lost and what is left to do."""
-    for service in restored_to:
-        try:
-            for check in data_checks(service):
-                say(f"{service}: " + installation.run(service, check).strip())
-        except Failed as error:
-            left.append(str(error))
-    aftermath = AFTERMATH | (AFTERMATH_OF_BOTH if AFTERMATH_OF_BOTH.keys() <= restored_to.keys() else {})
-    for service, moment in restored_to.items():
-        if installation.is_staging:
-            say(f"{service}: this staging copy has the data of {moment}")
-        else:
-            say(f"{service}: what it accepted after {moment} is lost. {aftermath.get(service, 'Tell the schools.')}")
-    if left:
-        raise Failed("the data is restored; this is left to you:\n" + "\n".join(f"- {line}" for line in left))
-    say(f"restored: {', '.join(restored_to)}")
-
-
-def run_setup(*options: str) -> bool:
-    return subprocess.run(["zvonok-setup", *options], check=False).returncode == 0
-
-
-def restore_to_moment(installation: Installation, target: moments.Moment) -> None:
-    outcome = recovery.recover(installation, Archive.of(installation), target.at, target.zone)
-    reached = moments.printed(outcome.reached, target.zone)
-    try:
-        # The restored server has the passwords and the migrations of its time.
-        if run_setup():
-            # What was in the broker at that moment is in no database.
-            left = republish(installation, list(FACTS), datetime.date.fromtimestamp(outcome.reached) - datetime.timedelta(days=1))
-        else:
-            left = ["zvonok-setup has failed, as it says above: remove the cause and run it again"]
-        conclude(installation, dict.fromkeys(SERVICES, reached), left)
-    finally:
-        say("\n".join([f"The restore reached {reached}, the time of its last transaction.", *outcome.notes]))
+    restored_to = {target.service: str(target.dump.made_at) for target in targets}
+    conclude(installation, review, restored_to, left, "".join(target.lost_payments for target in targets))
 
 
 def refuse_to_ignore_archive(installation: Installation) -> None:
@@ -277,7 +199,7 @@ def restore_dumps(installation: Installation, services: list[str], options: argp
         targets = []
         for service in services:
             folder = BackupFolder(options.folder, service, installation.public_keys)
-            schema = Schema(service, installation.setting(service, "postgres.url"))
+            schema = installation.schema(service)
             held.enter_context(folder.locked())
             dump = open_dump(folder, options, held)
             if not schema.exists():
@@ -287,7 +209,10 @@ def restore_dumps(installation: Installation, services: list[str], options: argp
             targets.append(Target(service, schema, folder, dump, safety_copy, options.private_key))
         if not options.other_schools:
             refuse_other_schools(installation, targets)
-        restore(installation, targets)
+        review = Review(installation, options)
+        review.begin(acts_after(targets, review))
+        if not options.list_acts:
+            restore(installation, targets, review)
 
 
 def parse_options(installation: Installation) -> argparse.Namespace:
@@ -300,7 +225,10 @@ def parse_options(installation: Installation) -> argparse.Namespace:
     arguments.add_private_key(parser)
     parser.add_argument("--to", type=moments.parsed, metavar="TIME", help="from the WAL archive: «2026-12-26 11:40+03», or `latest`")
     parser.add_argument("--staging", type=host_name, metavar="HOST", help="make this new machine a copy that calls nobody, under this name")
+    protective_acts.add_options(parser)
     options = parser.parse_args()
+    if options.staging and options.list_acts:
+        parser.error("a staging copy applies no acts, so --staging has none to list")
     if options.to is None and not options.services:
         parser.error("name the services, or `all`, or give --to")
     if (options.to is not None or options.staging) and (options.services not in ([], ["all"]) or options.file):
@@ -340,8 +268,8 @@ def main() -> None:
     if options.staging and not run_setup("--host", options.staging):
         raise Failed("the staging copy is not set up, so nothing is restored: remove the cause and repeat the command")
     if options.to is not None:
-        restore_to_moment(installation, options.to)
+        restore_to_moment(installation, options.to, Review(installation, options))
     else:
         restore_dumps(installation, arguments.chosen(options.services, installation), options)
-        if options.ignore_archive and installation.archives_wal:
+        if options.ignore_archive and installation.archives_wal and not options.list_acts:
             say("To archive the WAL of this server: zvonok-setup --pitr")

@@ -4,12 +4,12 @@ import contextlib
 import dataclasses
 import shutil
 import time
+from collections.abc import Callable
 from datetime import tzinfo
 from pathlib import Path
 
 from .. import partner_numbers
 from ..installation import Installation
-from ..schema import Schema
 from ..system import ERRORS, Failed, run, say
 from . import archiving, health, moments, replay
 from .archive import Archive, BaseBackup
@@ -18,6 +18,8 @@ from .server import Server, give_to_postgres
 STAGING_SETTINGS = "alter system set archive_mode = off; alter system reset archive_command; alter system reset listen_addresses"
 #: Bytes for the WAL that a replay holds beside the data.
 ROOM_FOR_WAL = 2**30
+#: Gets the restored server and the time that it has reached, while the live server can still be read.
+CarryOver = Callable[[Server, float], None]
 
 
 @dataclasses.dataclass
@@ -43,7 +45,7 @@ def live_epochs(installation: Installation) -> dict[str, int]:
     """Refuses while a service is connected. A server that is down has neither sessions nor epochs."""
     epochs = {}
     for service in installation.services():
-        schema = Schema(service, installation.setting(service, "postgres.url"))
+        schema = installation.schema(service)
         try:
             epochs[service] = max((row[0] for row in schema.rows("owner_epoch", "epoch")), default=1)
         except ERRORS:
@@ -94,7 +96,9 @@ def swap(live: Path, restored: Path, replaced: Path) -> None:
     restored.rmdir()
 
 
-def prepare_data(installation: Installation, archive: Archive, base: BaseBackup, target: float, folder: Path) -> Outcome:
+def prepare_data(
+    installation: Installation, archive: Archive, base: BaseBackup, target: float, folder: Path, carry_over: CarryOver,
+) -> Outcome:
     epochs = live_epochs(installation)
     replay.fetch(archive, base, target, folder)
     with replay.recovered(archive.server.version, folder) as server:
@@ -102,6 +106,7 @@ def prepare_data(installation: Installation, archive: Archive, base: BaseBackup,
         if target == moments.LATEST and replay.stopped_at_gap(server, archive, base):
             outcome.notes.append("The archive has a gap at that moment, and its later WAL cannot be used. A nightly dump may be newer.")
         keep_counters_ahead(server, epochs)
+        carry_over(server, outcome.reached)
         server.sql(STAGING_SETTINGS if installation.is_staging else archiving.server_settings(archive))
     return outcome
 
@@ -118,7 +123,7 @@ def resume_archiving(archive: Archive) -> list[str]:
     return []
 
 
-def recover(installation: Installation, archive: Archive, target: float, zone: tzinfo | None = None) -> Outcome:
+def recover(installation: Installation, archive: Archive, target: float, zone: tzinfo | None, carry_over: CarryOver) -> Outcome:
     """Leaves the server running and the services stopped. After a refusal or a failed replay they run on their data as before."""
     server, live = archive.server, archive.server.data.resolve()
     restored = live.with_name(f"{live.name}.restoring")
@@ -140,7 +145,7 @@ def recover(installation: Installation, archive: Archive, target: float, zone: t
             is_dispensable = installation.is_staging or present is not None or is_empty(server)
             say(f"replaying the archive from the base backup of {moments.printed(base.ended_at, zone)}")
             try:
-                outcome = prepare_data(installation, archive, base, target, restored)
+                outcome = prepare_data(installation, archive, base, target, restored, carry_over)
             except Failed as error:
                 raise Failed(f"{error}\nThe live data are unchanged.") from None
             undo.pop_all()
