@@ -21,7 +21,7 @@ extension AccessService {
             presence library_leaver wardrobe_coat list_change list_school list_user allow_list allow_list_version own_list own_list_card
             allow_list_entry list_delivery unsent_gate_mode class_hours noted_absence controller_memory
             former_card_status uptime trip_place noted_attendance noted_pickup alone_permission
-            gate_progress gate_confirmation reading_checkpoint presence_report noted_presence lost_period silent_school_day
+            gate_progress gate_confirmation reading_checkpoint presence_report noted_presence silent_school_day
             """,
         ])
 }

@@ -54,7 +54,7 @@ extension AccessService {
         protectingNobody: """
             allow_list allow_list_entry allow_list_version class_hours controller_memory device_message device_silence ended_passage
             fire_mode former_card_status gate_confirmation gate_progress library_book library_copy library_leaver library_loan library_rules
-            list_change list_delivery list_school list_user lost_period noted_attendance noted_pickup noted_presence own_list own_list_card
+            list_change list_delivery list_school list_user noted_attendance noted_pickup noted_presence own_list own_list_card
             parked_batch passage passage_correction presence presence_report raw_reading reading reading_checkpoint refusal
             roll_call_expected roll_call_sighted roll_call_start roll_call_tick silent_school_day spare_card swept_reading terminal_user
             unsent_gate_mode uptime visit visitor_rules waiting_batch waiting_card wardrobe wardrobe_coat year_change

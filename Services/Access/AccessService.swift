@@ -59,7 +59,7 @@ import Web
     static let furtherTopology = GateTopology.share
 
     static func routes(_ parts: Parts) -> RouteBook {
-        AccessRoutes(parts: parts, broker: brokerPlace(parts), users: brokerUsers(parts)).book
+        warning(.gateGuard, in: AccessRoutes(parts: parts, broker: brokerPlace(parts), users: brokerUsers(parts)).book, parts)
     }
 
     static let republications: [Republication] = [
@@ -74,7 +74,6 @@ import Web
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
         try DueLists.startAnew(in: transaction)
         try StoredMemory.forgetAll(in: transaction)
-        try LostPeriods.note(period, in: transaction)
     }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {

@@ -81,7 +81,9 @@ import Web
         ]
     }
 
-    static func routes(_ parts: Parts) -> RouteBook { CanteenRoutes(database: parts.database, outbox: parts.outbox, pages: parts.pages).book }
+    static func routes(_ parts: Parts) -> RouteBook {
+        warning(.nurse, in: CanteenRoutes(database: parts.database, outbox: parts.outbox, pages: parts.pages).book, parts)
+    }
 
     static let republications: [Republication] = [
         .of(MenuPublished.self, revision: 2, MenuOfDay.published),

@@ -67,7 +67,9 @@ import Web
         ])
 
     static func routes(_ parts: Parts) -> RouteBook {
-        JournalRoutes(database: parts.database, outbox: parts.outbox, pages: parts.pages, publicAddress: parts.publicAddress).book
+        let routes: JournalRoutes = JournalRoutes(
+            database: parts.database, outbox: parts.outbox, pages: parts.pages, publicAddress: parts.publicAddress)
+        return warning(.director, in: routes.book, parts)
     }
 
     static let republications = JournalStates.all

@@ -50,7 +50,9 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] { LedgerHearings.all }
 
     static func routes(_ parts: Parts) -> RouteBook {
-        LedgerRoutes(database: parts.database, outbox: parts.outbox, logger: parts.logger, pages: parts.pages, settle: settle(parts)).book
+        let routes: LedgerRoutes = LedgerRoutes(
+            database: parts.database, outbox: parts.outbox, logger: parts.logger, pages: parts.pages, settle: settle(parts))
+        return warning(.accountant, in: routes.book, parts)
     }
 
     static let republications: [Republication] = [

@@ -60,6 +60,7 @@ struct Frame: Sendable {
     let form: String
     /// Why the page's form does not work yet.
     let holdNotice: String?
+    let notice: FirstPageNotice?
     /// Whether the shared assets come from the proxy's common address.
     let sharesAssets: Bool
     /// Whether general wording may mention marks and homework.
@@ -108,6 +109,7 @@ struct Frame: Sendable {
         }
         form = UUID.v7(at: visit.now).text
         holdNotice = visit.holdNotice
+        notice = visit.notice
         mentionsMarks = visit.mentionsMarks
         hasVideoLessons = visit.hasVideoLessons
         announcesRollCall = menu?.isAtStart == true && Self.mayHaveRollCall(visit, besides: section)

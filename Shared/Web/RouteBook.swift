@@ -48,6 +48,8 @@ public struct RouteBook: Sendable {
         var asksAgain = false
         /// Returns the services that must be upgraded before the form at this path works.
         var awaitedServices: (@Sendable () async throws -> [String])? = nil
+        /// Finds the warning above a first page.
+        var notice: (@Sendable (Visit) async throws -> FirstPageNotice?)?
         /// Whether it waits for its reader's turn.
         var isHeavy = false
         /// Returns whether a request is about a long list, and is therefore answered in the background.

@@ -50,6 +50,8 @@ public struct Visit: Sendable {
     var rightsVersion: Int64? = nil
     /// Why the page's form does not work yet.
     var holdNotice: String? = nil
+    /// The warning above the page, if its route has one for the reader.
+    var notice: FirstPageNotice? = nil
     /// The request was larger than what is read of one: `body` is its beginning.
     var oversize: Oversize? = nil
     /// The form was refused, and is read only to be shown once more.

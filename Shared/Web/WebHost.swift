@@ -247,6 +247,7 @@ public struct WebHost: Sendable {
                     looked = nil
                 }
             }
+            if !visit.wantsJSON { visit.notice = try await route.notice?(visit) }
             visit.holdNotice = try await route.holdNotice(for: visit)
             if let notice = visit.holdNotice, route.method != .get {
                 guard route.again != nil, !visit.wantsJSON else { throw Problem(.serviceUnavailable, Problem.unavailable.title, detail: notice) }

@@ -19,14 +19,20 @@ extension Hearing {
 }
 
 extension PeerAnnounced {
-    fileprivate func note(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+    func note(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard peer.service != outbox.service else { return }
         try peer.store(in: transaction)
-        guard wantsAnswer else { return }
-        // Or the answer could overtake a newer announcement.
+        if let losses { try transaction.execute("update peer set losses = \(JSON(losses)) where service = \(peer.service)") }
+        if wantsAnswer { try Self.repeatOwn(to: peer.service, in: transaction, outbox) }
+    }
+
+    /// Sends this service's last announcement again with its present losses; nothing if it has not announced itself yet.
+    static func repeatOwn(to receiver: String, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+        // Or the message could overtake a newer announcement.
         try CatchUp.lock(in: transaction)
         guard let own = try Peer.all(in: transaction).first(where: { $0.service == outbox.service }), own.version != nil else { return }
-        try outbox.send(PeerAnnounced(peer: own, wantsAnswer: false), toPeer: peer.service, in: transaction)
+        let losses: [LostWrites.Announced] = try LostWrites.announced(in: transaction)
+        try outbox.send(PeerAnnounced(peer: own, wantsAnswer: false, losses: losses), toPeer: receiver, in: transaction)
     }
 }
 

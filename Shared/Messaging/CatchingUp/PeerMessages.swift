@@ -9,6 +9,8 @@ struct PeerAnnounced: Event {
     let peer: Peer
     /// The sender has just started or was restored, and wants the others' announcements in return.
     let wantsAnswer: Bool
+    /// The sender's recent ``LostWrites``; nil from a release that does not record them.
+    var losses: [LostWrites.Announced]?
     /// The same id for all announcements, so that they leave the outbox in order.
     var aggregate: UUID { nobody }
     static var example: PeerAnnounced {

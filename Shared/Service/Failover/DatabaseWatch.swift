@@ -135,6 +135,7 @@ final class DatabaseWatch: RepeatedWork {
         case .unchanged, .failoverWithoutLoss: break
         case .raisedByOperator, .wentBack:
             let lost = try lostPeriod(until: now, runningSince: before.firstSeenAt ?? now, in: transaction)
+            try LostWrites.record(lost, in: transaction, outbox.fixed(atEpoch: epoch))
             try react(lost, transaction, outbox.fixed(atEpoch: epoch))
             if case .wentBack(let because) = verdict {
                 try transaction.execute(

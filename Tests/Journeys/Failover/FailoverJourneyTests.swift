@@ -54,6 +54,7 @@ import Testing
         await six.stop(name)
         try await snapshot.restore(six.member(name).database)
         try await expect(watch.look() != .unchanged)
+        try await expectEqual(six.member(name).database.rows("select count(*) > 0 from lost_writes", as: Bool.self), [true])
         await six.start(name)
     }
 

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 
 /// The times whose passages Access may have lost. The gates have been told that those arrived, and will not send them again.
@@ -13,15 +14,9 @@ struct LostPeriods: Sendable {
 
     private let periods: [DateInterval]
 
-    static func note(_ period: DateInterval, in tx: borrowing Transaction) throws {
-        try tx.execute(
-            "insert into lost_period (starts_at, ends_at) values (\(period.start), \(period.end)) on conflict (ends_at) do nothing")
-    }
-
     /// Reads the periods that may touch the day of a moment.
     init(around moment: Date, in tx: borrowing Transaction) throws {
-        periods = try tx.rows("select starts_at, ends_at from lost_period where ends_at > \(moment - 86_400)", as: Date.self, Date.self)
-            .map { DateInterval(start: min($0.0, $0.1), end: $0.1) }
+        periods = try LostWrites.periods(endingAfter: moment - 86_400, in: tx)
     }
 
     /// Returns the buildings with their moments held at the start of a loss that overlaps their school hours of the moment's day.

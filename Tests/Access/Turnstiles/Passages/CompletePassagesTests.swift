@@ -57,7 +57,7 @@ import Testing
     func loss(from: Int, until: Int, isHeld: Bool) async throws {
         try await open([:])
         try await site.database.transaction { tx in
-            try AccessService.afterLosing(DateInterval(start: at(from), end: at(until)), in: tx, outbox: site.outbox)
+            try LostWrites.record(DateInterval(start: at(from), end: at(until)), in: tx, site.outbox)
             var held: [Bool] = []
             for minute in [0, 1, 2, 3, 4, 890, 901] {
                 held.append(try take(checkpoint(minute), in: minute, tx)?.buildings.first?.completeUntil == at(from))
