@@ -33,7 +33,7 @@ extension LedgerService {
             register_decision statement_payment card_payment card_refund card_difference card_advance card_offset
             auto_debit chargeback_reversal
             """,
-            .unfinished: "year_change carried_service",
+            .unfinished: "year_change carried_service lost_payment",
             .settings: """
             school_books partner card_terms bank_details desk_keeper desk_owner provider paid_service service_price meal_signers
             supply_party supply_contract money_holder register_party school_shop first_shop

@@ -15,6 +15,7 @@ extension LedgerService {
         certificate certificate_cap subsidy desk_day paid_service service_price certificate_regulation certificate_terms closed_month
         meal_signers supply_party supplier_payment correction closed_register register_payment register_party register_decision
         compensation payout_order provider_order card_difference money_holder holder_order compensation_rest chargeback_reversal
+        lost_payment
         """: .isSchools,
     ])
 }

@@ -63,7 +63,7 @@ import Testing
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange", "Opening"],
             "Certificates": [],
             "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "CatererActs", "Settlement"],
-            "Overviews": ["SchoolToday", "Waiting", "Export", "Closing", "TownMonth"],
+            "Overviews": ["SchoolToday", "LostPayments", "Waiting", "Export", "Closing", "TownMonth"],
             "Commands": [],
         ],
         "Notifier": [

@@ -9,6 +9,7 @@ struct AccountantsQueues {
         var cashOuts: Int = 0
         var cardDifferences: Int = 0
         var formerStaff: Int = 0
+        var lostPayments: Int = 0
         var hasCrossingsOrOrders: Bool = false
         var missingDeposits: Int = 0
         var openingLists: Int = 0
@@ -21,6 +22,7 @@ struct AccountantsQueues {
             cashOuts = try row["cash_outs"]
             cardDifferences = try row["card_differences"]
             formerStaff = try row["former_staff"]
+            lostPayments = try row["lost_payments"]
             hasCrossingsOrOrders = try row["may_owe"]
             missingDeposits = try row["missing_deposits"]
             openingLists = try row["opening_lists"]
@@ -40,6 +42,10 @@ struct AccountantsQueues {
     func lines(in tx: borrowing Transaction) throws -> [WaitingLine] {
         var lines: [WaitingLine] = []
         let counts: Counts = try readCounts(in: tx)
+        lines.append(
+            WaitingLine(
+                title: visit.tr("Payments that the restore took away"), count: counts.lostPayments,
+                address: LostPaymentsPage.address(school)))
         lines.append(
             WaitingLine(
                 title: visit.tr("Opening balances to confirm"), count: counts.openingLists,
@@ -145,6 +151,7 @@ struct AccountantsQueues {
             """
             select (select count(*) from cash_out where school_id = \(school) and state = 'asked') as cash_outs,
                 (select count(*) from card_difference where school_id = \(school) and ended_at is null) as card_differences,
+                (select count(*) from lost_payment where school_id = \(school) and checked_at is null) as lost_payments,
                 (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0)
                     as former_staff,
                 exists (select from school_crossing where (from_school_id = \(school) or to_school_id = \(school)) and amount <> 0)
