@@ -88,7 +88,8 @@ struct MakeDebit: Sendable {
             """)
         let order = CardDebit(
             id: debit.id, total: debit.amount + fee, description: "Автопополнение лицевого счёта \(account.number)",
-            method: method, receipt: topUp.receipt(for: account, terms))
+            method: method, receipt: topUp.receipt(for: account, terms),
+            shares: [CardShare(accountID: account.id, amount: debit.amount, fee: fee)])
         return .send(order, shop.acquirer)
     }
 

@@ -66,6 +66,7 @@ struct CardOrder: Equatable, Sendable {
     var way: PaymentWay?
     /// Whether the way of paying is saved for debits; nil says nothing of it.
     var savesMethod: Bool?
+    var shares: [CardShare] = []
 }
 
 /// What a receipt by 54-ФЗ says: one line, an advance. The address is kept until the payment has ended, and no longer.
@@ -128,6 +129,8 @@ struct AcquirerPayment: Equatable, Sendable {
     /// What the shop gets of it after the acquirer's commission; nil until it is paid.
     var income: Money?
     var capturedAt: Date?
+    /// As we told them; none if they do not add up to ``total``.
+    var shares: [CardShare] = []
 }
 
 /// A refund as the acquirer tells it.

@@ -38,4 +38,5 @@ struct CardDebit: Equatable, Sendable {
     /// The acquirer's ID of the saved method.
     let method: String
     let receipt: CardReceipt?
+    var shares: [CardShare] = []
 }

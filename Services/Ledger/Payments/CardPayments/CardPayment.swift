@@ -57,6 +57,8 @@ struct CardPayment: Equatable, Sendable {
     /// Of the transfer that it becomes.
     var transferID: UUID { Self.transferID(of: id) }
     static func transferID(of id: UUID) -> UUID { .derived(from: id, "ledger.card") }
+    /// Returns the id of a further child's row in a payment for several.
+    static func id(inOrder first: UUID, of child: UUID) -> UUID { .derived(from: first, "ledger.card.for.\(child.text)") }
     /// Keys of idempotence of what may follow.
     var captureKey: UUID { .derived(from: id, "ledger.card.capture") }
     var cancelKey: UUID { .derived(from: id, "ledger.card.cancel") }

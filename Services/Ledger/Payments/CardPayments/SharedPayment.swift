@@ -23,9 +23,11 @@ struct SharedPayment: Equatable, Sendable {
     /// What is asked of the acquirer; the same whenever it is asked again.
     func order(returnTo publicAddress: String, accountNumbers: [String]) -> CardOrder {
         let accounts: String = rows.count == 1 ? "лицевого счёта" : "лицевых счетов"
+        let ordered: [CardPayment] = [first] + rows.filter { $0.id != first.id }
         return CardOrder(
             id: first.id, total: total,
             description: String("Пополнение \(accounts) \(accountNumbers.joined(separator: ", "))".prefix(128)),
-            returnAddress: publicAddress + first.path, receipt: first.receipt, way: first.isBySBP ? .sbp : nil)
+            returnAddress: publicAddress + first.path, receipt: first.receipt, way: first.isBySBP ? .sbp : nil,
+            shares: ordered.map { CardShare(accountID: $0.accountID, amount: $0.amount, fee: $0.fee) })
     }
 }

@@ -61,7 +61,7 @@ struct StartCardPayment: Equatable {
         let receipt: CardReceipt? = try receipt(for: accounts, terms)
         let ownShop: String? = try transaction.ownShop(of: account.schoolID)?.number
         for (index, part) in parts.enumerated() {
-            let rowID: UUID = index == 0 ? id : .derived(from: id, "ledger.card.for.\(part.child.text)")
+            let rowID: UUID = index == 0 ? id : CardPayment.id(inOrder: id, of: part.child)
             try transaction.execute(
                 """
                 insert into card_payment (id, account_id, person_id, school_id, by_id, amount, fee, receipt, state, ask_at, made_at,

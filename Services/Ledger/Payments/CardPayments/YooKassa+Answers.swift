@@ -45,14 +45,21 @@ extension YooKassa {
         }
     }
 
-    /// Our word among a thing's metadata; whoever else uses the shop may have put anything there.
+    /// Our words among a payment's metadata; whoever else uses the shop may have put anything there.
     struct Metadata: Decodable, Sendable {
-        private enum CodingKeys: CodingKey { case order }
+        private enum CodingKeys: CodingKey { case order, shares }
         let order: UUID?
+        let shares: String?
 
         init(from decoder: any Decoder) {
             let text: String? = try? decoder.container(keyedBy: CodingKeys.self).decode(String.self, forKey: .order)
             order = text.flatMap(UUID.init(uuidString:))
+            shares = try? decoder.container(keyedBy: CodingKeys.self).decode(String.self, forKey: .shares)
+        }
+
+        /// Returns what we send. ЮKassa takes up to 16 keys, with names of up to 32 characters and values of up to 512.
+        static func fields(order: UUID, _ shares: [CardShare]) -> [String: String] {
+            ["order": order.text, "shares": CardShare.text(of: shares)].filter { !$0.value.isEmpty }
         }
     }
 
@@ -79,7 +86,8 @@ extension YooKassa {
                 reason: cancellation_details?.reason, isTest: test ?? false, refunded: refunded_amount?.money ?? .zero,
                 receipt: receipt_registration.map { .init(rawValue: $0) ?? .pending }, method: payment_method?.told,
                 description: description, madeAt: created_at.flatMap { Date(iso8601: $0) }, income: income_amount?.money,
-                capturedAt: captured_at.flatMap { Date(iso8601: $0) })
+                capturedAt: captured_at.flatMap { Date(iso8601: $0) },
+                shares: CardShare.read(metadata?.shares ?? "", ofTotal: amount.money))
         }
     }
 

@@ -27,7 +27,7 @@ struct YooKassa: Acquirer {
         let body = NewPayment(
             amount: Amount(order.total), capture: capturesAtOnce || order.way == .sbp,
             confirmation: Redirect(return_url: order.returnAddress), description: order.description,
-            metadata: ["order": order.id.text], receipt: order.receipt.map { Receipt($0, order.total) },
+            metadata: Metadata.fields(order: order.id, order.shares), receipt: order.receipt.map { Receipt($0, order.total) },
             payment_method_data: order.way.map { NewMethod(type: $0) }, save_payment_method: order.savesMethod)
         return try await send(.post, "/payments", body, key: order.id, Payment.self).told
     }
@@ -75,7 +75,7 @@ struct YooKassa: Acquirer {
     func debit(_ debit: CardDebit) async throws(AcquirerFailure) -> AcquirerPayment {
         let body = NewPayment(
             amount: Amount(debit.total), capture: true, description: debit.description,
-            metadata: ["order": debit.id.text], receipt: debit.receipt.map { Receipt($0, debit.total) },
+            metadata: Metadata.fields(order: debit.id, debit.shares), receipt: debit.receipt.map { Receipt($0, debit.total) },
             payment_method_id: debit.method)
         return try await send(.post, "/payments", body, key: debit.id, Payment.self).told
     }

@@ -74,7 +74,7 @@ actor BadAcquirer: Acquirer {
         orders[order.id] = order
         let payment = AcquirerPayment(
             id: id, status: .pending, total: order.total, order: order.id, payAt: "https://bank.example/\(id)",
-            card: nil, reason: nil, isTest: shop.isTest, description: order.description, madeAt: clock)
+            card: nil, reason: nil, isTest: shop.isTest, description: order.description, madeAt: clock, shares: order.shares)
         payments[id] = Made(payment: payment)
         return try answer(payment)
     }
@@ -257,7 +257,7 @@ extension BadAcquirer {
         var payment = AcquirerPayment(
             id: id, status: refusal == nil ? .succeeded : refusal == "pending" ? .pending : .canceled,
             total: debit.total, order: debit.id, payAt: nil, card: method.card,
-            reason: refusal == "pending" ? nil : refusal, isTest: shop.isTest, method: method, madeAt: clock)
+            reason: refusal == "pending" ? nil : refusal, isTest: shop.isTest, method: method, madeAt: clock, shares: debit.shares)
         if payment.status == .succeeded, debit.receipt != nil { payment.receipt = register(id).status }
         keys[debit.id] = id
         made[debit.id, default: []].append(id)

@@ -42,6 +42,8 @@ struct CardDifference: Equatable, Sendable {
     let happenedAt: Date
     /// Of a payment without a row: our name of it, as the acquirer has it.
     var orderID: UUID?
+    /// Of a payment that is on no account: for which accounts it was made, if the acquirer knows.
+    var shares: [CardShare] = []
 
     /// How long a receipt may be pending before a person must act.
     static let receiptMayTake: TimeInterval = 3 * 86_400
@@ -59,9 +61,9 @@ struct CardDifference: Equatable, Sendable {
             count += try tx.execute(
                 """
                 insert into card_difference (id, school_id, shop, kind, thing, payment_id, account_id, amount,
-                    happened_at, order_id)
+                    happened_at, order_id, shares)
                 values (\(id(at: school)), \(school), \(shop), \(kind.rawValue), \(thing), \(paymentID), \(accountID),
-                    \(amount), \(happenedAt), \(orderID))
+                    \(amount), \(happenedAt), \(orderID), \(shares.isEmpty ? nil : JSON(shares)))
                 on conflict (id) do nothing
                 """)
         }
@@ -74,13 +76,13 @@ extension CardDifference: Record {
         try self.init(
             kind: Kind(rawValue: row["kind"]) ?? .disputed, shop: row["shop"], thing: row["thing"],
             paymentID: row["payment_id"], accountID: row["account_id"], amount: row["amount"],
-            happenedAt: row["happened_at"], orderID: row["order_id"])
+            happenedAt: row["happened_at"], orderID: row["order_id"], shares: row["shares", as: JSON<[CardShare]>?.self]?.value ?? [])
     }
 }
 
 extension Transaction {
     private static let differenceRows: SQL = """
-        select kind, shop, thing, payment_id, account_id, amount, happened_at, order_id from card_difference
+        select kind, shop, thing, payment_id, account_id, amount, happened_at, order_id, shares from card_difference
         """
 
     /// The oldest hundred that wait at a school, or those of one payment.

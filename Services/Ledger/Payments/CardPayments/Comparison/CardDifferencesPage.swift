@@ -17,6 +17,8 @@ struct CardDifferencesPage: Page {
         let path: String?
         /// The acquirer's number of the payment, where we have no page of it.
         let bankNumber: String?
+        /// For which accounts a payment was made, and with which fee.
+        let shares: [String]
         /// The button that puts it right, and what it sends.
         let mendText: String?
         let mend: String?
@@ -44,12 +46,17 @@ struct CardDifferencesPage: Page {
 }
 
 extension CardDifferencesPage {
+    fileprivate struct NamedAccount: Sendable {
+        let number: String
+        let isOpen: Bool
+    }
+
     private struct Read: Sendable {
         let hasShop: Bool
         let comparison: CardComparison?
         let differences: [CardDifference]
         let count: Int
-        let numbers: [UUID: String]
+        let accounts: [UUID: NamedAccount]
 
         init(_ school: UUID, _ shops: CardShops?, in tx: borrowing Transaction) throws {
             let shop: String? = try tx.ownShop(of: school)?.number ?? shops?.installation?.number
@@ -57,10 +64,10 @@ extension CardDifferencesPage {
             comparison = try tx.cardComparison(of: shop ?? "")
             differences = try tx.cardDifferences(at: school)
             count = try tx.countOfCardDifferences(at: school)
-            let accounts: [(UUID, String)] = try tx.rows(
-                "select id, number from meals_account where id = any(\(differences.compactMap(\.accountID)))",
-                as: UUID.self, String.self)
-            numbers = Dictionary(accounts) { first, _ in first }
+            let ids: [UUID] = differences.compactMap(\.accountID) + differences.flatMap(\.shares).map(\.accountID)
+            let rows: [(UUID, String, Bool)] = try tx.rows(
+                "select id, number, is_open from meals_account where id = any(\(ids))", as: UUID.self, String.self, Bool.self)
+            accounts = Dictionary(rows.map { ($0.0, NamedAccount(number: $0.1.spacedNumber, isOpen: $0.2)) }) { first, _ in first }
         }
     }
 
@@ -83,26 +90,37 @@ extension CardDifferencesPage {
             standing: last.map { visit.tr("Payments, refunds and receipts were last compared %@.", $0) } ?? never,
             isUnderWay: isUnderWay, failure: isUnderWay ? nil : failure,
             wrong: wrong["account"] ?? wrong["difference"] ?? wrong["decision"],
-            differences: read.differences.map { Line($0, at: school, read.numbers, visit) },
+            differences: read.differences.map { Line($0, at: school, read.accounts, visit) },
             more: read.count > read.differences.count
                 ? visit.tr("The oldest %@ of %@ are shown.", "\(read.differences.count)", "\(read.count)") : nil)
     }
 }
 
 extension CardDifferencesPage.Line {
-    fileprivate init(_ difference: CardDifference, at school: UUID, _ numbers: [UUID: String], _ visit: Visit) {
+    fileprivate init(_ difference: CardDifference, at school: UUID, _ accounts: [UUID: CardDifferencesPage.NamedAccount], _ visit: Visit) {
         let mend: DecideDifference.Decision? = difference.undoesOffset ? nil : DecideDifference.Decision(mending: difference.kind)
+        let isPlaced: Bool = !difference.shares.isEmpty && difference.shares.allSatisfy { accounts[$0.accountID]?.isOpen == true }
         self.init(
             id: difference.id(at: school), title: visit.title(of: difference),
             advice: visit.advice(about: difference),
             amountText: visit.money(difference.amount.absolute),
             when: visit.format.moment(difference.happenedAt, now: visit.now),
-            account: difference.accountID.flatMap { numbers[$0]?.spacedNumber },
+            account: difference.shares.isEmpty ? difference.accountID.flatMap { accounts[$0]?.number } : nil,
             path: difference.paymentID.map {
                 Routes.address("/ledger/schools/{school}/card-payments/{payment}", school, $0)
             },
             bankNumber: difference.kind == .notCredited ? difference.thing : nil,
+            shares: difference.shares.map { Self.text(of: $0, accounts[$0.accountID], visit) },
             mendText: mend.map { visit.button(for: $0, difference.kind) }, mend: mend?.rawValue,
-            asksAccount: mend == .credit, closeText: visit.button(for: .close, difference.kind))
+            asksAccount: mend == .credit && !isPlaced, closeText: visit.button(for: .close, difference.kind))
+    }
+
+    private static func text(of share: CardShare, _ account: CardDifferencesPage.NamedAccount?, _ visit: Visit) -> String {
+        let amount: String = visit.money(share.amount)
+        let sum: String = share.fee == .zero ? amount : visit.tr("%@ and a fee of %@", amount, visit.money(share.fee))
+        guard let account else { return visit.tr("Unknown account: %@. Name the account that gets it.", sum) }
+        return account.isOpen
+            ? visit.tr("Account %@: %@", account.number, sum)
+            : visit.tr("Closed account %@: %@. Unless it owes as much, name the account that gets it.", account.number, sum)
     }
 }

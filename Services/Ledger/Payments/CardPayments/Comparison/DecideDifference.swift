@@ -9,7 +9,7 @@ struct DecideDifference {
     enum Decision: String, CaseIterable, Sendable {
         /// She has seen it or settled it outside; no money moves.
         case close
-        /// Puts a payment that was on no account on one.
+        /// Puts a payment that was on no account on its accounts.
         case credit
         /// Takes a payment that brought no money off the accounts.
         case takeOff
@@ -41,10 +41,12 @@ struct DecideDifference {
         case noAddress
     }
 
+    private typealias Part = UncreditedPayment.Part
+
     let id: UUID
     let schoolID: UUID
     let decision: Decision
-    /// The account to credit, as it was typed.
+    /// The account to credit with what has no account of its own, as it was typed.
     var account = ""
     let by: UUID
 
@@ -80,35 +82,43 @@ struct DecideDifference {
         }
     }
 
-    /// The payment gets a row of its own, so that it is refunded and compared like any other.
+    /// Each share goes to its own account. The typed account gets the shares whose accounts are unknown or closed, or the whole of a
+    /// payment without shares.
     private func credit(
         _ difference: CardDifference, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
         guard try tx.cardPayment(.acquirer(difference.thing)) == nil else { return }
-        guard let child = try tx.accounts(.typed(account), at: now).first?.personID,
-            let account = try tx.lockedAccount(.child(child), at: now),
-            account.schoolID == schoolID || account.id == difference.accountID
-        else { throw Refused.noAccount }
-        var order: CardPayment?
-        if let id = difference.paymentID { order = try tx.cardPayment(.id(id)) }
-        let fee: Money = order.flatMap { $0.total == difference.amount ? $0.fee : nil } ?? .zero
-        let amount: Money = difference.amount - fee
-        guard try tx.takes(amount, on: account) else { throw Refused.accountClosed }
-        // Under its own name, by which an automatic debit that hears of it later finds it credited.
-        var rowID: UUID = .derived(from: id, "ledger.card.found")
-        if let own = difference.orderID, try tx.cardPayment(.id(own)) == nil { rowID = own }
-        let transferID: UUID = CardPayment.transferID(of: rowID)
-        try tx.execute(
-            """
-            insert into card_payment (id, account_id, person_id, school_id, by_id, amount, fee, state, acquirer_id,
-                made_at, ended_at, transfer_id, shop)
-            values (\(rowID), \(account.id), \(child), \(schoolID), \(order?.by ?? by), \(amount), \(fee), 'credited',
-                \(difference.thing), \(difference.happenedAt), \(now), \(transferID), \(difference.shop))
-            """)
-        try tx.post(
-            TopUp(id: transferID, amount: amount, method: .bankCard, what: "", by: order?.by ?? by), to: account,
-            outbox, at: now)
-        if let payment = try tx.cardPayment(.id(rowID)) { try tx.recheck(payment, at: now) }
+        let found: UncreditedPayment = UncreditedPayment(difference: difference)
+        let typedID: UUID? = account.isEmpty ? nil : try tx.accounts(.typed(account), at: now).first?.id
+        let accounts: [UUID: Account] = try found.lockedAccounts(with: typedID, in: tx, at: now)
+        var parts: [Part] = []
+        var rest: [CardShare] = []
+        for share in difference.shares {
+            guard let own: Account = accounts[share.accountID], try tx.takes(share.amount, on: own) else {
+                rest.append(share)
+                continue
+            }
+            let isOfShop: Bool = try tx.ownShop(of: own.schoolID)?.number == tx.ownShop(of: schoolID)?.number
+            parts.append(Part(account: own, schoolID: isOfShop ? own.schoolID : schoolID, amount: share.amount, fee: share.fee))
+        }
+        if parts.isEmpty || !rest.isEmpty {
+            guard let typed: Account = typedID.flatMap({ accounts[$0] }),
+                typed.schoolID == schoolID || typed.id == difference.accountID || parts.contains(where: { $0.account.id == typed.id })
+            else { throw Refused.noAccount }
+            let fee: Money = rest.isEmpty ? try feeOfOrder(difference, in: tx) : rest.map(\.fee).total
+            let amount: Money = rest.isEmpty ? difference.amount - fee : rest.map(\.amount).total
+            let index: Int = parts.firstIndex { $0.account.id == typed.id } ?? parts.count
+            if index == parts.count { parts.append(Part(account: typed, schoolID: schoolID, amount: .zero, fee: .zero)) }
+            parts[index].amount += amount
+            parts[index].fee += fee
+            guard try tx.takes(parts[index].amount, on: typed) else { throw Refused.accountClosed }
+        }
+        try found.credit(parts, by: by, in: tx, outbox, at: now)
+    }
+
+    private func feeOfOrder(_ difference: CardDifference, in tx: borrowing Transaction) throws -> Money {
+        guard let id = difference.paymentID, let order = try tx.cardPayment(.id(id)), order.total == difference.amount else { return .zero }
+        return order.fee
     }
 
     private func takeOff(

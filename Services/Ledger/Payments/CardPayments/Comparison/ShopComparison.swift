@@ -5,8 +5,8 @@ import Postgres
 
 /// One comparison of a shop's payments, refunds and receipts with ours. It may be repeated, also side by side.
 ///
-/// What only waited for a notification is brought forward, and refunds in the cabinet are taken off. Anything else
-/// becomes a ``CardDifference``; one that waits and is not found any more goes.
+/// What only waited for a notification is brought forward, refunds in the cabinet are taken off, and payments that the database has
+/// lost are credited. Anything else becomes a ``CardDifference``; one that waits and is not found any more goes.
 struct ShopComparison: Sendable {
     let shop: CardShop
     let settle: SettleCardPayment
@@ -54,8 +54,12 @@ struct ShopComparison: Sendable {
         try await bringForward(payments, refunds)
         let made: Set<String> = Set(
             receipts.filter { $0.status == .succeeded && $0.offset == nil }.compactMap { $0.refund ?? $0.payment })
+        // A refund that is still pending is not in its payment's refunded sum.
+        let withRefund: Set<String> = Set(refunds.filter { $0.status != .canceled }.compactMap(\.payment))
         for told in payments {
-            findings += try await database.read { try compare(told, hasReceipt: made.contains(told.id), in: $0) }
+            let found: [Finding] = try await database.read { try compare(told, hasReceipt: made.contains(told.id), in: $0) }
+            if told.refunded == .zero, !withRefund.contains(told.id), try await creditIfLost(found.first?.difference) { continue }
+            findings += found
         }
         for told in refunds where told.status == .succeeded && !made.contains(told.id) {
             findings += try await database.read { try compareReceipt(of: told, in: $0) }
@@ -141,6 +145,13 @@ struct ShopComparison: Sendable {
         return findings
     }
 
+    private func creditIfLost(_ difference: CardDifference?) async throws -> Bool {
+        guard let difference, difference.kind == .notCredited else { return false }
+        return try await database.transaction {
+            try UncreditedPayment(difference: difference).creditIfLost(by: shop, in: $0, settle.outbox, at: now)
+        }
+    }
+
     /// One finding for all that the accounts still have of a payment.
     private func unpaid(
         _ shared: SharedPayment, as kind: CardDifference.Kind, in tx: borrowing Transaction
@@ -162,7 +173,7 @@ struct ShopComparison: Sendable {
         if let order, !order.state.isEnd { return [] }
         var difference = CardDifference(
             kind: .notCredited, shop: shop.number, thing: told.id, paymentID: order?.id, accountID: order?.accountID,
-            amount: total, happenedAt: told.madeAt ?? now)
+            amount: total, happenedAt: told.madeAt ?? now, shares: told.shares)
         if let order { return [Finding(difference: difference, schools: [order.schoolID])] }
         difference.orderID = told.order
         let served: [UUID] = try tx.rows(
@@ -170,10 +181,12 @@ struct ShopComparison: Sendable {
             select b.school_id from school_books b left join school_shop s on s.school_id = b.school_id
             where s.shop = \(shop.number) or s.shop is null and \(shop.isInstallations)
             """, as: UUID.self)
-        let numbers: [String] = (told.description ?? "").split { !$0.isNumber }.map(String.init)
+        let numbers: [String] = (told.shares.isEmpty ? told.description ?? "" : "").split { !$0.isNumber }.map(String.init)
         let named: [(UUID, UUID)] = try tx.rows(
-            "select id, school_id from meals_account where number = any(\(numbers)) and school_id = any(\(served))",
-            as: UUID.self, UUID.self)
+            """
+            select id, school_id from meals_account
+            where (number = any(\(numbers)) or id = any(\(told.shares.map(\.accountID)))) and school_id = any(\(served))
+            """, as: UUID.self, UUID.self)
         if named.count == 1 { difference.accountID = named.first?.0 }
         if !named.isEmpty { return [Finding(difference: difference, schools: Set(named.map(\.1)))] }
         // The installation's shop may serve strangers to each other.
