@@ -92,7 +92,7 @@ import Web
         MergingRoutes(cabinet: cabinet).add(to: &book)
         protections.add(to: &book, parts.database)
         book.askAgain(before: .get, "/identity/schools/{school}/export.zip")
-        return book
+        return warning(.office, in: book, parts)
     }
 
     static let republications: [Republication] = [

@@ -65,7 +65,7 @@ struct LossNotice: Sendable {
                 select exists (
                     select from protective_act where state = 'failed' and kind = any(\(kinds)) and school_id = any(array(
                         select held.school_id from \(Directory.rolesHeld) held
-                        where held.person_id = \(person) and held.role = \(reader.role.rawValue)))) as are_listed
+                        where held.person_id = \(person) and held.role = any(\(reader.roles.map(\.rawValue)))))) as are_listed
             ) acts
             left join (
                 select one.*, md5(concat_ws(' ', \(person.text)::text, one.service, extract(epoch from one.ends_at)::bigint))::uuid as id
@@ -99,7 +99,7 @@ struct LossNotice: Sendable {
 extension SchoolService {
     /// Returns the routes with the notice of lost writes above a role's first page, and with the form that confirms it.
     public static func warning(_ reader: LossReader, in routes: RouteBook, _ parts: Parts) -> RouteBook {
-        let kinds: [String] = protections.readers.filter { $0.value.roles[reader.role] != nil }.map(\.key)
+        let kinds: [String] = protections.readers.filter { kind in reader.roles.contains { kind.value.roles[$0] != nil } }.map(\.key)
         let notice: LossNotice = LossNotice(reader: reader, service: name, kinds: kinds, database: parts.database)
         var book: RouteBook = routes
         book.showNotice(above: reader.route) { try await notice.notice(for: $0) }

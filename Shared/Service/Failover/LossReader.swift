@@ -3,22 +3,24 @@ import Web
 
 /// Who is told of lost writes on his first page, and what he has to check.
 public enum LossReader: Sendable {
-    case director, nurse, gateGuard, accountant
+    case director, office, nurse, gateGuard, accountant
 
     private static let services: [String] = ["identity", "access", "canteen", "ledger", "journal", "notifier"]
 
-    var role: Role {
+    var roles: [Role] {
         switch self {
-        case .director: .director
-        case .nurse: .nurse
-        case .gateGuard: .gateGuard
-        case .accountant: .accountant
+        case .director: [.director]
+        case .office: [.curator, .secretary]
+        case .nurse: [.nurse]
+        case .gateGuard: [.gateGuard]
+        case .accountant: [.accountant]
         }
     }
 
     var firstPage: String {
         switch self {
         case .director: "/journal/school"
+        case .office: "/identity/people"
         case .nurse: "/canteen/diets"
         case .gateGuard: "/access/inside"
         case .accountant: "/ledger/desk"
@@ -30,7 +32,7 @@ public enum LossReader: Sendable {
         switch self {
         case .director: "/journal/schools/{school}/today"
         case .gateGuard: "/access/schools/{school}/inside"
-        case .nurse, .accountant: firstPage
+        case .office, .nurse, .accountant: firstPage
         }
     }
 
@@ -44,11 +46,11 @@ public enum LossReader: Sendable {
     /// Returns links to those of the services' lists of unapplied protective acts that concern the reader.
     func links(to services: Set<String>, _ visit: Visit) -> [LinkRow.Link] {
         let lists: [(service: String, title: String, readers: [LossReader])] = [
-            ("identity", visit.tr("Rights and consents"), [.director]),
-            ("access", visit.tr("Devices at the entrance"), [.director]),
-            ("canteen", visit.tr("Allergies and buffet bans"), [.director, .nurse]),
-            ("ledger", visit.tr("Limits of spending"), [.director]),
-            ("notifier", visit.tr("Applications for alerts"), [.director]),
+            ("identity", visit.tr("Rights and consents"), [.office]),
+            ("access", visit.tr("Devices at the entrance"), [.office]),
+            ("canteen", visit.tr("Allergies and buffet bans"), [.office, .nurse]),
+            ("ledger", visit.tr("Limits of spending"), [.office]),
+            ("notifier", visit.tr("Applications for alerts"), [.office]),
         ]
         return lists.filter { services.contains($0.service) && $0.readers.contains(self) }
             .map { LinkRow.Link($0.title, "/\($0.service)/protections") }

@@ -182,6 +182,7 @@ import Testing
             for (login, isReader) in [("v.zueva", false), ("i.savina", true)] {
                 let browser: Browser = Browser(client)
                 _ = try await Story(school: school).signIn(browser, login)
+                try await expectEqual(browser.get("/identity/people").body.contains("/identity/protections"), isReader)
                 let page: String = try await browser.get("/identity/protections").body
                 expectEqual(page.contains("Новикова") && page.contains("Ветрова Анна"), isReader)
                 _ = try await browser.post("/identity/protections", ["act": act.text])

@@ -45,7 +45,6 @@ import Testing
             let pages: [String: String] = Self.firstPages(of: school)
             for page in pages.values { try await expectEqual(Self.shown(on: page, at: school), [], "\(page)") }
             try await Self.lose(hoursAgo: 5, at: school)
-            try await expect(school.page(as: "HEAD", "/journal/schools/\(school.school)/today").contains("/identity/protections"))
             var first: [String: [String]] = [:]
             for (service, page) in pages { first[service] = try await Self.shown(on: page, at: school) }
             expectEqual(first.values.map(\.count), [1, 1, 1, 1])
