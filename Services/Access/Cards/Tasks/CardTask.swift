@@ -44,18 +44,20 @@ struct CardTask: Sendable, Equatable {
 
     /// Returns a school's batches, blocks first.
     static func batches(at school: UUID, withDoneAt moment: Date? = nil, in tx: borrowing Transaction) throws -> [Batch] {
-        try tx.records(
-            """
-            select l.device_id, l.system, l.places, t.should_open, max(t.revision) as revision,
-                count(*) filter (where \(waits)) as tasks, count(*) filter (where t.opens = t.should_open) as done
-            from own_list l join own_list_card t on t.list_id = l.device_id where \(listed(at: school, moment))
-            group by l.device_id, t.should_open order by t.should_open, l.device_id
-            """
-        ) { row in
+        try tx.records(batchesQuery(at: school, withDoneAt: moment)) { row in
             try Batch(
                 list: row["device_id"], system: row["system"], places: row["places"], shouldOpen: row["should_open"], count: row["tasks"],
                 done: row["done"], revision: row["revision"])
         }
+    }
+
+    static func batchesQuery(at school: UUID, withDoneAt moment: Date? = nil) -> SQL {
+        """
+        select l.device_id, l.system, l.places, t.should_open, max(t.revision) as revision,
+            count(*) filter (where \(waits)) as tasks, count(*) filter (where t.opens = t.should_open) as done
+        from own_list l join own_list_card t on t.list_id = l.device_id where \(listed(at: school, moment))
+        group by l.device_id, t.should_open order by t.should_open, l.device_id
+        """
     }
 
     /// Returns a part of a school's tasks in the order of their batches. Blocked cards precede those of leavers, since one may be stolen.

@@ -66,6 +66,18 @@ struct GateLog: Sendable {
     var before: UUID?
 
     func entries(limit: Int, in tx: borrowing Transaction) throws -> [Entry] {
+        try tx.records(query(limit: limit, in: tx)) { row in
+            try Entry(
+                id: row["id"], occurredAt: row["occurred_at"], person: row["person_id"], place: row["place", as: String?.self] ?? "",
+                direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), isTakenBack: row["is_taken_back"],
+                correction: row["correction"], card: row["card"], reason: row["reason"], wasLetThrough: row["was_let_through"],
+                isTimeUnknown: row["is_time_unknown"], isDoubtful: row["is_doubtful"],
+                isUncounted: row["is_uncounted", as: Bool?.self] == true)
+        }
+    }
+
+    /// Returns the query of the entries. Only a search by a card's number needs statements to build it.
+    func query(limit: Int, in tx: borrowing Transaction) throws -> SQL {
         var wanted: SQL = "t.school_id = \(school)"
         if let day { wanted = "\(wanted) and t.day = \(day)" }
         if let device { wanted = "\(wanted) and t.device_id = \(device)" }
@@ -98,8 +110,7 @@ struct GateLog: Sendable {
                     order by t.day desc, t.occurred_at desc fetch first (\(limit)) rows with ties) t
                 """
             } ?? "passage t where \(passages)"
-        return try tx.records(
-            """
+        return """
             with entry as (
                 select id, occurred_at, person_id, device_id, direction, false as is_taken_back, is_corrected, null::text as card,
                     null::text as reason, false as was_let_through, is_time_unknown, false as is_doubtful
@@ -124,14 +135,6 @@ struct GateLog: Sendable {
             from (select * from entry where \(older) order by occurred_at desc, id desc limit \(limit)) e
             order by e.occurred_at desc, e.id desc
             """
-        ) { row in
-            try Entry(
-                id: row["id"], occurredAt: row["occurred_at"], person: row["person_id"], place: row["place", as: String?.self] ?? "",
-                direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), isTakenBack: row["is_taken_back"],
-                correction: row["correction"], card: row["card"], reason: row["reason"], wasLetThrough: row["was_let_through"],
-                isTimeUnknown: row["is_time_unknown"], isDoubtful: row["is_doubtful"],
-                isUncounted: row["is_uncounted", as: Bool?.self] == true)
-        }
     }
 
     /// The refused cards that are one of these numbers, as their devices wrote them.

@@ -46,7 +46,7 @@ struct GuardDesk: Encodable, Sendable {
 
 extension GuardDesk {
     init(for visit: Visit, _ database: Database) async throws {
-        self = try await database.read { try GuardDesk(for: visit, in: $0) }
+        self = try await database.read(keepingPlans: true) { try GuardDesk(for: visit, in: $0) }
     }
 
     init(for visit: Visit, in tx: borrowing Transaction) throws {
@@ -55,19 +55,25 @@ extension GuardDesk {
         // A live page is drawn long after its request.
         let now = max(visit.now, Date())
         let log = GateLog(school: school, day: visit.zone.day(of: now))
-        let refusals = try GateLog(school: school, day: log.day, isRefusalsOnly: true).entries(limit: 1, in: tx)
-            .filter { $0.occurredAt > now - Self.refusalStays }
+        let refusalLog: GateLog = GateLog(school: school, day: log.day, isRefusalsOnly: true)
+        let own: [SQL] = [
+            try refusalLog.query(limit: 1, in: tx), try log.query(limit: Self.lastPassages, in: tx), FireSwitch.query(school: school),
+            RollCall.query(at: school), CardTask.batchesQuery(at: school),
+        ]
+        try tx.prefetch(own + InsideList.queries(at: school, now: now, for: visit) + PermissionRow.queries(at: school, on: visit.today))
+        let present: PeopleInside = try PeopleInside(at: school, on: visit.today, now: now, in: tx)
+        let refusals = try refusalLog.entries(limit: 1, in: tx).filter { $0.occurredAt > now - Self.refusalStays }
         let latest = try log.lines(of: refusals + log.entries(limit: Self.lastPassages, in: tx), for: visit, in: tx)
         let read = (
             refused: refusals.isEmpty ? nil : latest.first, lines: Array(latest.dropFirst(refusals.count)),
             fire: try FireSwitch(school: school, for: visit, in: tx),
             call: try RollCall.all(at: school, in: tx).last { $0.isRunning(at: now) },
             record: try Directory.school(school, in: tx),
-            found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
+            found: typed.isEmpty ? [] : try Self.find(typed, at: school, present, for: visit, in: tx)
         )
         let keepsCards: Bool =
             try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: visit.today, in: tx) == .allowed
-        list = try InsideList(of: read.record, keepsCards: keepsCards, for: visit, in: tx)
+        list = try InsideList(of: read.record, present: present, now: now, keepsCards: keepsCards, for: visit, in: tx)
         fire = read.fire
         permissions = try PermissionRow.today(at: school, for: visit, in: tx)
         cardTasks = try CardTasksNotice.of(school, keepsCards: keepsCards, for: visit, in: tx)
@@ -83,9 +89,10 @@ extension GuardDesk {
         }
     }
 
-    private static func find(_ typed: String, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [Found] {
+    private static func find(
+        _ typed: String, at school: UUID, _ present: PeopleInside, for visit: Visit, in tx: borrowing Transaction
+    ) throws -> [Found] {
         let search = try GateSearch(typed, at: school, on: visit.today, in: tx)
-        let present = try PeopleInside(at: school, on: visit.today, now: max(visit.now, Date()), in: tx)
         let inside: [UUID: Date] = present.since
         func state(_ since: Date?) -> String {
             since.map { visit.tr("at school since %@", visit.format.time($0)) } ?? visit.tr("not in the building")

@@ -45,37 +45,46 @@ struct InsideList: Encodable, Sendable, Equatable {
 extension InsideList {
     private typealias OddReading = (isCard: Bool, at: Date, subject: String, detail: String)
 
-    /// Returns the latest unknown cards with their gates, and the latest unreadable messages with their devices and outcomes.
-    private static func oddReadings(at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [OddReading] {
-        try tx.rows(
-            """
-            (select true, r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
-                select received_at, card from reading
-                where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
-                    and not exists (
-                        -- A blocked card and a leaver's stand among the refusals, with a name.
-                        select from refusal f
-                        where f.school_id = \(school) and f.day >= \(visit.today - 1) and f.device_id = device.id
-                            and f.occurred_at = reading.occurred_at and f.card = reading.card and f.person_id is not null)
-                offset 0) r
-            where device.school_id = \(school) order by r.received_at desc limit 10)
-            union all
-            (select false, received_at, coalesce(device.own_name, device_name), outcome
-            from raw_reading join device on device.name = device_name
-            where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
-            order by received_at desc limit 10)
-            order by 2 desc
-            """, as: Bool.self, Date.self, String.self, String.self)
+    /// Returns the list's queries with few rows, for the page to prefetch.
+    static func queries(at school: UUID, now: Date, for visit: Visit) -> [SQL] {
+        [
+            oddReadingsQuery(at: school, for: visit), Presence.byHandQuery(school: school, on: visit.today, at: now),
+            Visitor.query(at: school, on: visit.today), GateGaps.query(of: [school]),
+        ]
     }
 
-    init(of record: SchoolRecord?, keepsCards: Bool, for visit: Visit, in tx: borrowing Transaction) throws {
+    /// Returns the query of the latest unknown cards with their gates, and the latest unreadable messages with their devices and outcomes.
+    private static func oddReadingsQuery(at school: UUID, for visit: Visit) -> SQL {
+        """
+        (select true, r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
+            select received_at, card from reading
+            where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
+                and not exists (
+                    -- A blocked card and a leaver's stand among the refusals, with a name.
+                    select from refusal f
+                    where f.school_id = \(school) and f.day >= \(visit.today - 1) and f.device_id = device.id
+                        and f.occurred_at = reading.occurred_at and f.card = reading.card and f.person_id is not null)
+            offset 0) r
+        where device.school_id = \(school) order by r.received_at desc limit 10)
+        union all
+        (select false, received_at, coalesce(device.own_name, device_name), outcome
+        from raw_reading join device on device.name = device_name
+        where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
+        order by received_at desc limit 10)
+        order by 2 desc
+        """
+    }
+
+    init(
+        of record: SchoolRecord?, present: PeopleInside, now: Date, keepsCards: Bool, for visit: Visit, in tx: borrowing Transaction
+    ) throws {
         let school = try visit.uuid("school")
         let today = visit.today
-        let present = try PeopleInside(at: school, on: today, now: max(visit.now, Date()), in: tx)
-        let readings: [OddReading] = try Self.oddReadings(at: school, for: visit, in: tx)
+        let readings: [OddReading] = try tx.rows(
+            Self.oddReadingsQuery(at: school, for: visit), as: Bool.self, Date.self, String.self, String.self)
         let read = (
             inside: present.since,
-            byHand: try Presence.letInByHand(school: school, on: today, in: tx),
+            byHand: try Presence.letInByHand(school: school, on: today, at: now, in: tx),
             visitors: try Visitor.inside(school: school, on: today, in: tx),
             pupils: try Attending.pupils(at: school, on: today, in: tx),
             gone: try Directory.children(Attending.moved(from: school, on: today, in: tx), in: tx).filter { $0.isGone(from: school) },
@@ -196,7 +205,7 @@ extension InsidePage {
     init(for visit: Visit, _ database: Database) async throws {
         title = visit.tr("Who is inside now")
         let school = try visit.uuid("school")
-        let (desk, restricted) = try await database.read { tx in
+        let (desk, restricted) = try await database.read(keepingPlans: true) { tx in
             try (GuardDesk(for: visit, in: tx), RestrictedPickups.lines(at: school, for: visit, in: tx))
         }
         restrictions = restricted

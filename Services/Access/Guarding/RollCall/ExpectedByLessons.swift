@@ -164,15 +164,7 @@ struct ExpectedByLessons: Sendable {
     /// Gates know that if one of them has reported a passage today, none through which people enter is silent, and no data are missing.
     static func unwatchedBuildings(of school: SchoolRecord, at moment: Date, in tx: borrowing Transaction) throws -> [UUID: Reason] {
         let gates: [(UUID?, Bool, Bool, JSON<PassagesConfirmed>?)] = try tx.rows(
-            """
-            select building_id,
-                id = any(array(
-                    select distinct device_id from passage where school_id = \(school.id) and day = \(school.zone.day(of: moment)))),
-                direction is distinct from 'left' and exists (
-                    select from device_silence s where s.device_id = device.id and not s.ended and s.since >= \(DeviceHealth.heard)),
-                (select confirmation from gate_confirmation where school_id = \(school.id))
-            from device where school_id = \(school.id) and not ended
-            """, as: UUID?.self, Bool.self, Bool.self, JSON<PassagesConfirmed>?.self)
+            gatesQuery(of: school, at: moment), as: UUID?.self, Bool.self, Bool.self, JSON<PassagesConfirmed>?.self)
         let overdue: [UUID] = gates.first?.3?.value.overdue(at: moment).map(\.buildingID) ?? []
         return Set(school.buildings.map(\.id) + [school.id]).reduce(into: [:]) { found, building in
             let own: [(UUID?, Bool, Bool, JSON<PassagesConfirmed>?)] = gates.filter { school.buildingID(named: $0.0) == building }
@@ -182,6 +174,18 @@ struct ExpectedByLessons: Sendable {
                 found[building] = .silentGate
             }
         }
+    }
+
+    static func gatesQuery(of school: SchoolRecord, at moment: Date) -> SQL {
+        """
+        select building_id,
+            id = any(array(
+                select distinct device_id from passage where school_id = \(school.id) and day = \(school.zone.day(of: moment)))),
+            direction is distinct from 'left' and exists (
+                select from device_silence s where s.device_id = device.id and not s.ended and s.since >= \(DeviceHealth.heard)),
+            (select confirmation from gate_confirmation where school_id = \(school.id))
+        from device where school_id = \(school.id) and not ended
+        """
     }
 }
 

@@ -100,14 +100,16 @@ struct RollCall: Sendable, Equatable {
 
     /// Returns all of a school's stored roll calls, oldest first.
     static func all(at school: UUID, in tx: borrowing Transaction) throws -> [RollCall] {
-        let starts: [Start] = try tx.records(
-            "select id, began_at, ended_at, begun_by, building_id, alternative_began_at from roll_call_start where school_id = \(school)"
-        ) { row in
+        let starts: [Start] = try tx.records(query(at: school)) { row in
             try Start(
                 id: row["id"], beganAt: row["began_at"], endedAt: row["ended_at"], begunBy: row["begun_by"], building: row["building_id"],
                 alternativeBeganAt: row["alternative_began_at"])
         }
         return merged(starts)
+    }
+
+    static func query(at school: UUID) -> SQL {
+        "select id, began_at, ended_at, begun_by, building_id, alternative_began_at from roll_call_start where school_id = \(school)"
     }
 
     /// The roll call of a start at one of these schools.

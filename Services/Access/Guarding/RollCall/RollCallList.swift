@@ -125,6 +125,9 @@ extension RollCallList {
         mayEnd = try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(school.id)
         let classes = try Directory.roles(of: visit.viewer.personID, in: tx).filter { $0.schoolID == school.id }.compactMap(\.classID)
         own = try Directory.classes(classes, in: tx).filter { !$0.hasEnded }.map(\.name).min().map(Roll.id(of:))
+        try tx.prefetch([
+            RollCall.query(at: school.id), FireMode.isOnQuery(school: school.id), ExpectedByLessons.gatesQuery(of: school, at: visit.now),
+        ])
         let calls: [RollCall] = try RollCall.all(at: school.id, in: tx)
         let isAlarm: Bool = try FireMode.isOn(school: school.id, in: tx) || calls.contains { $0.isRunning(at: visit.now) }
         let sight = try RollSight(of: visit.viewer, at: school.id, on: school.zone.day(of: visit.now), isAlarm: isAlarm, in: tx)

@@ -55,24 +55,31 @@ struct Visitor: Sendable, Equatable {
     // MARK: - Kept
 
     private static func found(_ condition: SQL, on day: Day, in tx: borrowing Transaction) throws -> [Visitor] {
-        try tx.records(
-            """
-            select v.id, v.school_id, v.number, v.full_name, v.purpose, v.document, v.host_person_id, v.from_on, v.until_on, v.begins,
-                v.ends, v.announced_by, v.cancelled_at is not null as is_cancelled, came.entered_at, came.left_at
-            from visitor v left join lateral (
-                select entered_at, left_at from visit where visitor_id = v.id and day = \(day) order by entered_at desc limit 1
-            ) came on true
-            where \(condition)
-            order by v.from_on, v.begins nulls last, \(SQL.nameOrder(text: "v.full_name")), v.id
-            """, as: Visitor.self)
+        try tx.records(query(where: condition, on: day), as: Visitor.self)
+    }
+
+    private static func query(where condition: SQL, on day: Day) -> SQL {
+        """
+        select v.id, v.school_id, v.number, v.full_name, v.purpose, v.document, v.host_person_id, v.from_on, v.until_on, v.begins,
+            v.ends, v.announced_by, v.cancelled_at is not null as is_cancelled, came.entered_at, came.left_at
+        from visitor v left join lateral (
+            select entered_at, left_at from visit where visitor_id = v.id and day = \(day) order by entered_at desc limit 1
+        ) came on true
+        where \(condition)
+        order by v.from_on, v.begins nulls last, \(SQL.nameOrder(text: "v.full_name")), v.id
+        """
     }
 
     /// Everybody whom a school expects on a day, and everybody who came.
     static func all(at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [Visitor] {
-        try found(
-            """
+        try tx.records(query(at: school, on: day), as: Visitor.self)
+    }
+
+    static func query(at school: UUID, on day: Day) -> SQL {
+        let isExpected: SQL = """
             v.school_id = \(school) and \(day) between v.from_on and v.until_on and (v.cancelled_at is null or came.entered_at is not null)
-            """, on: day, in: tx)
+            """
+        return query(where: isExpected, on: day)
     }
 
     /// Returns the visitors in the building, for the guard in the evening and for the roll call after an evacuation.

@@ -49,9 +49,10 @@ enum GateGaps {
     }
 
     private static func stored(of schools: [UUID], in tx: borrowing Transaction) throws -> [PassagesConfirmed] {
-        try tx.rows("select confirmation from gate_confirmation where school_id = any(\(schools))", as: JSON<PassagesConfirmed>.self)
-            .map(\.value)
+        try tx.rows(query(of: schools), as: JSON<PassagesConfirmed>.self).map(\.value)
     }
+
+    static func query(of schools: [UUID]) -> SQL { "select confirmation from gate_confirmation where school_id = any(\(schools))" }
 }
 
 extension PassagesConfirmed {

@@ -113,13 +113,15 @@ extension Presence {
     }
 
     /// Who of those inside was let in by the guard, without a card.
-    static func letInByHand(school: UUID, on day: Day, at now: Date = Date(), in transaction: borrowing Transaction) throws -> Set<UUID> {
-        Set(
-            try transaction.rows(
-                """
-                select person_id from presence
-                where school_id = \(school) and \(isInside(on: day, at: now))
-                    and last_device_id in (select id from device where device.school_id = \(school) and \(Device.isDesk))
-                """, as: UUID.self))
+    static func letInByHand(school: UUID, on day: Day, at now: Date, in transaction: borrowing Transaction) throws -> Set<UUID> {
+        Set(try transaction.rows(byHandQuery(school: school, on: day, at: now), as: UUID.self))
+    }
+
+    static func byHandQuery(school: UUID, on day: Day, at now: Date) -> SQL {
+        """
+        select person_id from presence
+        where school_id = \(school) and \(isInside(on: day, at: now))
+            and last_device_id in (select id from device where device.school_id = \(school) and \(Device.isDesk))
+        """
     }
 }

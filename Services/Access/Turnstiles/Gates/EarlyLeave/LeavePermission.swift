@@ -48,12 +48,18 @@ struct LeavePermission: Sendable, Equatable {
 
     /// Returns a school's valid permissions for a day.
     static func of(school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [LeavePermission] {
-        try holding("l.school_id = \(school) and l.day = \(day)", in: tx)
+        try tx.records(query(school: school, on: day), as: LeavePermission.self)
     }
+
+    static func query(school: UUID, on day: Day) -> SQL { standing("l.school_id = \(school) and l.day = \(day) and \(holds)") }
 
     /// Returns a school's permissions for these days that would hold if their givers' rights were not ended or restricted.
     static func lapsed(at school: UUID, on days: [Day], in tx: borrowing Transaction) throws -> [LeavePermission] {
-        days.isEmpty ? [] : try standing("l.school_id = \(school) and l.day = any(\(days)) and \(isInClass) and not (\(hasRights))", in: tx)
+        days.isEmpty ? [] : try tx.records(lapsedQuery(at: school, on: days), as: LeavePermission.self)
+    }
+
+    static func lapsedQuery(at school: UUID, on days: [Day]) -> SQL {
+        standing("l.school_id = \(school) and l.day = any(\(days)) and \(isInClass) and not (\(hasRights))")
     }
 
     /// Whether it has lapsed because its giver, who keeps his rights, may not take the child from school.
@@ -84,16 +90,15 @@ struct LeavePermission: Sendable, Equatable {
 
     /// Returns the permissions that match a condition, are not withdrawn, and hold on their day.
     private static func holding(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
-        try standing("\(condition) and \(holds)", in: tx)
+        try tx.records(standing("\(condition) and \(holds)"), as: LeavePermission.self)
     }
 
-    /// Returns the permissions that match a condition and are not withdrawn.
-    private static func standing(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
-        try tx.records(
-            """
-            select l.id, l.person_id, l.day, l.from_time, l.is_by_teacher, l.given_by from leave_permission l
-            where \(condition) and l.withdrawn_at is null order by l.day, l.from_time, l.id, l.person_id
-            """, as: LeavePermission.self)
+    /// Returns the query of the permissions that match a condition and are not withdrawn.
+    private static func standing(_ condition: SQL) -> SQL {
+        """
+        select l.id, l.person_id, l.day, l.from_time, l.is_by_teacher, l.given_by from leave_permission l
+        where \(condition) and l.withdrawn_at is null order by l.day, l.from_time, l.id, l.person_id
+        """
     }
 
     /// Withdraws a permission from those of these pupils who have it. What is withdrawn stays on record.

@@ -59,19 +59,7 @@ extension PermissionRow {
 
     /// Returns a row for each note by which a parent or staff let one of these pupils out of today's lessons.
     static func notes(at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
-        let today: Day = visit.today
-        let notes: [LeavingNote] = try tx.records(
-            """
-            select n.person_id, n.first_lesson, \(PupilsDay.noteJSON) as note, n.leaves_at, n.written_by, n.is_by_staff,
-                \(Directory.dayPlaces(of: "n.person_id", on: "\(today)", unlessIn: "n.class_id")) as places,
-                coalesce(
-                    (select min((lesson ->> 'starts')::time) from class_hours h, jsonb_array_elements(h.lessons) lesson
-                    where h.class_id = n.class_id and h.day = n.from_on and (lesson ->> 'number')::integer = n.first_lesson),
-                    n.away_from) as starts
-            from noted_absence n
-            where \(isListed(at: school, on: today)) and \(PupilsDay.noteHolds)
-            order by n.first_lesson, n.leaves_at, n.id
-            """, as: LeavingNote.self)
+        let notes: [LeavingNote] = try tx.records(notesQuery(at: school, on: visit.today), as: LeavingNote.self)
         let ids: [UUID] = Set(notes.compactMap(\.writtenBy)).sorted()
         let writers: [UUID: PersonRecord] = try ids.isEmpty ? [:] : Directory.people(ids, in: tx)
         return notes.compactMap { (note: LeavingNote) -> PermissionRow? in
@@ -86,5 +74,19 @@ extension PermissionRow {
                 who: withClass(name(pupil), of: pupil), when: note.when(at: school, visit),
                 source: note.writtenBy.flatMap { writers[$0] }.map { "\(role): \($0.name.initials)" } ?? role, pupil: pupil.id)
         }
+    }
+
+    static func notesQuery(at school: UUID, on today: Day) -> SQL {
+        """
+        select n.person_id, n.first_lesson, \(PupilsDay.noteJSON) as note, n.leaves_at, n.written_by, n.is_by_staff,
+            \(Directory.dayPlaces(of: "n.person_id", on: "\(today)", unlessIn: "n.class_id")) as places,
+            coalesce(
+                (select min((lesson ->> 'starts')::time) from class_hours h, jsonb_array_elements(h.lessons) lesson
+                where h.class_id = n.class_id and h.day = n.from_on and (lesson ->> 'number')::integer = n.first_lesson),
+                n.away_from) as starts
+        from noted_absence n
+        where \(isListed(at: school, on: today)) and \(PupilsDay.noteHolds)
+        order by n.first_lesson, n.leaves_at, n.id
+        """
     }
 }

@@ -7,26 +7,41 @@ import Web
 extension PermissionRow {
     private static let fewestJoined: Int = 4
 
-    /// Returns the guard's list of who may leave a school today, whatever its rule is. An empty list takes one statement.
-    static func today(at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
-        let day: Day = visit.today
-        let named: [UUID] = try tx.rows(
-            """
+    /// Returns the queries from which the guard's list is made, for a page that prefetches them with its own.
+    static func queries(at school: UUID, on day: Day) -> [SQL] {
+        [
+            namedQuery(at: school, on: day), LeavePermission.lapsedQuery(at: school, on: [day]), TripPlace.query(school: school, on: day),
+            LeavePermission.query(school: school, on: day), notesQuery(at: school, on: day),
+        ]
+    }
+
+    /// Returns the query of the pupils whom the list may name, each with whether the gates show that he has gone out.
+    private static func namedQuery(at school: UUID, on day: Day) -> SQL {
+        """
+        select person_id, exists (
+            select from presence p
+            where p.person_id = named.person_id and p.school_id = \(school) and p.day = \(day) and not p.is_inside offset 0)
+        from (
             select person_id from leave_permission where school_id = \(school) and day = \(day) and withdrawn_at is null
             union select person_id from noted_absence n where \(isListed(at: school, on: day))
             union select person_id from trip_place where school_id = \(school) and until_on >= \(day) and from_on <= \(day) and not ended
-            """, as: UUID.self)
+        ) named
+        """
+    }
+
+    /// Returns the guard's list of who may leave a school today, whatever its rule is. An empty list takes one statement.
+    static func today(at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
+        let day: Day = visit.today
+        let named: [(id: UUID, isGone: Bool)] = try tx.rows(namedQuery(at: school, on: day), as: UUID.self, Bool.self)
         guard !named.isEmpty else { return [] }
-        let pupils: [ChildRecord] = try Directory.attending(school, among: named, on: day, in: tx)
+        let pupils: [ChildRecord] = try Directory.attending(school, among: named.map(\.id), on: day, in: tx)
         let all: [PermissionRow] =
             try lapsed(at: school, of: pupils, for: visit, in: tx)
             + trips(TripPlace.of(school: school, on: day, in: tx), of: pupils, for: visit)
             + rows(LeavePermission.of(school: school, on: day, in: tx), of: pupils, withdrawal: nil, for: visit, in: tx)
             + notes(at: school, of: pupils, for: visit, in: tx)
         let restricted: [UUID: [PersonRecord]] = try Directory.restrictedParents(of: all.compactMap(\.pupil), on: day, in: tx)
-        let gone: [UUID] = try tx.rows(
-            "select person_id from presence where person_id = any(\(named)) and school_id = \(school) and day = \(day) and not is_inside",
-            as: UUID.self)
+        let gone: [UUID] = named.filter(\.isGone).map(\.id)
         let warned: [PermissionRow] = all.map { (row: PermissionRow) -> PermissionRow in
             var shown: PermissionRow = row
             shown.restriction = row.pupil.flatMap { restricted[$0] }.map { RestrictedPickups.warning(against: $0, visit) }

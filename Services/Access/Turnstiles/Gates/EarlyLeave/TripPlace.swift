@@ -19,17 +19,19 @@ struct TripPlace: Sendable, Equatable {
 
     /// Returns the places on a school's trips of a day, the earliest trip first.
     static func of(school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [TripPlace] {
-        try tx.records(
-            """
-            select trip_id, person_id, title, from_on, until_on, leaves_at, returns_at from trip_place
-            where school_id = \(school) and until_on >= \(day) and from_on <= \(day) and not ended
-            order by from_on, leaves_at, trip_id
-            """
-        ) { row in
+        try tx.records(query(school: school, on: day)) { row in
             try TripPlace(
                 tripID: row["trip_id"], personID: row["person_id"], title: row["title"], from: row["from_on"],
                 until: row["until_on"], leavesAt: row["leaves_at"], returnsAt: row["returns_at"])
         }
+    }
+
+    static func query(school: UUID, on day: Day) -> SQL {
+        """
+        select trip_id, person_id, title, from_on, until_on, leaves_at, returns_at from trip_place
+        where school_id = \(school) and until_on >= \(day) and from_on <= \(day) and not ended
+        order by from_on, leaves_at, trip_id
+        """
     }
 
     static func store(_ received: Received<TripPlaceChanged>, in tx: borrowing Transaction) throws {

@@ -17,17 +17,22 @@ struct FireMode: Sendable, Equatable {
     var isUnsent: Bool = false
 
     static func isOn(school: UUID, in tx: borrowing Transaction) throws -> Bool {
-        try tx.first("select exists (select from fire_mode where school_id = \(school) and ended_at is null)", as: Bool.self) ?? false
+        try tx.first(isOnQuery(school: school), as: Bool.self) ?? false
     }
+
+    static func isOnQuery(school: UUID) -> SQL { "select exists (select from fire_mode where school_id = \(school) and ended_at is null)" }
 
     /// Returns a school's latest periods of fire mode, the current one first.
     static func latest(_ count: Int, school: UUID, in tx: borrowing Transaction) throws -> [FireMode] {
-        try tx.records(
-            """
-            select f.started_at, f.started_by, (select place from device where id = f.device_id) as place, f.ended_at, f.ended_by,
-                exists (select from unsent_gate_mode where school_id = f.school_id) as is_unsent
-            from fire_mode f where f.school_id = \(school) order by f.ended_at is null desc, f.started_at desc limit \(count)
-            """, as: FireMode.self)
+        try tx.records(latestQuery(count, school: school), as: FireMode.self)
+    }
+
+    static func latestQuery(_ count: Int, school: UUID) -> SQL {
+        """
+        select f.started_at, f.started_by, (select place from device where id = f.device_id) as place, f.ended_at, f.ended_by,
+            exists (select from unsent_gate_mode where school_id = f.school_id) as is_unsent
+        from fire_mode f where f.school_id = \(school) order by f.ended_at is null desc, f.started_at desc limit \(count)
+        """
     }
 
     /// Handles a report of a device's fire input. Every active report starts the mode, even after somebody ended it.

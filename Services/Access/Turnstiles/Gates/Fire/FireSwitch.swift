@@ -16,6 +16,9 @@ struct FireSwitch: Encodable, Sendable, Equatable {
 }
 
 extension FireSwitch {
+    /// Returns the only query of the guard's switch outside an alarm.
+    static func query(school: UUID) -> SQL { FireMode.latestQuery(1, school: school) }
+
     /// Builds the switch for the guard's page, to which its button returns. Unreached gates are named only in an alarm.
     init(school: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
         let latest: FireMode? = try FireMode.latest(1, school: school, in: tx).first
