@@ -142,6 +142,7 @@ struct PublishedDays: Sendable {
             case .story(let story): trips[owner, default: []].append(story)
             }
         }
+        for school in schools { tx.memory(MealHabits.Calendars.self).bySchool[school] = calendars[school] ?? SchoolDays() }
         let own: [OwnSubject] = children.flatMap { child in calendars.values.flatMap { $0.curricula.subjects(of: child.id) } }
         curricula = Curricula(own.filter { $0.first <= last + WhatComes.reach && day - Self.memory <= $0.last }.withoutRepeats)
         try readOtherGroups(known: groups, on: (earliest ?? day)...last, in: tx)

@@ -50,15 +50,19 @@ struct LetterConsents: Sendable {
         of guardians: [UUID], on day: Day, in tx: borrowing Transaction
     ) throws -> [(guardianID: UUID, childID: UUID, topics: Set<Topic>)] {
         let rows: [(UUID, UUID, [String], String?, String?)] = try tx.rows(
-            """
-            select guardian_id, child_id, topics,
-                (select \(stateOfRow) and person_id = g.child_id), (select \(stateOfRow) and person_id = g.guardian_id)
-            from \(Directory.allGrants) g where guardian_id = any(\(guardians)) and (until_on is null or until_on >= \(day))
-            """, as: UUID.self, UUID.self, [String].self, String?.self, String?.self)
+            grantsQuery(of: guardians, on: day), as: UUID.self, UUID.self, [String].self, String?.self, String?.self)
         return rows.compactMap { guardian, child, topics, ofChild, ofGuardian in
             let isStopped: Bool = stops(ofChild.flatMap(State.init(rawValue:)), readerWasAsked: ofGuardian != nil)
             return isStopped ? nil : (guardian, child, Set(topics.compactMap(Topic.init)))
         }
+    }
+
+    static func grantsQuery(of guardians: [UUID], on day: Day) -> SQL {
+        """
+        select guardian_id, child_id, topics,
+            (select \(stateOfRow) and person_id = g.child_id), (select \(stateOfRow) and person_id = g.guardian_id)
+        from \(Directory.allGrants) g where guardian_id = any(\(guardians)) and (until_on is null or until_on >= \(day))
+        """
     }
 
     /// Returns the children whose consent is withdrawn, whom no notification may mention, not even to staff.

@@ -51,11 +51,18 @@ struct MealHabits: Codable, Sendable {
         let pupil: UUID
         let school: UUID
         let schoolClass: UUID?
+        /// Whether the school has a closing day.
+        let isClosing: Bool
     }
 
     /// The habits that a read has already priced, by the day of the forecast and the child.
     final class Priced: ReadMemory {
         var diners: [Day: [UUID: MoneyForecast.Diner]] = [:]
+    }
+
+    /// The calendars that a read has got with the lessons, by school. They lack the day on which a school closes.
+    final class Calendars: ReadMemory {
+        var bySchool: [UUID: SchoolDays] = [:]
     }
 
     private let sales: [Sale]
@@ -72,7 +79,8 @@ struct MealHabits: Codable, Sendable {
             'refunds', \(StoredFacts.recentRefunds(of: child, upTo: day)),
             'orders', (select periods from coming_meals where child_id = \(child)),
             'place', (
-                select jsonb_build_object('pupil', enrolled.person_id, 'school', enrolled.school_id, 'schoolClass', (
+                select jsonb_build_object('pupil', enrolled.person_id, 'school', enrolled.school_id,
+                    'isClosing', enrolled.closed_on is not null, 'schoolClass', (
                     select seated.class_id from \(Directory.pupilsInClasses) seated where seated.person_id = \(child)))
                 from \(Directory.pupilsWithZones) enrolled where enrolled.person_id = \(child)),
             'rights', (
@@ -90,10 +98,19 @@ struct MealHabits: Codable, Sendable {
     }
 
     /// Returns what the forecast needs of him, as Ledger's pages count it.
+    ///
+    /// It takes no statement if the school is among the read's `Calendars`, unless the school closes.
     func diner(on today: Day, in tx: borrowing Transaction) throws -> MoneyForecast.Diner {
         guard let place else { return MoneyForecast.Diner() }
-        return try MoneyForecast.Diner(
-            pupil: place.pupil, of: place.schoolClass, at: place.school, orders: orders ?? [], today: today, in: tx, purchases: purchases)
+        guard !place.isClosing, let calendar = tx.memory(Calendars.self).bySchool[place.school] else {
+            return try MoneyForecast.Diner(
+                pupil: place.pupil, of: place.schoolClass, at: place.school, orders: orders ?? [], today: today, in: tx,
+                purchases: purchases)
+        }
+        let ahead: ClosedRange<Day> = (today + 1)...(today + MoneyForecast.horizon)
+        let next: Day = ahead.first { calendar.eats(on: $0, in: place.schoolClass, pupil: place.pupil) } ?? today + 1
+        return MoneyForecast.Diner(
+            purchases: purchases(asOf: next), orders: orders ?? [], calendar: calendar, schoolClass: place.schoolClass, pupil: place.pupil)
     }
 
     /// Returns the purchases at what the family would pay on a day. Where no right is known, a purchase costs what was paid.

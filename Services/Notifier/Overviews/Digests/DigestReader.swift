@@ -31,10 +31,22 @@ struct DigestReader: Sendable {
     ///
     /// - Parameter day: grants that ended before it do not count.
     static func of(_ people: [UUID], at now: Date, grantsOn day: Day, in tx: borrowing Transaction) throws -> [DigestReader] {
+        try tx.records(query(people, at: now, grantsOn: day)) { row in
+            try DigestReader(
+                personID: row["person_id"], email: row["email"],
+                language: row["language", as: String?.self].flatMap(Language.init(rawValue:)) ?? .russian, choice: LetterChoice(row: row),
+                token: row["unsubscribe_token"], zone: row["time_zone", as: String?.self].flatMap { SchoolZone($0) },
+                lacksConsent: row["lacks_consent"], hasRoles: row["has_roles"], unreadMessages: row["unread_messages"],
+                unreadFrom: zip(row["senders", as: [String].self], row["first_unread", as: [UUID].self]).map { ($0, $1) },
+                told: (row["told_until"], row["told_daily"], row["told_weekly"]),
+                written: row["written"])
+        }
+    }
+
+    static func query(_ people: [UUID], at now: Date, grantsOn day: Day) -> SQL {
         let oldest = now.addingTimeInterval(-Digests.remembered)
         let today = SchoolZone.moscow.day(of: now)
-        return try tx.records(
-            """
+        return """
             select p.person_id, case when \(ContactAddress.getsLetters) then \(ContactAddress.listed) end as email, c.language,
                 l.rhythm, l.with_weekly, l.send_at::text as send_at, l.weekday, l.unsubscribe_token,
                 (select max(d.until) from digest d where d.person_id = p.person_id and d.state <> 'refused') as told_until,
@@ -72,16 +84,6 @@ struct DigestReader: Sendable {
                     max(d.until) filter (where d.rhythm = 'weekly') as told_weekly
                 from digest d where d.person_id = p.person_id and d.until > \(oldest) and d.state <> 'refused') recent
             """
-        ) { row in
-            try DigestReader(
-                personID: row["person_id"], email: row["email"],
-                language: row["language", as: String?.self].flatMap(Language.init(rawValue:)) ?? .russian, choice: LetterChoice(row: row),
-                token: row["unsubscribe_token"], zone: row["time_zone", as: String?.self].flatMap { SchoolZone($0) },
-                lacksConsent: row["lacks_consent"], hasRoles: row["has_roles"], unreadMessages: row["unread_messages"],
-                unreadFrom: zip(row["senders", as: [String].self], row["first_unread", as: [UUID].self]).map { ($0, $1) },
-                told: (row["told_until"], row["told_daily"], row["told_weekly"]),
-                written: row["written"])
-        }
     }
 
     /// Returns the recipient's digests that are due and not yet written (NT-01).

@@ -34,7 +34,11 @@ extension LetterPage {
         let now = max(visit.now, Date())
         let asked = visit.query(Self.query)
         let content = try await database.read { tx -> LetterContent? in
-            let found = try DigestReader.of([visit.viewer.personID], at: now, grantsOn: visit.today, in: tx).first
+            let people: [UUID] = [visit.viewer.personID]
+            try tx.prefetch([
+                DigestReader.query(people, at: now, grantsOn: visit.today), LetterConsents.grantsQuery(of: people, on: visit.today),
+            ])
+            let found = try DigestReader.of(people, at: now, grantsOn: visit.today, in: tx).first
             guard let reader = found, !reader.lacksConsent else { return nil }
             let zone = reader.zone ?? visit.zone
             let kind = asked ?? (reader.choice.rhythm == .weekly ? .weekly : .daily)
