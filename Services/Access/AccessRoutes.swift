@@ -62,7 +62,7 @@ struct AccessRoutes {
             try await export.answer($0)
         }
         book.kept(WhatIsKept.book, of: "access", in: parts.database)
-        AccessService.protections.add(to: &book, parts.database)
+        AccessService.protections.add(to: &book, parts.database, parts.outbox)
         book.askAgain(before: .get, "/access/schools/{school}/export.zip")
         return book
     }

@@ -116,7 +116,7 @@ struct CanteenRoutes {
         let export = ExportCanteen(database: database)
         book.file("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "canteen", in: database)
-        CanteenService.protections.add(to: &book, database)
+        CanteenService.protections.add(to: &book, database, outbox)
         book.askAgain(before: .get, "/canteen/schools/{school}/export.zip")
         return book
     }

@@ -90,7 +90,7 @@ import Web
         FamilyRoutes(cabinet: cabinet).add(to: &book)
         LookRoutes(cabinet: cabinet).add(to: &book)
         MergingRoutes(cabinet: cabinet).add(to: &book)
-        protections.add(to: &book, parts.database)
+        protections.add(to: &book, parts.database, parts.outbox)
         book.askAgain(before: .get, "/identity/schools/{school}/export.zip")
         return warning(.office, in: book, parts)
     }

@@ -88,7 +88,7 @@ struct LedgerRoutes {
         addReceipts(to: &book)
         addLeaversAndExport(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
-        LedgerService.protections.add(to: &book, database)
+        LedgerService.protections.add(to: &book, database, outbox)
         book.get("/ledger/kept", .seeOwnAccount, about: .anySchool) { try await WhatIsKept.file(ofStaff: $0, database) }
         book.askAgain(before: .get, "/ledger/schools/{school}/export.zip")
         book.askAgain(

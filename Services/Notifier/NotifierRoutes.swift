@@ -120,7 +120,7 @@ struct NotifierRoutes {
         book.open(.get, "/notifier/unsubscribe/{token}/{kind}") { .page(try await unsubscribing.ask($0)) }
         book.open(.post, "/notifier/unsubscribe/{token}/{kind}") { .page(try await unsubscribing.unsubscribeFromKind($0)) }
         book.kept(WhatIsKept.book, of: "notifier", in: parts.database)
-        NotifierService.protections.add(to: &book, parts.database)
+        NotifierService.protections.add(to: &book, parts.database, parts.outbox)
         book.parts()
         return book
     }

@@ -44,7 +44,7 @@ public struct ExportInventory: Sendable {
             .working: """
             directory_* web_* migration living_text outbox inbox attempted owner_epoch republished backup_outcome
             database_history database_heartbeat peer needed_state recent_erasure replay_cursor run_closing school_turn protective_act
-            lost_writes confirmed_loss
+            lost_writes confirmed_loss open_list
             """,
         ])
 }

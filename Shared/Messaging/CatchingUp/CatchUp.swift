@@ -145,7 +145,6 @@ public struct CatchUp: Sendable {
         let owners = try lacking(in: transaction).keys.sorted()
         let own = Peer(service: outbox.service, version: version, revisions: revisions, waitsFor: owners)
         guard try own.store(in: transaction) || wantsAnswer else { return }
-        let losses: [LostWrites.Announced] = try LostWrites.announced(in: transaction)
-        try outbox.send(PeerAnnounced(peer: own, wantsAnswer: wantsAnswer, losses: losses), toPeer: "all", in: transaction)
+        try outbox.send(PeerAnnounced.of(own, wantsAnswer: wantsAnswer, in: transaction), toPeer: "all", in: transaction)
     }
 }

@@ -23,16 +23,23 @@ extension PeerAnnounced {
         guard peer.service != outbox.service else { return }
         try peer.store(in: transaction)
         if let losses { try transaction.execute("update peer set losses = \(JSON(losses)) where service = \(peer.service)") }
+        if let readers { try OpenLists.store(readers, of: peer.service, in: transaction) }
         if wantsAnswer { try Self.repeatOwn(to: peer.service, in: transaction, outbox) }
     }
 
-    /// Sends this service's last announcement again with its present losses; nothing if it has not announced itself yet.
+    /// Sends this service's last announcement again; nothing if it has not announced itself yet.
     static func repeatOwn(to receiver: String, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         // Or the message could overtake a newer announcement.
         try CatchUp.lock(in: transaction)
         guard let own = try Peer.all(in: transaction).first(where: { $0.service == outbox.service }), own.version != nil else { return }
-        let losses: [LostWrites.Announced] = try LostWrites.announced(in: transaction)
-        try outbox.send(PeerAnnounced(peer: own, wantsAnswer: false, losses: losses), toPeer: receiver, in: transaction)
+        try outbox.send(PeerAnnounced.of(own, wantsAnswer: false, in: transaction), toPeer: receiver, in: transaction)
+    }
+
+    /// Returns this service's announcement, with its present losses and lists.
+    static func of(_ own: Peer, wantsAnswer: Bool, in transaction: borrowing Transaction) throws -> PeerAnnounced {
+        PeerAnnounced(
+            peer: own, wantsAnswer: wantsAnswer, losses: try LostWrites.announced(in: transaction),
+            readers: try OpenLists.announced(by: own.service, in: transaction))
     }
 }
 

@@ -11,6 +11,8 @@ struct PeerAnnounced: Event {
     let wantsAnswer: Bool
     /// The sender's recent ``LostWrites``; nil from a release that does not record them.
     var losses: [LostWrites.Announced]?
+    /// The readers of the sender's ``OpenLists``; nil from a release that has no such list.
+    var readers: [OpenLists.Reader]?
     /// The same id for all announcements, so that they leave the outbox in order.
     var aggregate: UUID { nobody }
     static var example: PeerAnnounced {

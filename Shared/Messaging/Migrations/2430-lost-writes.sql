@@ -14,3 +14,12 @@ create table confirmed_loss (
 );
 comment on table confirmed_loss is
     'One row is a member of staff''s word that he has checked a lost period. Its id is a hash of the person, the service and the period.';
+
+create table open_list (
+    service text not null,
+    school_id uuid not null,
+    role text not null,
+    primary key (school_id, role, service)
+);
+comment on table open_list is
+    'One row says that a service lists, for a role at a school, protective acts that a restore could not apply.';

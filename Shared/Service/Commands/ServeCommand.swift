@@ -89,7 +89,7 @@ func serviceGroup<S: SchoolService>(
     let looks = LookCarrier(parts.looks, database: parts.database, outbox: parts.outbox, logger: parts.logger)
     var services: [any ServiceLifecycle.Service] = [
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
-        SweepInbox(context: context), MeasureReadiness(checks: checks, logger: parts.logger),
+        SweepInbox(context: context, protections: S.protections), MeasureReadiness(checks: checks, logger: parts.logger),
     ]
     services += [watch, republishing, catchingUp]
     services += loops.map(\.loop)

@@ -8,7 +8,7 @@ public import Web
 
 /// The notice on a first page that names the lost periods of all services and what to check, until its reader confirms them.
 ///
-/// It also leads to the protective acts that a restore could not apply, and keeps that link while this service lists any for the reader.
+/// It also leads to each service's list of protective acts that a restore could not apply, while the list has lines for the reader.
 struct LossNotice: Sendable {
     private struct Loss: Sendable {
         /// Stands for the reader, the service and the period.
@@ -21,19 +21,19 @@ struct LossNotice: Sendable {
 
     let reader: LossReader
     let service: String
-    /// The kinds of this service's protective acts that are listed for the reader's role.
-    let kinds: [String]
     let database: Database
 
     var formAddress: String { "/\(service)/lost-writes" }
 
     func notice(for visit: Visit) async throws -> FirstPageNotice? {
-        let (losses, areActsListed): ([Loss], Bool) = try await database.read { try unconfirmed(for: visit, in: $0) }
-        let services: Set<String> = Set(losses.map(\.service))
-        let links: [LinkRow.Link] = reader.links(to: areActsListed ? services.union([service]) : services, visit)
+        let (losses, lists): ([Loss], [String]) = try await database.read { try unconfirmed(for: visit, in: $0) }
+        let links: [LinkRow.Link] = reader.links(to: Set(lists), visit)
+        let reminder: [String] =
+            reader == .director && !lists.isEmpty
+            ? [visit.tr("The office or the nurse has yet to enter lost bans or allergies again. Their first pages lead to the lists.")] : []
         guard !losses.isEmpty else {
             let title: String = visit.tr("Some bans and restrictions have not come back after the restore.")
-            return areActsListed ? FirstPageNotice(title: title, sentences: [], links: links, confirmation: nil) : nil
+            return lists.isEmpty ? nil : FirstPageNotice(title: title, sentences: reminder, links: links, confirmation: nil)
         }
         let periods: [String] = Self.merged(losses.map(\.period)).map { period in
             // The clock shows minutes, so the end is rounded up.
@@ -41,7 +41,7 @@ struct LossNotice: Sendable {
         }
         return FirstPageNotice(
             title: visit.tr("What was entered %@ may be lost.", periods.joined(separator: "; ")),
-            sentences: reader.checks(afterLossIn: services, visit), links: links,
+            sentences: reader.checks(afterLossIn: Set(losses.map(\.service)), visit) + reminder, links: links,
             confirmation: FirstPageNotice.Confirmation(address: formAddress, seen: losses.map(\.id.text).joined(separator: " ")))
     }
 
@@ -55,17 +55,19 @@ struct LossNotice: Sendable {
         return .seeOther(reader.firstPage)
     }
 
-    /// Reads with one statement, since every visit of a first page pays for it.
-    private func unconfirmed(for visit: Visit, in tx: borrowing Transaction) throws -> (losses: [Loss], areActsListed: Bool) {
+    /// Returns the periods, and the services that list acts for the reader. The director hears of all his school's lists.
+    ///
+    /// It reads with one statement, since every visit of a first page pays for it.
+    private func unconfirmed(for visit: Visit, in tx: borrowing Transaction) throws -> (losses: [Loss], lists: [String]) {
         let person: UUID = visit.viewer.personID
-        let rows: [(Loss?, Bool)] = try tx.records(
+        let rows: [(Loss?, [String])] = try tx.records(
             """
-            select loss.id, loss.service, loss.starts_at, loss.ends_at, acts.are_listed
+            select loss.id, loss.service, loss.starts_at, loss.ends_at, acts.lists
             from (
-                select exists (
-                    select from protective_act where state = 'failed' and kind = any(\(kinds)) and school_id = any(array(
-                        select held.school_id from \(Directory.rolesHeld) held
-                        where held.person_id = \(person) and held.role = any(\(reader.roles.map(\.rawValue)))))) as are_listed
+                select array(
+                    select l.service from \(Directory.rolesHeld) held join open_list l on l.school_id = held.school_id
+                    where held.person_id = \(person) and held.role = any(\(reader.roles.map(\.rawValue)))
+                        and (l.role = held.role or \(reader == .director))) as lists
             ) acts
             left join (
                 select one.*, md5(concat_ws(' ', \(person.text)::text, one.service, extract(epoch from one.ends_at)::bigint))::uuid as id
@@ -74,13 +76,13 @@ struct LossNotice: Sendable {
             order by loss.starts_at, loss.service
             """
         ) { row in
-            let areListed: Bool = try row["are_listed"]
-            guard let id: UUID = try row["id", as: UUID?.self] else { return (nil, areListed) }
+            let lists: [String] = try row["lists"]
+            guard let id: UUID = try row["id", as: UUID?.self] else { return (nil, lists) }
             let start: Date = try row["starts_at"]
             let end: Date = try row["ends_at"]
-            return (Loss(id: id, service: try row["service"], period: DateInterval(start: min(start, end), end: end)), areListed)
+            return (Loss(id: id, service: try row["service"], period: DateInterval(start: min(start, end), end: end)), lists)
         }
-        return (rows.compactMap(\.0), rows.contains { $0.1 })
+        return (rows.compactMap(\.0), rows.first?.1 ?? [])
     }
 
     /// Joins overlapping periods, which must be sorted by their starts: the services of one restore each record their own.
@@ -99,8 +101,7 @@ struct LossNotice: Sendable {
 extension SchoolService {
     /// Returns the routes with the notice of lost writes above a role's first page, and with the form that confirms it.
     public static func warning(_ reader: LossReader, in routes: RouteBook, _ parts: Parts) -> RouteBook {
-        let kinds: [String] = protections.readers.filter { kind in reader.roles.contains { kind.value.roles[$0] != nil } }.map(\.key)
-        let notice: LossNotice = LossNotice(reader: reader, service: name, kinds: kinds, database: parts.database)
+        let notice: LossNotice = LossNotice(reader: reader, service: name, database: parts.database)
         var book: RouteBook = routes
         book.showNotice(above: reader.route) { try await notice.notice(for: $0) }
         book.post(notice.formAddress, .seeOneself, about: .oneself, inputs: LossNotice.seen) { try await notice.confirm($0) }

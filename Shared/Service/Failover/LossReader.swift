@@ -9,7 +9,7 @@ public enum LossReader: Sendable {
 
     var roles: [Role] {
         switch self {
-        case .director: [.director]
+        case .director: [.director, .deputyHead]
         case .office: [.curator, .secretary]
         case .nurse: [.nurse]
         case .gateGuard: [.gateGuard]
@@ -59,7 +59,8 @@ public enum LossReader: Sendable {
     private func ownCheck(afterLossIn service: String, _ visit: Visit) -> String? {
         switch (self, service) {
         case (.nurse, "identity"): visit.tr("Check the allergies of pupils enrolled in that time, once they are entered again.")
-        case (.nurse, "canteen"): visit.tr("Check the allergies and diets that you or the parents entered in that time.")
+        case (.nurse, "canteen"):
+            visit.tr("Check the allergies and diets entered in that time. Have the kitchen check its menus and their allergens.")
         case (.gateGuard, "identity"): visit.tr("Ask the office whether anybody was forbidden to collect a child in that time.")
         case (.gateGuard, "access"):
             visit.tr("The list of who is inside may be wrong. Check blocked cards, collectors, permissions to leave and expected visitors.")

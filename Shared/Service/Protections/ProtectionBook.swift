@@ -1,4 +1,5 @@
 public import Directory
+import Events
 import Foundation
 import Kernel
 public import Messaging
@@ -100,13 +101,28 @@ public struct ProtectionBook: Sendable {
         }
     }
 
+    /// Tells the first pages of all services which roles at which schools have lines in this service's list.
+    func announceReaders(in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let pairs: [(kind: String, role: String)] = readers.flatMap { kind, reader in reader.roles.keys.map { (kind, $0.rawValue) } }
+        try OpenLists.update(
+            from: """
+                select distinct a.school_id, r.role from protective_act a
+                join unnest(\(pairs.map(\.kind))::text[], \(pairs.map(\.role))::text[]) r (kind, role) on r.kind = a.kind
+                where a.state = 'failed'
+                """, in: tx, outbox)
+    }
+
     func protection(of kind: String) -> Protection? { protections.first { $0.kind == kind } }
 
     private func applyNext(in tx: borrowing Transaction, _ outbox: Outbox) throws -> Step {
         let due: [ProtectiveAct] = try tx.records(
             "select \(ProtectiveAct.columns) from protective_act where state = 'due' order by at, id limit 1 for update",
             as: ProtectiveAct.self)
-        guard let act: ProtectiveAct = due.first else { return .finished }
+        guard let act: ProtectiveAct = due.first else {
+            // The outbox is muted, so the others learn of the list from the announcement with which the service starts.
+            try announceReaders(in: tx, outbox)
+            return .finished
+        }
         try tx.execute("select set_config('zvonok.reapplying_protection', 'yes', true)")
         do {
             try tx.savepoint {

@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import Kernel
+public import Messaging
 public import Postgres
 public import Web
 
@@ -43,7 +44,7 @@ struct UnappliedActsPage: Page {
 
 extension ProtectionBook {
     /// Adds the page `/SERVICE/protections`, which lists the acts that could not be applied, and its form.
-    public func add(to book: inout RouteBook, _ database: Database) {
+    public func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let path: String = book.prefix + "/protections"
         let input: Input<UUID> = Input.identifier("act")
         book.page(path, .seeOneself, about: .oneself) { try await UnappliedActsPage(for: $0, self, database) }
@@ -52,6 +53,7 @@ extension ProtectionBook {
             try await database.transaction { tx in
                 guard try unapplied(for: visit.viewer, at: visit.now, in: tx).contains(where: { $0.id == id }) else { return }
                 try tx.execute("update protective_act set state = 'checked', names = null where id = \(id)")
+                try announceReaders(in: tx, outbox)
             }
             return .seeOther(path)
         }

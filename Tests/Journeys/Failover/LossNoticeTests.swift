@@ -39,6 +39,25 @@ import Testing
         return body.firstMatch(of: /name="seen" value="([^"]*)"/)?.1.split(separator: " ").map(String.init) ?? []
     }
 
+    @Test("Another service's list is linked for the office, and named to the director, while it has lines for their school")
+    func lists() async throws {
+        try await RightsSchool.with { school in
+            let peer: Peer = Peer(service: "ledger", version: "1.3.0", revisions: [:], waitsFor: [])
+            let own: OpenLists.Reader = OpenLists.Reader(school: school.id("demo"), role: "curator")
+            for readers in [[own], [OpenLists.Reader(school: .v7(), role: "curator")], [own], []] {
+                for service in ["identity", "journal"] {
+                    try await school.portal.at(service) { tx, outbox in
+                        try PeerAnnounced(peer: peer, wantsAnswer: false, readers: readers).note(in: tx, outbox)
+                    }
+                }
+                let isListed: Bool = readers.contains(own)
+                try await expectEqual(school.page(as: "HEAD", "/identity/people").contains("/ledger/protections"), isListed)
+                let directors: String = try await school.page(as: "HEAD", "/journal/schools/\(school.school)/today")
+                expectEqual(directors.contains("data-lost-writes"), isListed)
+            }
+        }
+    }
+
     @Test("Another service's loss is on all four first pages until their reader confirms it, and a later loss is not confirmed unseen")
     func confirming() async throws {
         try await RightsSchool.with { school in
