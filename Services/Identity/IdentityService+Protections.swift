@@ -36,6 +36,7 @@ extension IdentityService {
         ) { try ReapplyPrivacy(act: $0, outbox: $2).withdrawConsent(in: $1) },
         Protection("paper-consent-cancelled", in: "consent") { try ReapplyPrivacy(act: $0, outbox: $2).cancelPaperConsent(in: $1) },
         Protection("erasure-requested", in: "deletion_request") { try ReapplyPrivacy(act: $0, outbox: $2).requestErasure(in: $1) },
+        Protection("erasure-cancelled", in: "deletion_request") { try ReapplyPrivacy(act: $0, outbox: $2).cancelErasure(in: $1) },
         Protection("person-erased", in: "person forgotten_number") { try ReapplyPrivacy(act: $0, outbox: $2).erase(in: $1) },
     ]
 

@@ -14,6 +14,11 @@ begin
             perform record_protection('parent-rights-ended', new.id::text, new.guardian_id, new.child_id, new.school_id, jsonb_build_object(
                 'from', new.from_on, 'paperKind', new.paper_kind, 'paperNumber', new.paper_number, 'paperDay', new.paper_on,
                 'by', new.entered_by));
+        else
+            -- An entry that a restore has made again has another id than its act's subject.
+            perform cancel_protection(a.kind, a.subject) from protective_act a
+            where a.kind = 'parent-rights-ended' and a.person_id = new.guardian_id and a.other_id = new.child_id
+                and not exists (select from rights_ending e where e.child_id = new.child_id and e.id::text = a.subject);
         end if;
     when 'pickup_restriction' then
         perform cancel_protection('pickup-restricted', new.id::text);
@@ -22,6 +27,10 @@ begin
                 (select school_id from pupil where person_id = new.child_id), jsonb_build_object(
                     'from', new.from_on, 'until', new.until_on, 'paperKind', new.paper_kind, 'paperNumber', new.paper_number,
                     'paperDay', new.paper_on, 'by', new.entered_by));
+        else
+            perform cancel_protection(a.kind, a.subject) from protective_act a
+            where a.kind = 'pickup-restricted' and a.person_id = new.guardian_id and a.other_id = new.child_id
+                and not exists (select from pickup_restriction r where r.child_id = new.child_id and r.id::text = a.subject);
         end if;
     when 'guardianship' then
         about := coalesce(new.guardian_id, old.guardian_id) || ' ' || coalesce(new.child_id, old.child_id);
@@ -89,6 +98,10 @@ begin
         if num_nonnulls(new.cancelled_at, new.done_at, new.refused) = 0 then
             perform record_protection('erasure-requested', new.id::text, new.person_id, null, null,
                 jsonb_build_object('by', new.requested_by));
+        elsif new.done_at is null then
+            -- A refused request too: its reason, such as a return to the school, may be lost with the data.
+            perform record_protection('erasure-cancelled', new.id::text, new.person_id, null, null,
+                jsonb_build_object('by', new.cancelled_by, 'refused', new.refused));
         end if;
     when 'person' then
         if is_reapplying_protection() then return null; end if;

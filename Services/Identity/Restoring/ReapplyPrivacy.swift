@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Applies again, after a restore, a withdrawn consent or an erasure.
+/// Applies again, after a restore, a withdrawn consent, an erasure or its cancellation.
 struct ReapplyPrivacy: Sendable {
     /// What is recorded of a withdrawn consent.
     struct Withdrawal: Decodable {
@@ -18,6 +18,12 @@ struct ReapplyPrivacy: Sendable {
 
     private struct Request: Decodable {
         let by: UUID
+    }
+
+    /// A request was either cancelled by somebody, or refused for a reason.
+    private struct Cancellation: Decodable {
+        let by: UUID?
+        let refused: String?
     }
 
     let act: ProtectiveAct
@@ -50,6 +56,19 @@ struct ReapplyPrivacy: Sendable {
             from person where id = \(act.personID)
             on conflict do nothing
             """)
+    }
+
+    /// Closes a request that is still open in the backup, so that the end of its term erases nobody.
+    func cancelErasure(in tx: borrowing Transaction) throws {
+        let cancellation: Cancellation = try act.details(as: Cancellation.self)
+        let isOpen: SQL = try "id = \(act.subjectID()) and cancelled_at is null and done_at is null and refused is null"
+        guard try tx.first("select true from deletion_request where \(isOpen)", as: Bool.self) != nil else { return }
+        if let reason: String = cancellation.refused {
+            try tx.execute("update deletion_request set refused = \(reason) where \(isOpen)")
+        } else {
+            let by: UUID = try LostAuthor.keep(cancellation.by ?? act.person(), in: tx)
+            try CancelDeletion(personID: act.person(), by: by, now: act.at).run(in: tx)
+        }
     }
 
     func erase(in tx: borrowing Transaction) throws {

@@ -160,7 +160,40 @@ import Testing
             expectEqual(named, 0)
         }
         try await expectEqual(count("person where surname = 'Ёлкина'"), 0)
-        try await expectEqual(count("deletion_request where person_id = \(mother) and done_at is not null"), 1)
+        let republished: [PersonErased] = try await database.read { try ErasePerson.facts(KeysetPage(after: nil, limit: 10), in: $0) }
+        expectEqual(republished.map(\.personID), [mother])
+    }
+
+    @Test("a request for erasure that was cancelled or refused since erases nobody", arguments: [false, true])
+    func cancelledErasure(isRefused: Bool) async throws {
+        try await school.open()
+        let mother: UUID = try await school.id("G3")
+        try await database.transaction { try RequestDeletion(personID: mother, by: mother, now: Date()).run(in: $0) }
+        let outcome: ProtectionBook.Outcome = try await restore { tx, _ in
+            if isRefused { try tx.execute("update deletion_request set refused = 'works'") }
+            try CancelDeletion(personID: mother, by: mother, now: Date()).run(in: tx)
+        }
+        expectEqual(outcome.failures, [])
+        try await expectEqual(CarryOutDeletions(now: Date() + 365 * 86_400).run(database, school.outbox), 0)
+        try await expectEqual(count("deletion_request where refused is not null"), isRefused ? 1 : 0)
+    }
+
+    @Test("an act that is cancelled after one restore is not left for the next") func cancelledAfterRestore() async throws {
+        try await school.open()
+        let mother: UUID = try await school.id("G1")
+        let child: UUID = try await school.id("P1")
+        let curator: UUID = try await school.id("S1")
+        try await restore { tx, outbox in
+            _ = try restriction(of: mother, child, from: today).save(by: curator, at: Date(), today: today, in: tx, outbox)
+            _ = try ending(of: mother, child, from: today + 5, by: curator).run(in: tx, outbox)
+        }
+        let acts: SQL = "protective_act where kind in ('parent-rights-ended', 'pickup-restricted')"
+        try await expectEqual(count(acts), 2)
+        try await database.transaction { tx in
+            try RestoreParentRights(childID: child, parentID: mother, by: curator, now: Date()).run(in: tx, school.outbox)
+            try RestrictionEntry.lift(from: mother, about: child, by: curator, at: Date(), in: .moscow, tx, school.outbox)
+        }
+        try await expectEqual(count(acts), 0)
     }
 
     @Test("a restriction on a parent whom the backup does not know is listed for the office alone, which ticks it off")
