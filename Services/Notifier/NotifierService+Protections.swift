@@ -33,11 +33,16 @@ extension NotifierService {
                 "alert-application-replaced", in: "information_application", listedFor: .managePeople,
                 advice: { _, visit in visit.tr("The latest application for alerts is lost. Enter it again from its paper.") },
                 apply: { act, tx, _ in if try applicationDigest(for: act, in: tx) == nil { throw Protection.Inapplicable() } }),
-            // No row is added, because Identity may never publish one to replace it.
+            // An open or missing consent gets the version of a first decision, so that it counts as withdrawn and the next replaces it.
             Protection("copy-of-withdrawn-consent", in: "consent") { act, tx, _ in
                 let kind: String = try act.details(as: WithdrawnConsent.self).kind
                 let person: UUID = try act.person()
-                try tx.execute("update consent set holds = false where person_id = \(person) and kind = \(kind)")
+                try tx.execute(
+                    """
+                    insert into consent as known (person_id, kind, holds, version) values (\(person), \(kind), false, 1)
+                    on conflict (person_id, kind) do update
+                    set holds = false, version = known.version + (known.version % (1::bigint << 40) = 0)::integer
+                    """)
                 try WhenConsentIsDecided.takeBack([person], in: tx)
             },
         ],

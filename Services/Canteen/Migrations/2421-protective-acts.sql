@@ -34,6 +34,32 @@ end
 $$;
 create trigger protects after insert or delete on ban for each row execute function record_ban_protection();
 
+-- The act is a food's latest label. A day's dishes are replaced together, and a backup can hold only a day that had a menu before.
+create function record_label_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('title', new.name, 'label', new.allergens);
+    school uuid;
+begin
+    if tg_table_name = 'product' then
+        perform cancel_protection('product-labelled', new.id::text);
+        perform record_protection('product-labelled', new.id::text, null, null, new.school_id, facts);
+        return null;
+    end if;
+    select m.school_id into school from meal join menu m on m.id = meal.menu_id
+    where meal.id = new.meal_id and m.version > 1 and m.day >= current_date - 1;
+    if found then
+        perform cancel_protection('dish-labelled', new.meal_id || ' ' || new.name);
+        perform record_protection('dish-labelled', new.meal_id || ' ' || new.name, null, null, school,
+            facts || jsonb_build_object('meal', new.meal_id))
+        where new.allergens <> '';
+    end if;
+    return null;
+end
+$$;
+create trigger protects after update of allergens on product for each row
+    when (old.allergens <> new.allergens) execute function record_label_protection();
+create trigger protects after insert on dish for each row execute function record_label_protection();
+
 create function record_till_protection() returns trigger language plpgsql set search_path from current as $$
 begin
     perform record_protection('till-retired', new.id::text, null, null, new.school_id, jsonb_build_object('title', new.name));
@@ -62,7 +88,7 @@ begin
     where person_id = new.person_id and kind = 'allergy-or-diet-recorded';
     if new.holds then
         perform cancel_protection('copy-of-withdrawn-consent', new.person_id::text);
-    elsif tg_op = 'UPDATE' then
+    else
         perform record_protection('copy-of-withdrawn-consent', new.person_id::text, new.person_id, null, null, null);
     end if;
     return null;

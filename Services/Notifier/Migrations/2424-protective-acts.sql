@@ -84,16 +84,19 @@ create trigger protects after insert or delete on information_application for ea
 create trigger protects_address after update on information_application for each row
     when ((old.phone, old.email) is distinct from (new.phone, new.email)) execute function record_application_protection();
 
+-- The low 40 bits of the version count the decisions, so a consent without any is open, and not withdrawn.
 create function record_consent_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     about text := new.person_id || ' ' || new.kind;
+    is_withdrawn boolean := not new.holds and new.version % (1::bigint << 40) <> 0;
+    was_withdrawn boolean := coalesce(not old.holds and old.version % (1::bigint << 40) <> 0, false);
 begin
-    if new.holds then
-        perform cancel_protection('copy-of-withdrawn-consent', about);
-    else
+    if is_withdrawn > was_withdrawn then
         perform record_protection('copy-of-withdrawn-consent', about, new.person_id, null, null, jsonb_build_object('kind', new.kind));
+    elsif is_withdrawn < was_withdrawn then
+        perform cancel_protection('copy-of-withdrawn-consent', about);
     end if;
     return null;
 end
 $$;
-create trigger protects after update on consent for each row when (old.holds <> new.holds) execute function record_consent_protection();
+create trigger protects after insert or update on consent for each row execute function record_consent_protection();

@@ -35,7 +35,9 @@ extension RightsSchool {
     /// Gives the school whatever the acts take away, and returns the acts.
     func protectiveCases() async throws -> [ProtectiveCase] {
         var cases: [ProtectiveCase] = []
-        for part in [rightsCases, signInCases, cardCases, gateCases, mealCases, journalCases, noteCases, tripCases, noticeCases] {
+        for part in [
+            rightsCases, signInCases, cardCases, gateCases, mealCases, labelCases, journalCases, noteCases, tripCases, noticeCases,
+        ] {
             cases += try await part()
             try await portal.carry()
         }
@@ -236,6 +238,33 @@ extension RightsSchool {
                 isInForce: [
                     "ledger": "not exists (select from partner where revoked_at is null and password_hash = \(Bytes(partner.passwordHash)))"
                 ], make: step("ledger") { tx, _ in try tx.execute("update partner set password_hash = 'new' where name = 'bank'") }),
+        ]
+    }
+
+    private func labelCases() async throws -> [ProtectiveCase] {
+        func product(_ label: String) -> ProtectiveCase.Step {
+            step("canteen") { tx, _ in
+                _ = try Product.put("Печенье", group: "", price: Money(kopecks: 100), allergens: label, school: id("demo"), in: tx)
+            }
+        }
+        func dish(_ label: String) -> ProtectiveCase.Step {
+            step("canteen") { tx, outbox in
+                let dish: PublishedDish = PublishedDish(
+                    name: "Каша", yieldGrams: "200", kilocalories: nil, protein: nil, fat: nil, carbohydrates: nil, recipe: "",
+                    price: Money(kopecks: 100), allergens: label, section: "")
+                let meal: PublishedMeal = PublishedMeal(kind: .breakfast, ration: "", shift: "", dishes: [dish])
+                try ImportMenu.save(today + 40, [meal], school: id("demo"), in: tx, outbox: outbox)
+            }
+        }
+        try await product("молоко")()
+        try await dish("нет")()
+        return [
+            ProtectiveCase(
+                name: "product's allergen", isInForce: ["canteen": "exists (select from product where allergens = 'молоко, арахис')"],
+                make: product("молоко, арахис"), cancel: product("молоко")),
+            ProtectiveCase(
+                name: "dish's allergen", isInForce: ["canteen": "exists (select from dish where allergens = 'арахис')"],
+                make: dish("арахис"), cancel: dish("нет")),
         ]
     }
 

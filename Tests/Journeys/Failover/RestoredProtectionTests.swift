@@ -89,9 +89,35 @@ import Testing
             expect(diets.contains("Новиков Лев") && diets.contains("арахис"))
             let limits: String = try await school.page(as: "HEAD", "/ledger/protections")
             expect(limits.contains("Новиков Лев") && limits.contains("дневной лимит"))
+            let readers: SQL = "select role from open_list where service = 'ledger' order by role"
+            try await expectEqual(school.rows(at: "ledger", readers, as: String.self), ["curator", "secretary"])
+            for act in try await school.rows(at: "ledger", "select id from protective_act where state = 'failed'", as: UUID.self) {
+                try await school.send(as: "HEAD", "/ledger/protections", ["act": act.text])
+            }
+            try await expectEqual(school.rows(at: "ledger", readers, as: String.self), [])
             for stranger in ["TEACHER", "FAR"] {
                 try await expect(!school.page(as: stranger, "/canteen/protections").contains("Новиков"), "\(stranger)")
             }
+        }
+    }
+
+    @Test("A refusal is in force before the catch-up, although the backup has no decision of the family") func firstRefusal() async throws {
+        try await RightsSchool.with { school in
+            let child: UUID = school.id("BOY")
+            try await school.portal.at("notifier") { tx, _ in try tx.execute("delete from consent where person_id = \(child)") }
+            try await school.portal.at("canteen") { tx, _ in try tx.execute("delete from health_consent where person_id = \(child)") }
+            let backup: [String: Snapshot] = try await Self.snapshots(of: school)
+            try await school.portal.at("notifier") { tx, _ in
+                try tx.execute("insert into consent (person_id, kind, holds, version) values (\(child), 'personalData', false, 2)")
+            }
+            try await school.portal.at("canteen") { tx, _ in
+                try tx.execute("insert into health_consent (person_id, holds, version) values (\(child), false, 2)")
+            }
+            for service in ["canteen", "notifier"] { try await Self.restore(service, from: backup, at: school) }
+
+            let six: SixServices = school.portal.six
+            try await expect(six.member("canteen").database.read { try HealthConsent.isTakenBack(for: child, in: $0) })
+            try await expectEqual(six.member("notifier").database.read { try LetterConsents.takenBack(among: [child], in: $0) }, [child])
         }
     }
 

@@ -40,6 +40,15 @@ struct FoodLabel: Sendable {
         reading = AllergenWords(food: isFree ? "" : text)
     }
 
+    /// Returns a label that warns of all that this one and another warn of.
+    func adding(_ other: FoodLabel) -> FoodLabel {
+        let added: [String] =
+            other.reading.allergens.filter { !reading.allergens.contains($0) }.map(\.word)
+            + other.reading.unknown.filter { !reading.unknown.contains($0) }
+        guard !added.isEmpty else { return self }
+        return isFree || isMissing ? other : FoodLabel(([text] + added).joined(separator: ", "))
+    }
+
     private static let denials: Set<String> = [
         none, "нет аллергенов", "аллергенов нет", "без аллергенов", "не содержит", "отсутствуют", "no", "none",
     ]
