@@ -14,9 +14,11 @@ from zvonok_tools.protective_acts import Act, Review  # noqa: E402
 from zvonok_tools.system import Failed  # noqa: E402
 
 
-def act(number: int, kind: str = "role-ended") -> Act:
+def act(number: int, kind: str = "role-ended", person: str | None = "Белов") -> Act:
     at = f"2026-12-26T11:{number:02}:00.5+03:00"
-    return Act("identity", {"id": f"00000000-0000-4000-8000-0000abcd{number:04}", "at": at, "kind": kind, "summary": f"{kind}; Белов"})
+    return Act("identity", {
+        "id": f"00000000-0000-4000-8000-0000abcd{number:04}", "at": at, "kind": kind, "summary": f"{kind}; Белов",
+        "person_id": person, "school_id": None if kind.startswith("copy-") else "school", "subject": "school"})
 
 
 def review(*words: str, version: tuple[int, ...] = (1, 3, 0)) -> Review:
@@ -33,6 +35,17 @@ def test_single_acts_and_those_from_a_time_are_left_out() -> None:
     chosen = review("--leave-out", "ABCD0002", "--leave-out-from", "26.12.2026 11:04 MSK")
     chosen.begin([act(number) for number in (5, 4, 3, 2, 1)])
     assert [one.name for one in chosen.to_apply] == ["abcd0001", "abcd0003"]
+
+
+def test_a_copy_is_left_out_with_the_last_act_that_caused_it() -> None:
+    left_out = [act(1), act(2, person="Серова"), act(3, "consent-withdrawn", "Серова"), act(4, "school-closed", None)]
+    their_copies = [act(5, "copy-of-rights"), act(6, "copy-of-withdrawn-consent", "Серова"), act(7, "copy-of-school", None)]
+    kept = [
+        act(8, "session-ended"), act(9, "pickup-restricted", "Серова"), act(10, "copy-of-rights", "Серова"),
+        act(11, "copy-of-rights", "Чернов")]
+    chosen = review(*(f"--leave-out={one.name}" for one in left_out))
+    chosen.begin(left_out + their_copies + kept)
+    assert chosen.to_apply == kept
 
 
 def test_a_mistyped_name_is_refused() -> None:

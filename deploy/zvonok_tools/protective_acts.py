@@ -23,6 +23,13 @@ FIRST_RELEASE = "1.3.0"
 PRINTED_OF_A_KIND = 20
 #: The states of an act that the service could not apply, and what each means to the operator.
 FAILURES = {"failed": "listed for the school", "checked": "on no school's list"}
+#: By the kind of a copy, the kinds of Identity's acts from which it follows.
+ORIGINS = {
+    "copy-of-rights": {"parent-rights-ended", "pickup-restricted", "guardianship-ended", "access-narrowed", "role-ended", "person-erased"},
+    "copy-of-school": {"school-closed", "admission-ended"},
+    "copy-of-erased-name": {"person-erased"},
+    "copy-of-withdrawn-consent": {"consent-withdrawn", "paper-consent-cancelled"},
+}
 
 
 @dataclass
@@ -43,6 +50,15 @@ class Act:
     @property
     def at(self) -> float:
         return datetime.datetime.fromisoformat(self.row["at"]).timestamp()
+
+    @property
+    def copies(self) -> set[tuple[str, str]]:
+        """The kinds of the copies that follow from this act, each with the person or school that it is about."""
+        return {(kind, self.about) for kind, origins in ORIGINS.items() if self.row["kind"] in origins}
+
+    @property
+    def about(self) -> str:
+        return self.row["person_id"] or (self.row["subject"] if self.is_copy else self.row["school_id"])
 
     def __str__(self) -> str:
         summary = "".join(character if character.isprintable() else " " for character in self.row["summary"])
@@ -105,6 +121,9 @@ class Review:
         """Prints the acts that have not been shown yet, and fails unless the operator agrees to them."""
         acts = sorted(acts, key=lambda act: act.at)
         wanted = [act for act in acts if not self.is_left_out(act)]
+        # A copy goes with the acts that caused it: a service could act on it before it has caught up, and some are never replaced.
+        undone = {copy for act in acts for copy in act.copies} - {copy for act in wanted for copy in act.copies}
+        wanted = [act for act in wanted if (act.row["kind"], act.about) not in undone]
         services = {act.service for act in wanted}
         too_old = {service for service in services if self.installation.version(service) < numbers_of(FIRST_RELEASE)}
         self.to_apply = [act for act in wanted if act.service not in too_old]
