@@ -40,11 +40,11 @@ struct ChargeOutcome: Equatable {
     /// Of the charge while it is posted, of its reversal once it is reversed.
     var booking = Booking()
 
-    /// Returns the sum of which the guardians are warned: their own, or zero when a meal that no till waited for has overdrawn the account.
+    /// Returns the sum of which the guardians are warned: their own, or zero for each class's meal that leaves the account overdrawn.
     func sumPassed(by charge: Charge) -> Money? {
         guard lowBelow == nil, state == .posted, let left = account?.free, left < .zero, charge.tillID == nil else { return lowBelow }
         let own: Money = charge.amount - (booking.budget?.amount ?? .zero) - (booking.subsidised ?? .zero)
-        return charge.kind == .collective && left + own >= .zero ? Money.zero : nil
+        return charge.kind == .collective && own > .zero ? Money.zero : nil
     }
 }
 

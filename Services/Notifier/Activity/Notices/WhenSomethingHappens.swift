@@ -285,9 +285,12 @@ enum WhenSomethingHappens {
     /// The notice that reminds of a book for the day on which it is due.
     static func reminder(of loan: UUID, _ reminder: String, until day: Day) -> UUID { .derived(from: loan, "\(reminder) \(day.iso)") }
 
+    /// Every meal that adds to an overdraft is reported, and the family is told once a day.
     static func notice(of low: BalanceLow, version: Int64) -> Notice {
-        Notice(
-            id: .derived(from: low.chargeID, "low"), childID: low.personID, schoolID: low.account.schoolID, day: low.account.day,
+        let overdraft: UUID = .derived(from: low.personID, "overdrawn \(low.account.day.iso)")
+        return Notice(
+            id: low.below == .zero ? overdraft : .derived(from: low.chargeID, "low"), childID: low.personID,
+            schoolID: low.account.schoolID, day: low.account.day,
             at: low.at, audience: .guardians, topic: .money,
             facts: .lowBalance(available: low.account.free, threshold: low.below), version: version)
     }

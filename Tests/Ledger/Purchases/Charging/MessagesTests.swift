@@ -39,7 +39,7 @@ import Testing
         }
     }
 
-    @Test("AC-11: a confirmed meal with a budget's part overdraws the account and says so once; other meals are declined")
+    @Test("AC-11: a confirmed meal with a budget's part overdraws the account and says so; other meals are declined")
     func overdraft() async throws {
         try await school.open()
         let cover: MealCover = MealCover(categoryID: .v7(), rate: .roubles(76))
@@ -51,7 +51,8 @@ import Testing
         ]
         let declined: [String] = ["ledger.charge.declined.v1 notEnoughMoney"]
         let expected: [[String]] = [
-            declined, declined, ["ledger.charge.accepted.v1 -400", "ledger.balance.low.v1 -400"], ["ledger.charge.accepted.v1 -800"],
+            declined, declined, ["ledger.charge.accepted.v1 -400", "ledger.balance.low.v1 -400"],
+            ["ledger.charge.accepted.v1 -800", "ledger.balance.low.v1 -800"],
         ]
         for (charge, told) in zip(charges, expected) {
             try await ask(charge)

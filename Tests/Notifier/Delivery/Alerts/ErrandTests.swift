@@ -71,6 +71,25 @@ import Testing
         return try await school.withClient { try await school.get($0, "/notifier/announcements", person).1 }
     }
 
+    @Test("AC-11: an overdraft is mailed to the parents once on each day on which it grows")
+    func overdrawn() async throws {
+        try await open()
+        for day in [today - 1, today, today] {
+            let account: AccountState = AccountState(
+                accountID: .v7(), version: 1, personID: school.masha, schoolID: school.school, accountNumber: "0000000000",
+                balance: Money(roubles: -4), dailyLimit: nil, spentToday: .zero, day: day, isOpen: true)
+            let low: BalanceLow = BalanceLow(chargeID: .v7(), personID: school.masha, below: .zero, at: Date(), account: account)
+            try await school.database.transaction { tx in
+                try NotifierHearings.tell([Received(low)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+            }
+        }
+        let mailed: SQL = """
+            select n.day from alert a join notice n on n.id = a.notice_id
+            where a.person_id = \(school.mother) and a.channel = 'email' order by n.day
+            """
+        try await expectEqual(school.database.rows(mailed, as: Day.self), [today - 1, today])
+    }
+
     @Test("BY-05: a meal that the till refuses is mailed to the parents once a day, and a refused bun is not")
     func refusedAtTill() async throws {
         try await open()
