@@ -27,6 +27,7 @@ struct ChooseRations {
 
     func run(in transaction: borrowing Transaction, at now: Date) throws {
         try keepFormer(today: Directory.zone(of: school, in: transaction).day(of: now), in: transaction)
+        try StaleOrders.note(school: school, in: transaction)
         if let ofClass {
             try transaction.execute(
                 """

@@ -86,6 +86,7 @@ struct SubsidyRation: Sendable, Equatable {
             delete from former_subsidy_ration where school_id = \(school) and title = \(title) and is_one_day and until_on >= \(today)
                 and until_on <> all(\(kept)::date[])
             """)
+        try StaleOrders.note(school: school, in: transaction)
         guard let ration else {
             try transaction.execute("delete from subsidy_ration where school_id = \(school) and title = \(title)")
             return

@@ -13,14 +13,14 @@ enum StaleOrders {
         tx.afterCommit(noted)
     }
 
-    /// Notes a school whose prices, rates or days have changed. It waits for the job's next round, so that a week's menus count once.
+    /// Notes a school whose prices, rations, rates or days have changed. It waits for the job's next round, so a week's menus count once.
     static func note(school: UUID, in tx: borrowing Transaction) throws {
         try tx.executeLater("insert into stale_order (school_id) values (\(school))")
     }
 
     /// Notes the pupils of one school that is due, and the school itself again for three to nine hours later.
     ///
-    /// That repeat brings further days into view, and finds the changes that nobody notes, such as another ration.
+    /// That repeat brings further days into view, and finds the changes that nobody notes, such as a change of year.
     static func spreadOneSchool(in tx: borrowing Transaction) throws {
         let due: [UUID] = try tx.rows(
             """

@@ -60,6 +60,25 @@ import Testing
         try await expectEqual(told().first?.periods.last?.share, Money(roubles: 50))
     }
 
+    @Test("the job's next round publishes an order and its cancellation, and goes through a school that has chosen a ration")
+    func atOnce() async throws {
+        let canteen: CanteenOfTests = canteen
+        try await canteen.open()
+        try await canteen.serve()
+        try await expectEqual(publish(), 0)
+        let job: PublishComingMeals = PublishComingMeals(context: JobContext(canteen.database, canteen.outbox))
+        for isWanted in [true, false] {
+            try await order(.lunch, isWanted, by: canteen.mother)
+            try await expectEqual(job.round(at: canteen.now), 1)
+        }
+        let due: SQL = "select count(*) from stale_order where school_id = \(canteen.school) and due_at <= now()"
+        try await expectEqual(canteen.database.rows(due, as: Int.self), [0])
+        let choice: ChooseRations = ChooseRations(
+            schoolClass: .v7(), school: canteen.school, ofClass: nil, ofChildren: [:], by: canteen.mother)
+        try await canteen.database.transaction { try choice.run(in: $0, at: canteen.now) }
+        try await expectEqual(canteen.database.rows(due, as: Int.self), [1])
+    }
+
     @Test("AC-07: the limit leaves out the first portion that an adult ordered, and no meal that the pupil ordered herself")
     func limit() async throws {
         try await canteen.open()
