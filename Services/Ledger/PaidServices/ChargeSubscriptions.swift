@@ -53,7 +53,7 @@ struct ChargeSubscriptions: ScheduledJob {
         case shorten
         /// A period has begun.
         case begin
-        /// A place on a trip waited for its account, what was unpaid of it has been written off, or its school closes before it.
+        /// A place on a trip waited for its account, what was unpaid of it has been written off, or its school closes before its end.
         case trip
         /// The money has come.
         case retry
@@ -145,7 +145,7 @@ extension Transaction {
                 union
                 select p.id, p.id from trip_place p join meals_account m on m.person_id = p.person_id
                 where p.from_on >= \(SchoolZone.moscow.day(of: now) - 1) and p.from_on >= (\(now) at time zone m.time_zone)::date
-                    and p.paid + p.unpaid > 0 and \(Directory.closingDay(ofSchool: "p.school_id")) <= p.from_on
+                    and p.paid + p.unpaid > 0 and \(Directory.closingDay(ofSchool: "p.school_id")) <= p.until_on
                     and (\(last)::uuid is null or p.id > \(last))
                 order by 1 limit 200
                 """

@@ -95,6 +95,9 @@ struct PaidService: Equatable {
 
     func isSchoolClosed(on day: Day) -> Bool { closingDay.map { $0 <= day } ?? false }
 
+    /// Whether one payment buys all days up to a last one.
+    var isPaidOnceForTerm: Bool { rhythm == .once && isInCatalogue && terms.until != nil }
+
     /// What is owed for the period that holds a day.
     func period(holding day: Day, startsOn: Day) -> ServicePeriod? {
         terms.period(holding: day, startsOn: startsOn, price: price(on:)).flatMap { rests(in: $0) ? nil : untilDeparture($0) }
@@ -112,9 +115,14 @@ struct PaidService: Equatable {
     }
 
     /// Returns a month in which the pupil leaves or the school closes as its share of the days before, and nil for a period that begins
-    /// when the school is closed.
+    /// when the school is closed. The closing cuts the term of a service that is paid once in the same way.
     private func untilDeparture(_ period: ServicePeriod) -> ServicePeriod? {
         guard !isSchoolClosed(on: period.first) else { return nil }
+        if isPaidOnceForTerm, let closingDay, closingDay <= period.last {
+            let share: Money = ServiceTerms.share(
+                of: period.amount, days: period.first.days(until: closingDay), of: period.first.days(until: period.last) + 1)
+            return ServicePeriod(key: period.key, first: period.first, last: closingDay - 1, amount: share)
+        }
         let ends: [Day] = [awayFrom, closingDay].compactMap(\.self).filter { period.first < $0 && $0 <= period.last }
         guard rhythm == .month, isInCatalogue, let end = ends.min(), let whole = price(on: period.first) else { return period }
         let share: Money = ServiceTerms.share(of: whole, days: period.first.days(until: end), of: Month(of: period.first).length)

@@ -3,25 +3,27 @@ import Foundation
 import Kernel
 import Web
 
-/// The days of a paid month that lie after the pupil's last day at the school, or the school's own. Only a request for a refund
-/// returns their share.
+/// The days of a paid month that lie after the pupil's last day at the school, and those of a paid month or term that lie after the
+/// school's own. Only a request for a refund returns their share.
 struct UnusedDays: Equatable {
     let due: ServiceDue
     let first: Day
-    /// What was charged above the sum that the month would have cost had the departure been known.
+    /// What was charged above the sum that the period would have cost had the departure been known.
     let share: Money
 
     /// Returns those of a service whose share has not been given back in full.
     static func all(of service: PaidService, _ reading: ServicesReading) -> [UnusedDays] {
-        guard service.rhythm == .month, service.isInCatalogue,
-            let last = [reading.lastDay(at: service), service.closingDay.map { $0 - 1 }].compactMap(\.self).min()
+        let isMonthly: Bool = service.rhythm == .month && service.isInCatalogue
+        guard isMonthly || service.isPaidOnceForTerm,
+            let last = [isMonthly ? reading.lastDay(at: service) : nil, service.closingDay.map { $0 - 1 }].compactMap(\.self).min()
         else { return [] }
         let paid: [ServiceDue] = reading.dues.filter { $0.serviceID == service.id && $0.state == .paid && $0.last > last }
         return paid.compactMap { due -> UnusedDays? in
-            guard let price = service.price(on: due.first) else { return nil }
+            guard let price = isMonthly ? service.price(on: due.first) : due.amount else { return nil }
             let first: Day = max(due.first, last + 1)
             let used: Int = due.first.days(until: first)
-            let kept: Money = used > 0 ? ServiceTerms.share(of: price, days: used, of: Month(of: due.first).length) : .zero
+            let length: Int = isMonthly ? Month(of: due.first).length : due.first.days(until: due.last) + 1
+            let kept: Money = used > 0 ? ServiceTerms.share(of: price, days: used, of: length) : .zero
             let share: Money = due.amount - kept
             return share > due.refunded ? UnusedDays(due: due, first: first, share: share) : nil
         }

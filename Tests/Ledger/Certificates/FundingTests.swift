@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -117,6 +118,21 @@ import Testing
         }
         try await town.round(on: "2026-10-06")
         try await expectEqual(dues(child), ["2026-09 paid 36717"] + (isCancelled ? ["2026-10 paid 37529"] : []))
+        try await expect(town.firstDifference() == nil)
+    }
+
+    @Test("ID-35: a month that begins when the organisation is closed is paid neither by the parents nor by the certificate")
+    func closedOrganisation() async throws {
+        try await town.open()
+        let child: UUID = try await town.child(with: 200_000)
+        try await town.hear(ContractOfTests(child: child, organisation: town.robots, agreed: 149_304), on: "2026-09-01")
+        let closed: SchoolChanged = SchoolChanged(
+            schoolID: town.robots, version: 2, name: "Дом техники", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            closedOn: day("2026-11-01"))
+        try await town.database.transaction { try Directory.apply([Told(closed)], in: $0) }
+        try await expectEqual([town.round(on: "2026-11-01"), town.round(on: "2026-12-01")], [1, 0])
+        try await expectEqual(dues(child), ["2026-09 paid 36717", "2026-10 paid 37529"])
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-12-01"), [167_576, 165_757, 0])
         try await expect(town.firstDifference() == nil)
     }
 

@@ -118,6 +118,20 @@ import Testing
         try await expectEqual(note(closing - 1), .paid)
     }
 
+    @Test("ID-35: a service that is paid once for a term costs its share of the days before the school's closing")
+    func closingWithinTerm() async throws {
+        try await school.open()
+        try await school.topUp(school.masha, 10_000)
+        let course: UUID = try await offer(.once, 3_000, until: "2026-12-19")
+        let closed: SchoolChanged = SchoolChanged(
+            schoolID: school.school, version: 1, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            closedOn: try day("2026-11-30"))
+        try await school.database.transaction { try Directory.apply([Told(closed)], in: $0) }
+        try await subscribe(school.masha, course, agreed: .roubles(1_000))
+        for day in ["2026-11-25", "2026-12-01"] { _ = try await look(day) }
+        try await expectEqual(dues(school.masha), ["once paid 1000"])
+    }
+
     @Test("the charge of a paid service is not reported to Canteen, which would list it as a sale that it has lost")
     func notCompared() async throws {
         try await school.open()

@@ -15,10 +15,10 @@ import Web
 @Suite("The price of a trip", .database(LedgerService.migrations)) struct TripPriceTests {
     let school = SchoolOfTests()
 
-    private func place(_ id: UUID, of child: UUID, version: Int64, owed roubles: Int64) -> TripPlaceChanged {
+    private func place(_ id: UUID, of child: UUID, version: Int64, owed roubles: Int64, days: Int = 1) -> TripPlaceChanged {
         TripPlaceChanged(
             placeID: id, version: version, tripID: school.till, schoolID: school.school, personID: child,
-            title: "Планетарий", destination: "", from: school.today + 5, until: school.today + 5, leavesAt: .midnight,
+            title: "Планетарий", destination: "", from: school.today + 5, until: school.today + 4 + days, leavesAt: .midnight,
             returnsAt: .midnight, owed: .roubles(roubles), cancelsMeals: false, leaderID: school.accountant,
             at: school.now, ended: roubles == 0)
     }
@@ -107,8 +107,9 @@ import Web
         try await school.open()
         try await nameSchool()
         try await school.topUp(school.masha, 1_000)
-        try await hear(place(.v7(), of: school.masha, version: 1, owed: 450))
-        let steps: [(closedOn: Day?, left: Int64)] = [(school.today + 5, 1_000), (school.today + 6, 250), (school.today, 1_000), (nil, 250)]
+        try await hear(place(.v7(), of: school.masha, version: 1, owed: 450, days: 2))
+        let today: Day = school.today
+        let steps: [(closedOn: Day?, left: Int64)] = [(today + 5, 1_000), (today + 7, 250), (today + 6, 700), (today, 1_000), (nil, 250)]
         for (index, step) in steps.enumerated() {
             let changed: SchoolChanged = SchoolChanged(
                 schoolID: school.school, version: Int64(index + 2), name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],

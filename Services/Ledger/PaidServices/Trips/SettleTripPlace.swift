@@ -14,7 +14,7 @@ struct SettleTripPlace {
     private var service: UUID { TripPlace.serviceID(of: id) }
     private var subscription: UUID { .derived(from: id, "ledger.subscription") }
 
-    /// Nothing is charged for a trip that begins when its school is closed, and the price of one that has not passed goes back.
+    /// Nothing is charged for a trip that reaches its school's closing day, and the price of one that has not begun goes back.
     ///
     /// - Returns: false while Ledger does not know the account or the school, and while a closing holds back the price of a coming
     ///   trip, since the school may be reopened; `ChargeSubscriptions` tries again.
@@ -26,7 +26,7 @@ struct SettleTripPlace {
         let dues: [ServiceDue] = try tx.serviceDues(.service(service, of: account.id))
         let paid: Money = dues.filter { $0.state == .paid }.map { $0.amount - $0.refunded }.total
         let school: SchoolRecord? = try Directory.school(place.schoolID, in: tx)
-        let isClosed: Bool = place.owed > .zero && school?.isClosed(on: place.from) == true
+        let isClosed: Bool = place.owed > .zero && school?.isClosed(on: place.until) == true
         let isHeldBack: Bool = isClosed && place.from >= account.today
         if isClosed { place.owed = isHeldBack ? .zero : min(place.owed, paid) }
         if dues.isEmpty, place.owed > .zero {

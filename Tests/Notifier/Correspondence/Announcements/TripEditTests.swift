@@ -16,6 +16,21 @@ import Testing
         #expect(phrases.filter { !plain.contains($0) } == [], sourceLocation: sourceLocation)
     }
 
+    @Test("ID-35: the form refuses a price for a trip that reaches the school's closing day, and the family's page says so")
+    func closing() async throws {
+        try await TalkingSchool(seed: 9001).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let mother: TripClass.Adult = try await trip.adult(of: trip.school.pupil(0).id)
+            let closing: Day = SchoolZone.moscow.day(of: Date()) + 10
+            try await trip.school.database.execute("update directory_school set closed_on = \(closing)")
+            try await check(mother.browser.get(trip.address).body, has: ["Школа закрыта с"])
+            try await check(trip.teacher.post("/notifier/trips", TripClass.form()).body, has: ["Школа закрыта с"])
+            for changes in [["price": ""], ["from": (closing - 1).iso]] {
+                try await expectEqual(trip.teacher.post("/notifier/trips", TripClass.form(changes)).status, .seeOther)
+            }
+        }
+    }
+
     @Test("PO-3, AC-06: page, home and e-mails name the child, the price, the change and the balance to those who may know")
     func card() async throws {
         try await TalkingSchool(seed: 9001).story { browsers in

@@ -137,9 +137,9 @@ extension TripChildView {
 }
 
 extension Visit {
-    /// Returns the day from which the school of a coming trip with a price is closed, if the trip begins on it or later.
+    /// Returns the day from which the school of a coming trip with a price is closed, if the trip reaches that day.
     fileprivate func closing(before trip: Trip) -> Day? {
-        let school: SchoolRecord? = schools.first { $0.id == trip.announcement.schoolID && $0.isClosed(on: trip.plan.from) }
+        let school: SchoolRecord? = schools.first { $0.id == trip.announcement.schoolID && $0.isClosed(on: trip.plan.until) }
         return trip.plan.price > .zero && !trip.hasBegun(at: now) ? school?.closedOn : nil
     }
 
