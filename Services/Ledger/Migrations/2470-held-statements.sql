@@ -6,3 +6,4 @@ alter table statement_payment add column is_repeat boolean not null default fals
 -- Null where a statement with a sufficient total has released the payment.
 alter table statement_payment add column released_by uuid;
 alter table statement_payment add column released_at timestamptz;
+create index statement_payment_held on statement_payment (school_id) where excess is not null and released_at is null;

@@ -56,6 +56,32 @@ import Testing
         }
     }
 
+    @Test("EX-9: the bank does not agree with a doubled transfer of the acquirer until the accountant explains it")
+    func setAside() async throws {
+        let school: SchoolOfTests = bank.home
+        try await school.open()
+        let transfer: Paid = Paid(roubles: 300, payer: "ООО НКО ЮМани", purpose: "Перечисление по договору")
+        let statement: BankStatement = try .read(Self.statement([transfer, transfer], total: 300))
+        func agreement() async throws -> BankAgreement {
+            try #require(try await school.database.read { try BankAgreement(of: school.school, on: school.today, in: $0) })
+        }
+        for _ in 1...2 {
+            try await school.database.transaction { tx in
+                guard let partner = try SchoolBank.open(school.school, in: tx, at: school.now) else { return }
+                try statement.bring(of: partner, file: "", by: RegisterBringer(school: school.school), in: tx, at: school.now)
+            }
+        }
+        let before: BankAgreement = try await agreement()
+        expectEqual(before.waitingLines, 0)
+        expectEqual(before.open.map(\.kind).filter { $0 != .lateStatement }, [.excess])
+        try await school.database.execute(
+            """
+            insert into bank_explanation (school_id, subject, reason, made_by, made_at)
+            values (\(school.school), \(before.open.last?.subject), 'Пришёл один', \(school.accountant), \(school.now))
+            """)
+        try await expect(agreement().agrees)
+    }
+
     @Test(
         "EX-9: the command credits only what a statement with a sufficient total has, in any order of files",
         arguments: Seeds.of(UInt64(1)...3))

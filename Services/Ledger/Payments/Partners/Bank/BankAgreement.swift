@@ -11,6 +11,8 @@ struct BankDifference: Sendable {
         /// No statement has come for the latest days. The earlier ones may still agree.
         case lateStatement
         case gap, order
+        /// A statement exceeds its own total, and Ledger has set a line of it aside by itself, so that nobody has decided about it.
+        case excess
     }
 
     let kind: Kind
@@ -25,7 +27,7 @@ struct BankDifference: Sendable {
 
 /// Whether a school's bank agrees with its books.
 ///
-/// It does when each statement opens with the previous closing balance, and no line or order is unmatched.
+/// It does when each statement opens with the previous closing balance, none exceeds its total, and no line or order is unmatched.
 struct BankAgreement: Sendable {
     static let address: String = "/ledger/desk/bank"
     /// How many working days another holder's payment may take to arrive.
@@ -47,21 +49,32 @@ struct BankAgreement: Sendable {
         let orders: [BankOrder] = try BankOrder.unsettled(of: school, in: tx)
         let found: [BankDifference] =
             chains.flatMap { Self.differences(in: $0, on: today) } + orders.compactMap { Self.difference(of: $0, chains, at: school) }
-        let notes: [(String?, String?, Int)] = try tx.rows(
+        let notes: [(subject: String?, reason: String?, waiting: Int, excesses: [Money], days: [Day])] = try tx.records(
             """
-            select e.subject, e.reason, waiting.count from (
+            select e.subject, e.reason, waiting.count, beyond.excesses, beyond.days from (
                 select count(*) from register_line l
                 join statement_payment s on s.partner_id = l.partner_id and s.number = l.number
                 left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
                 \(ListedPayment.decision)
                 where l.school_id = \(school) and p.number is null and d.number is null
-            ) waiting left join bank_explanation e on e.school_id = \(school) and e.subject = any(\(found.map(\.subject)))
-            """, as: String?.self, String?.self, Int.self)
+            ) waiting cross join (
+                select coalesce(array_agg(excess order by excess), '{}') as excesses, coalesce(array_agg(day order by excess), '{}') as days
+                from (
+                    select s.excess, max(s.day) as day from statement_payment s
+                    where s.school_id = \(school) and \(HeldPayments.isHeld) and exists (
+                        select from register_decision d where d.partner_id = s.partner_id and d.number = s.number
+                            and (d.is_of_acquirer or d.deposit_id is not null or d.order_id is not null) offset 0)
+                    group by s.excess) held
+            ) beyond left join bank_explanation e
+                on e.school_id = \(school) and (e.subject = any(\(found.map(\.subject))) or e.subject like 'excess %')
+            """
+        ) { try ($0["subject"], $0["reason"], $0["count"], $0["excesses"], $0["days"]) }
+        let excesses: [BankDifference] = notes.first.map { zip($0.excesses, $0.days).map(Self.difference(ofExcess:until:)) } ?? []
         self.chains = chains
-        waitingLines = notes.first?.2 ?? 0
-        differences = found.map { difference in
+        waitingLines = notes.first?.waiting ?? 0
+        differences = (found + excesses).map { difference in
             var explained: BankDifference = difference
-            explained.explanation = notes.first { $0.0 == difference.subject }?.1
+            explained.explanation = notes.first { $0.subject == difference.subject }?.reason
             return explained
         }
     }
@@ -75,7 +88,7 @@ struct BankAgreement: Sendable {
         return visit.tr("The bank agrees with the books up to %@.", visit.date(last))
     }
 
-    /// Returns the lines of the accountant's first page: each missing statement, and the count of differing orders.
+    /// Returns the lines of the accountant's first page: each missing or faulty statement, and the count of differing orders.
     func waiting(_ visit: Visit) -> [WaitingLine] {
         let missing: [WaitingLine] = open.filter { $0.kind != .order }.map {
             WaitingLine(title: visit.tr($0.sentence), count: 1, address: Self.address)
@@ -99,6 +112,13 @@ struct BankAgreement: Sendable {
             found.append(BankDifference(kind: .lateStatement, subject: "after \(owner) \(chain.last.iso)", sentence: sentence))
         }
         return found
+    }
+
+    private static func difference(ofExcess excess: Money, until day: Day) -> BankDifference {
+        let sentence: Sentence = Sentence(
+            "The payments of the statement for %@ exceed its own total by %@ ₽. Check those that were set aside with the bank.",
+            day.dotted, text(of: excess))
+        return BankDifference(kind: .excess, subject: "excess \(day.iso) \(excess.kopecks)", sentence: sentence)
     }
 
     /// Says that the bank has paid another sum than the books count for an order; nil if it has not.
