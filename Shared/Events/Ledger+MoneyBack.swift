@@ -63,8 +63,7 @@ public struct RefundPosted: Event {
     }
 }
 
-/// A charge took the balance under the sum that the guardians named, or a confirmed meal overdrew the account; said once each time
-/// the balance passes that sum.
+/// A charge took the balance under the sum that the guardians named, or a confirmed meal left the account overdrawn.
 public struct BalanceLow: Event {
     public static let name = "ledger.balance.low.v1"
 

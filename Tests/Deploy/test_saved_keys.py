@@ -180,6 +180,7 @@ def test_a_new_machine_gets_the_keys_and_dumps_of_the_school_and_not_those_of_an
     assert files_in(here.configs, here.dkim_key.parent) == before | login and here.dkim_key.parent.stat().st_mode & 0o077 == 0
     assert sorted(file.name for file in here.backups.glob("*/*.age")) == sorted(dump.name for dump in dumps.values())
     assert (here.backups / "journal" / handed_in).exists() and files_in(here.storage) == on_remote
+    assert off_site.Copies.load(here, "journal", "safe:").checked == [dumps["journal"].name]
     with pytest.raises(Failed, match="has configurations already"):
         here.rebuild()
 

@@ -66,6 +66,9 @@ def fetch_dump(remote: RemoteFolder, service: str, options: argparse.Namespace) 
         if has_school:
             remote.fetch(listed.keys() & {file_store.list_name(name)})
             remote.fetch(listed.keys() & file_store.named_by([file]))
+            # The check need not report this copy as missing, nor the next backup download its files again.
+            with off_site.recorded(remote.installation, service, options.remote) as copies:
+                copies.checked, copies.newest = [name], off_site.made_at(file)
             say(f"{service}: fetched {file}")
             return file, follows_empty
         follows_empty = True
