@@ -62,6 +62,7 @@ def rebuild_from_the_remote(story: Story) -> None:
 
 
 def restore_dumps_after_a_night(story: Story) -> None:
+    story.type("zvonok-backup all")
     lose_machine(story)
     story.type("age -d")
     story.type("zvonok-setup --certificate /etc/zvonok/tls")
