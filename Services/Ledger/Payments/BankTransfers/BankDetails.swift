@@ -24,14 +24,18 @@ struct BankDetails: Equatable, Sendable {
     /// Whether the account is at the Treasury and lacks the codes without which banks do not pay to it.
     var lacksTreasuryCodes: Bool { CheckDigits.isAtTreasury(account) && (kbk == nil || oktmo == nil) }
 
-    /// Which accounts cannot be at the bank of the BIC, a sentence each. Details of the Treasury are not checked.
+    /// Which numbers have a wrong check digit, a sentence each. Accounts at the Treasury are not checked.
     var doubts: [String] {
         var unfit: [String] = []
         if !CheckDigits.isAccount(account, at: bic) { unfit.append("account \(account)") }
         if correspondent != "0", !account.hasPrefix("0"), !CheckDigits.isCorrespondent(correspondent, of: bic) {
             unfit.append("correspondent account \(correspondent)")
         }
-        return unfit.map { "the \($0) does not fit BIC \(bic) by its check digit, and banks will refuse payments to it. Check both." }
+        var doubts: [String] = unfit.map {
+            "the \($0) does not fit BIC \(bic) by its check digit, and banks will refuse payments to it. Check both."
+        }
+        if let inn, !CheckDigits.isINN(inn) { doubts.append("the check digit of INN \(inn) does not fit: one of its digits is mistyped.") }
+        return doubts
     }
 
     /// What a bank's app reads for one child's account (ГОСТ Р 56042); the account number alone says whose it is (D-05).

@@ -357,6 +357,7 @@ import Testing
         for (wrong, name) in [
             (["--payee", "A|B"], "Name"), (["--account", "123"], "PersonalAcc"), (["--bank", String(repeating: "б", count: 46)], "BankName"),
             (["--bic", "04452522x"], "BIC"), (["--inn", "1"], "PayeeINN"), (["--kpp", "1"], "KPP"), (["--correspondent", "5"], "CorrespAcc"),
+            (["--inn", "0001000029"], "check digit of INN"),
             (["--payee", "A\nB"], "Name"), (["--account", "40702810500000000001"], "check digit"),
             (["--correspondent", "30101810400000000226"], "check digit"),
         ] {
