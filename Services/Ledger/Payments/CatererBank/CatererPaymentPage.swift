@@ -26,6 +26,7 @@ struct CatererPaymentPage: Page {
         let recipient: Field
         let paper: Field
         let isReturnOpen: Bool
+        let isDisowningOpen: Bool
     }
 
     static let template = "caterer-bank/payment"
@@ -56,6 +57,7 @@ extension CatererPaymentPage {
             guard waitsWithHer else { return }
             let queue: CatererQueue = try CatererQueue(of: [payment], schools, in: tx)
             doubt = queue.unclear.first?.doubt
+            guard typed != nil || !payment.isHeldRepeat else { return }
             let number: String = typed ?? queue.byFormerNumber[payment.statementKey] ?? payment.account
             let found: HeldSchools.Destination? = try schools.destination(of: number, on: payment.day, in: tx)
             if let found, found.isOpen {
@@ -100,6 +102,7 @@ extension CatererPaymentPage {
             disownPath: Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}/not-ours", caterer, number),
             account: form.field(CatererPaymentForms.account, typed),
             recipient: form.field(CatererPaymentForms.recipient, among: schools, blank: visit.tr("choose")),
-            paper: form.field(PaymentForms.paper), isReturnOpen: form.errors[PaymentForms.paper] != nil)
+            paper: form.field(PaymentForms.paper), isReturnOpen: form.errors[PaymentForms.paper] != nil,
+            isDisowningOpen: read.payment.isHeldRepeat)
     }
 }

@@ -9,7 +9,7 @@ struct LoadCatererStatement {
         let keys: [StatementNumbers.Key]
         /// How many payments nobody had loaded, or have come to her from a school.
         let gained: Int
-        /// How many this loading has found to be the money of an order, has held or has released.
+        /// How many this loading has found to be the money of an order, has held, released or withdrawn.
         let changed: Int
         let creditedBefore: Int
         /// How many wait at a school.
@@ -56,6 +56,7 @@ struct LoadCatererStatement {
         guard let bank = try SchoolBank.open(caterer, title: Self.bankTitle, in: tx, at: now) else { throw PartnerRefusal.temporary }
         let keys: [StatementNumbers.Key] = try StatementNumbers(lines, of: bank, at: caterer, in: tx).keys()
         let before: [Line] = try stored(keys, in: tx)
+        let heldBefore: Int = try HeldPayments.count(of: bank, in: tx)
         // Without desks, every new line becomes the caterer's.
         let bringer: RegisterBringer = RegisterBringer(school: caterer, desks: [], person: by)
         _ = try AddStatement(statement: statement, partner: bank, file: statement.fileName, bringer: bringer).run(in: tx, at: now)
@@ -78,10 +79,12 @@ struct LoadCatererStatement {
         let ofOthers: Set<StatementNumbers.Key> = Set(before.filter { $0.keeper != caterer }.map(\.key))
         let orders: [StatementNumbers.Key: UUID] = before.reduce(into: [:]) { $0[$1.key] = $1.order }
         let held: Set<StatementNumbers.Key> = Set(before.filter(\.isHeld).map(\.key))
+        let changed: Int = after.count { $0.order != nil && $0.order != orders[$0.key] || $0.isHeld != held.contains($0.key) }
+        let freed: Int = try heldBefore - HeldPayments.count(of: bank, in: tx)
         return Loaded(
             keys: keys, gained: added.count + after.count { $0.keeper == caterer && ofOthers.contains($0.key) },
-            changed: after.count { $0.order != nil && $0.order != orders[$0.key] || $0.isHeld != held.contains($0.key) },
-            creditedBefore: after.count(where: \.isPaid), elsewhere: after.count { $0.waits && $0.keeper != caterer })
+            changed: max(changed, freed), creditedBefore: after.count(where: \.isPaid),
+            elsewhere: after.count { $0.waits && $0.keeper != caterer })
     }
 
     /// Takes the lines that a school has loaded first. One that she has had before stays where she or a later loading has put it.

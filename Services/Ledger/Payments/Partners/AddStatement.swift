@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Adds the payments of a bank's statement to the lines of registers. It replaces nothing: a statement of the morning
+/// Adds the payments of a bank's statement to the lines of registers. It replaces only ``HeldPayments``: a statement of the morning
 /// or of another bank account takes no payment of its day away.
 struct AddStatement {
     let statement: BankStatement
@@ -40,6 +40,7 @@ struct AddStatement {
         try list(brought, in: tx, at: now)
         try keepWords(brought, in: tx, at: now)
         try HeldPayments.follow(statement, keys: keys, in: tx, at: now)
+        try HeldPayments.withdraw(lackedBy: statement, of: partner, by: bringer, in: tx)
         try OwnTransfers(lines: lines, keys: keys, added: new, bringer: bringer).claim(in: tx, at: now)
         // Only when it first comes: an accountant may have let it wait again since.
         for (line, key) in zip(lines, keys) where new.contains(key) && AcquirerTransfer.matches(line.words) {

@@ -63,6 +63,8 @@ struct ListedPayment: Sendable, Equatable {
     var waits: Bool { paidAccount == nil && outcome == nil }
     /// Whether it names a former number that fits several accounts, or is not dated after the opening day.
     var hasDoubtfulFormerNumber: Bool { !formerAccounts.isEmpty && !isByFormerNumber }
+    /// Whether it is the second copy of a held document. No page proposes an account for it.
+    var isHeldRepeat: Bool { isRepeat && excess != nil }
     var canBeAllocated: Bool { waits || paidAccount != nil && !isCancelled }
 
     /// Joins a line `l` to its decision `d`. A register that says another day or sum speaks of another payment.

@@ -71,6 +71,9 @@ struct PaymentRow: Encodable, Sendable, Equatable {
             return payment.paper.map { visit.tr("returned to the payer by order no. %@", $0) }
                 ?? visit.tr("returned to the payer")
         }
+        if payment.isHeldRepeat {
+            return visit.tr("it stands twice in a statement that exceeds its own total; if it came once, mark this one as not ours")
+        }
         return switch doubt {
         case .noAccount where payment.isFromFormerOperator:
             visit.tr("from the former operator: if these are the opening balances, do not credit it; the school records his order")
@@ -84,8 +87,6 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         case .sharedFormerNumber: visit.tr("its former account number fits several accounts")
         case .beforeOpening: visit.tr("it is not later than the opening day, so the opening balance may contain it")
         case .setAside: visit.tr("its number is among the set-aside rows of the opening balances; the director sees whose it is")
-        case .beyondTotal where payment.isRepeat:
-            visit.tr("it stands twice in a statement that exceeds its own total; if it came once, mark this one as not ours")
         case .beyondTotal: visit.tr("its statement's payments exceed the bank's own total")
         case nil: ""
         }

@@ -63,6 +63,7 @@ struct StatementFile {
         guard hasPayments || !periods.isEmpty else {
             throw FileRefused(Sentence("The statement has no incoming payment. Other documents in it: %@.", "\(reader.documents.count)"))
         }
+        reader.noteRepeats(among: lines)
         reader.compareTotals(income: lines.map(\.amount).total)
         for period in periods { reader.compareBalances(of: period) }
         reader.account.skip(
@@ -118,6 +119,17 @@ struct StatementFile {
         }
         guard open == nil, isEnded else { throw cutOff }
         owners = ownersOfSharedAccounts()
+    }
+
+    private mutating func noteRepeats(among lines: [BankStatement.Line]) {
+        let isHeld: Bool = stated(Self.incomeKey).map { $0 < lines.map(\.amount).total } ?? false
+        for line in lines where line.isRepeat {
+            let values: [String] = PaymentMention(line).values
+            account.guess(
+                isHeld
+                    ? Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: a repeat is decided singly.", all: values)
+                    : Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: each one counts.", all: values))
+        }
     }
 
     /// Notes in the import report if a total of the bank's differs. A bank may leave some documents out.
@@ -214,9 +226,6 @@ struct StatementFile {
             account.guess(Sentence("Payments that name neither side are read as incoming."))
         }
         let isRepeat: Bool = !seen.insert(document.fields).inserted
-        if isRepeat {
-            account.guess(Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: each one counts.", all: place.values))
-        }
         guard let received = PartnerRegister.day(day) else {
             faults.append(.init(line: document.line, why: Sentence("«%@» is no day: write it like 14.05.2026.", String(day.prefix(40)))))
             return nil

@@ -151,6 +151,7 @@ struct StatementNumbers {
         }
     }
 
+    /// Of a doubled document a credited copy comes first, so that a corrected statement does not release the other.
     private static func candidates(
         for lines: [BankStatement.Line], _ partner: UUID, _ school: UUID?, in tx: borrowing Transaction
     ) throws -> [Known] {
@@ -171,12 +172,15 @@ struct StatementNumbers {
             """
             select partner_id, number, day, dated, account_number, amount, school_id, payer_digest, purpose_digest,
                 true as is_of_statement, false as came_online, payer_number, payee_account, payee_inn,
-                array[school_id, caterer_id] && array(\(sharers)) as shares_caterer, is_repeat
-            from statement_payment
+                array[school_id, caterer_id] && array(\(sharers)) as shares_caterer,
+                case when not is_repeat then 1
+                    when exists (select from partner_payment p where p.partner_id = own.partner_id and p.number = own.number) then 0
+                    else 2 end as precedence
+            from statement_payment own
             where document = any(\(documents)) and day between \(first - daysOnTheWay) and \(last + daysOnTheWay)
             union all
             select o.partner_id, o.number, o.day, o.day, o.account_number, o.amount, o.school_id, '', '', false,
-                o.came_online, '', '', '', false, false
+                o.came_online, '', '', '', false, 1
             from (
                 select partner_id, number, day, account_number, amount, school_id, false as came_online
                 from register_decision where \(near)
@@ -190,7 +194,7 @@ struct StatementNumbers {
                     and partner_day between \(first - daysToBook) and \(last)
             ) o
             where not exists (select from statement_payment s where s.partner_id = o.partner_id and s.number = o.number)
-            order by is_of_statement desc, is_repeat, partner_id, number
+            order by is_of_statement desc, precedence, partner_id, number
             """, as: Known.self)
     }
 }

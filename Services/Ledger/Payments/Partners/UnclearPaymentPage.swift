@@ -36,6 +36,7 @@ struct UnclearPaymentPage: Page {
         let checkedAccount: Field
         let paper: Field
         let isReturnOpen: Bool
+        let isDisowningOpen: Bool
     }
 
     static let template = "desk/payment"
@@ -74,7 +75,8 @@ extension UnclearPaymentPage {
         init(_ payment: ListedPayment, _ visit: Visit, in tx: borrowing Transaction) throws {
             self.payment = payment
             queue = try PaymentQueue(at: payment.school, in: tx, at: visit.now)
-            let likely: [LikelyAccounts.Proposal] = try payment.waits ? LikelyAccounts(payment: payment).proposals(in: tx) : []
+            let likely: [LikelyAccounts.Proposal] =
+                try payment.waits && !payment.isHeldRepeat ? LikelyAccounts(payment: payment).proposals(in: tx) : []
             proposals = try likely.map { try Proposal($0, for: payment, visit, in: tx) }
             parts = try Self.parts(of: payment, isDated: false, visit, in: tx)
             earlier = try payment.ofSamePayer(limit: 5, in: tx).flatMap { try Self.parts(of: $0, isDated: true, visit, in: tx) }
@@ -144,7 +146,7 @@ extension UnclearPaymentPage.Ways {
             cashPath: Routes.address("/ledger/schools/{school}/cash", school),
             checkedAccount: form.field(AllocationForm.inputs.account.row(1)),
             paper: form.field(PaymentForms.paper),
-            isReturnOpen: form.errors[PaymentForms.paper] != nil)
+            isReturnOpen: form.errors[PaymentForms.paper] != nil, isDisowningOpen: payment.isHeldRepeat)
     }
 }
 

@@ -56,6 +56,57 @@ import Testing
         }
     }
 
+    private func load(_ payments: [Paid], total: Int64, at keeper: UUID) async throws {
+        let statement: BankStatement = try .read(Self.statement(payments, total: total))
+        let bank: CatererBankOfTests = bank
+        try await bank.database.transaction { tx in
+            if keeper == bank.caterer {
+                _ = try LoadCatererStatement(statement: statement, schools: HeldSchools(of: keeper, in: tx), by: bank.clerk)
+                    .run(in: tx, at: bank.home.now)
+            } else if let partner = try SchoolBank.open(keeper, in: tx, at: bank.home.now) {
+                try statement.bring(of: partner, file: "", by: RegisterBringer(school: keeper), in: tx, at: bank.home.now)
+            }
+        }
+    }
+
+    @Test("EX-9: a corrected statement withdraws the held copy, and one of the morning withdraws nothing", arguments: [false, true])
+    func correcting(isCaterer: Bool) async throws {
+        try await bank.home.open()
+        if isCaterer { try await bank.open() }
+        let keeper: UUID = isCaterer ? bank.caterer : bank.home.school
+        let paid: [Paid] = [Paid(roubles: 90, purpose: "л/с 0270000001"), Paid(number: 2, roubles: 50, purpose: "л/с 0270000001")]
+        try await load(paid + [paid[0]], total: 140, at: keeper)
+        try await load([paid[1]], total: 50, at: keeper)
+        try await expectEqual(bank.waiting(at: keeper).count, 3)
+        try await load(paid, total: 140, at: keeper)
+        let left: [ListedPayment] = try await bank.waiting(at: keeper)
+        expectEqual(left.map(\.amount).total, Money(roubles: 140))
+        expectEqual(left.compactMap(\.excess), [])
+    }
+
+    @Test("EX-9: no page proposes to credit a held copy, and the bank does not agree once both copies are credited")
+    func creditingBoth() async throws {
+        try await Cabinet.story(bank.home) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let paid: Paid = Paid(roubles: 90, purpose: "л/с 0270000001")
+            try await load([paid, paid], total: 90, at: school.school)
+            let accountant: Browser = try await cabinet.bookkeeper()
+            for payment in try await bank.waiting(at: school.school) {
+                let address: String = PaymentRow.address(payment.number, of: payment.partnerName, at: school.school)
+                try await expectEqual(accountant.get(address).body.contains("/assignment"), !payment.isRepeat)
+                let decide: DecidePayment = DecidePayment(
+                    partner: payment.partnerName, number: payment.number, school: school.school, decision: .assign("0270000001"),
+                    by: school.accountant)
+                try await school.database.transaction { try decide.run(in: $0, school.outbox, at: school.now) }
+            }
+            try await load([paid], total: 90, at: school.school)
+            let agreement: BankAgreement? = try await school.database.read {
+                try BankAgreement(of: school.school, on: school.today, in: $0)
+            }
+            expectEqual(agreement?.open.map(\.kind).filter { $0 != .lateStatement }, [.excess])
+        }
+    }
+
     @Test("EX-9: the bank does not agree with a doubled transfer of the acquirer until the accountant explains it")
     func setAside() async throws {
         let school: SchoolOfTests = bank.home

@@ -11,7 +11,7 @@ struct BankDifference: Sendable {
         /// No statement has come for the latest days. The earlier ones may still agree.
         case lateStatement
         case gap, order
-        /// A statement exceeds its own total, and Ledger has set a line of it aside by itself, so that nobody has decided about it.
+        /// The credited and recognised payments of a statement exceed its own total.
         case excess
     }
 
@@ -59,12 +59,7 @@ struct BankAgreement: Sendable {
                 where l.school_id = \(school) and p.number is null and d.number is null
             ) waiting cross join (
                 select coalesce(array_agg(excess order by excess), '{}') as excesses, coalesce(array_agg(day order by excess), '{}') as days
-                from (
-                    select s.excess, max(s.day) as day from statement_payment s
-                    where s.school_id = \(school) and \(HeldPayments.isHeld) and exists (
-                        select from register_decision d where d.partner_id = s.partner_id and d.number = s.number
-                            and (d.is_of_acquirer or d.deposit_id is not null or d.order_id is not null) offset 0)
-                    group by s.excess) held
+                from (\(HeldPayments.acceptedBeyondTotals(at: school))) accepted
             ) beyond left join bank_explanation e
                 on e.school_id = \(school) and (e.subject = any(\(found.map(\.subject))) or e.subject like 'excess %')
             """
@@ -116,7 +111,7 @@ struct BankAgreement: Sendable {
 
     private static func difference(ofExcess excess: Money, until day: Day) -> BankDifference {
         let sentence: Sentence = Sentence(
-            "The payments of the statement for %@ exceed its own total by %@ ₽. Check those that were set aside with the bank.",
+            "The payments of the statement for %@ exceed its own total by %@ ₽. Check the credited and set-aside ones with the bank.",
             day.dotted, text(of: excess))
         return BankDifference(kind: .excess, subject: "excess \(day.iso) \(excess.kopecks)", sentence: sentence)
     }
