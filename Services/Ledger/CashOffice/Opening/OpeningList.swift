@@ -17,6 +17,8 @@ struct OpeningList: Sendable, Record {
         let known: Money?
         /// Whether a list that was sent later has set that balance.
         let isOutdated: Bool
+        /// The account's latest opening balance at another school, unless it is zero.
+        let elsewhere: (amount: Money, act: Day)?
 
         /// What confirming posts (IN-4).
         var difference: Money { isOutdated ? .zero : amount - (known ?? .zero) }
@@ -28,6 +30,7 @@ struct OpeningList: Sendable, Record {
             amount = try row["amount"]
             known = try row["known"]
             isOutdated = try row["is_outdated"]
+            elsewhere = try row["other_amount", as: Money?.self].map { try ($0, row["other_day", as: Day.self]) }
         }
     }
 
@@ -81,12 +84,16 @@ struct OpeningList: Sendable, Record {
         try tx.records(
             """
             select l.person_id, m.number, l.former_number, l.amount, b.amount as known,
-                coalesce(b.sent_at > \(sentAt), false) as is_outdated
+                coalesce(b.sent_at > \(sentAt), false) as is_outdated, other.amount as other_amount, other.day as other_day
             from opening_line l
             left join lateral (select id, number from meals_account where person_id = l.person_id offset 0) m on true
             left join lateral (
                 select amount, sent_at from opening_balance where account_id = m.id and school_id = \(school) offset 0
             ) b on true
+            left join lateral (
+                select amount, day from opening_balance where account_id = m.id and school_id <> \(school) and amount <> 0
+                order by day desc, school_id limit 1
+            ) other on true
             where l.list_id = \(id) order by m.number, l.person_id
             """, as: Line.self)
     }

@@ -45,7 +45,7 @@ struct OpeningPage: Page {
     let fields: [Field]
     let action: String
     let declining: String
-    /// A line for each decided list, the newest first.
+    /// A line for each confirmed payout, and then for each decided list, the newest first.
     let decided: [String]
     /// The sum of the rows that are on no account; nil without any.
     let setAside: String?
@@ -69,7 +69,7 @@ struct OpeningPage: Page {
         schoolName = terms.schoolName
         alarm = form.errors[inputs.list] ?? form.errors[SetAsideForm.inputs.row]
         list = waiting?.id
-        facts = waiting.map { Self.facts(of: $0, listed, visit) } ?? []
+        facts = waiting.map { Self.facts(of: $0, listed, aside.change(by: $0), visit) } ?? []
         let paidAgain: String = visit.tr("This list posts a set-aside row that is paid out already. Decline it.")
         let isPaidAgain: Bool = waiting.map(aside.isPaidAgain(by:)) ?? false
         warnings = isPaidAgain ? [paidAgain] : Self.warnings(about: listed, sharedNumbers: shared, visit)
@@ -94,7 +94,8 @@ struct OpeningPage: Page {
         ]
         action = Routes.address("/ledger/schools/{school}/opening-balances", school)
         declining = Routes.address("/ledger/schools/{school}/opening-balances/refusal", school)
-        decided = lists.reversed().compactMap { Self.words(ofDecided: $0, visit) }
+        decided =
+            aside.paidRows.map { visit.words($0.payout, of: $0.row) } + lists.reversed().compactMap { Self.words(ofDecided: $0, visit) }
         setAside = aside.rows.isEmpty ? nil : visit.money(aside.total)
         payout = aside.asked.first.map { _, row in
             WaitingPayout(
@@ -106,16 +107,18 @@ struct OpeningPage: Page {
         holdersPath = Routes.address("/ledger/schools/{school}/holders", school)
     }
 
-    private static func facts(of list: OpeningList, _ lines: [OpeningList.Line], _ visit: Visit) -> [Fact] {
-        [
+    private static func facts(of list: OpeningList, _ lines: [OpeningList.Line], _ aside: SetAsideMoney.Change, _ visit: Visit) -> [Fact] {
+        let facts: [Fact?] = [
             Fact(name: visit.tr("Day of the act"), value: list.day.dotted),
             Fact(
                 name: list.isCorrection ? visit.tr("Sum of the corrected rows") : visit.tr("Total of the act"),
                 value: visit.money(list.total)),
-            Fact(name: visit.tr("Set aside, on no account"), value: visit.money(list.setAside)),
+            aside.added == .zero ? nil : Fact(name: visit.tr("Change of the set-aside money"), value: visit.signed(aside.added)),
+            aside.posted == .zero ? nil : Fact(name: visit.tr("Leaves the set-aside money for accounts"), value: visit.money(aside.posted)),
             Fact(name: visit.tr("Accounts that change"), value: "\(lines.count { $0.difference != .zero })"),
             Fact(name: visit.tr("To be posted"), value: visit.signed(lines.map(\.difference).total)),
         ]
+        return facts.compactMap(\.self)
     }
 
     private static func warnings(about lines: [OpeningList.Line], sharedNumbers: [String], _ visit: Visit) -> [String] {
@@ -125,6 +128,13 @@ struct OpeningPage: Page {
                 visit.tr(
                     "Several accounts will have the former number %@. Payments to it will wait for your decision.",
                     sharedNumbers.joined(separator: ", ")))
+        }
+        for line in lines where line.known == nil && line.difference != .zero {
+            guard let other = line.elsewhere else { continue }
+            warnings.append(
+                visit.tr(
+                    "Account %@ has an opening balance of %@ from another school, by the act of %@. If it is the same money, decline.",
+                    line.number?.spacedNumber ?? "—", visit.money(other.amount), other.act.dotted))
         }
         if !lines.isEmpty, lines.allSatisfy({ $0.known != nil && $0.difference == .zero }) {
             warnings.append(visit.tr("This list changes no balance. Confirming it records its former numbers and who held the money."))

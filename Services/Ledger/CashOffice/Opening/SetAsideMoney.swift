@@ -24,6 +24,7 @@ struct SetAsideMoney: Sendable {
         let askedBy: UUID
         /// Nil until the accountant has confirmed it.
         let paidOn: Day?
+        let paper: String?
         let isByOperator: Bool
 
         init(row: DatabaseRow) throws {
@@ -32,7 +33,40 @@ struct SetAsideMoney: Sendable {
             amount = try row["amount"]
             askedBy = try row["asked_by"]
             paidOn = try row["paid_on"]
+            paper = try row["paper"]
             isByOperator = try row["is_by_operator"]
+        }
+    }
+
+    /// What confirming a list does to the set-aside money.
+    struct Change: Sendable, Equatable {
+        /// By its new and corrected rows.
+        var added: Money = .zero
+        /// What the rows that it posts have had.
+        var posted: Money = .zero
+    }
+
+    /// The rows as the lists so far have left them.
+    private struct State: Sendable {
+        var latest: [UUID: Row] = [:]
+        var posted: Set<UUID> = []
+
+        mutating func apply(_ list: OpeningList, paid: [UUID: RowPayout]) -> Change {
+            var change: Change = Change()
+            for row in list.setAsideRows ?? [] where !posted.contains(row.id) {
+                let known: Row? = latest[row.id]
+                if let known, known.listID == paid[row.id]?.listID || known.sentAt > list.sentAt && !row.isPosted { continue }
+                if row.isPosted {
+                    posted.insert(row.id)
+                    change.posted += known?.amount ?? .zero
+                } else {
+                    change.added += row.amount - (known?.amount ?? .zero)
+                }
+                latest[row.id] = Row(
+                    id: row.id, listID: list.id, act: list.day, sentAt: list.sentAt, formerNumber: row.formerNumber,
+                    amount: row.isPosted ? .zero : row.amount)
+            }
+            return change
         }
     }
 
@@ -44,7 +78,10 @@ struct SetAsideMoney: Sendable {
     let paid: [UUID: RowPayout]
     /// The requests that wait, the oldest first. One lapses when its row is posted or gets another sum.
     let asked: [(payout: RowPayout, row: Row)]
+    /// The confirmed payouts with their rows, the latest request first.
+    let paidRows: [(payout: RowPayout, row: Row)]
     private let confirmed: [OpeningList]
+    private let state: State
 
     var total: Money { rows.map(\.amount).total }
 
@@ -55,28 +92,23 @@ struct SetAsideMoney: Sendable {
         if let list = confirmed.first(where: { $0.setAsideRows?.isEmpty == false }) {
             payouts = try tx.records(
                 """
-                select row_id, list_id, amount, asked_by, paid_on, is_by_operator from set_aside_payout
+                select row_id, list_id, amount, asked_by, paid_on, paper, is_by_operator from set_aside_payout
                 where school_id = \(list.school) order by asked_at, row_id
                 """, as: RowPayout.self)
         }
         let paid: [UUID: RowPayout] = Dictionary(uniqueKeysWithValues: payouts.filter { $0.paidOn != nil }.map { ($0.rowID, $0) })
-        var latest: [UUID: Row] = [:]
-        var posted: Set<UUID> = []
+        var state: State = State()
         var changes: [UUID: Money] = [:]
         for list in confirmed {
-            for row in list.setAsideRows ?? [] where !posted.contains(row.id) {
-                let known: Row? = latest[row.id]
-                if let known, known.listID == paid[row.id]?.listID || known.sentAt > list.sentAt && !row.isPosted { continue }
-                if row.isPosted { posted.insert(row.id) }
-                let amount: Money = row.isPosted ? .zero : row.amount
-                changes[list.id, default: .zero] += amount - (known?.amount ?? .zero)
-                latest[row.id] = Row(
-                    id: row.id, listID: list.id, act: list.day, sentAt: list.sentAt, formerNumber: row.formerNumber, amount: amount)
-            }
+            let change: Change = state.apply(list, paid: paid)
+            if change != Change() { changes[list.id] = change.added - change.posted }
         }
+        let latest: [UUID: Row] = state.latest
+        self.state = state
         self.paid = paid
         self.changes = changes
         rows = latest.values.filter { $0.amount != .zero && paid[$0.id] == nil }.sorted { ($0.amount, $0.id) > ($1.amount, $1.id) }
+        paidRows = payouts.reversed().filter { $0.paidOn != nil }.compactMap { payout in latest[payout.rowID].map { (payout, $0) } }
         asked = payouts.compactMap { payout in
             guard payout.paidOn == nil, let row = latest[payout.rowID], row.amount == payout.amount else { return nil }
             return (payout, row)
@@ -84,6 +116,12 @@ struct SetAsideMoney: Sendable {
     }
 
     init(of school: UUID, in tx: borrowing Transaction) throws { try self.init(OpeningList.all(of: school, in: tx), in: tx) }
+
+    /// Returns what confirming a waiting list would do.
+    func change(by list: OpeningList) -> Change {
+        var state: State = state
+        return list.setAsideRows == nil ? Change(added: list.setAside) : state.apply(list, paid: paid)
+    }
 
     /// Returns the sum as it was when a day began.
     func total(before day: Day) -> Money {

@@ -18,6 +18,7 @@ struct SetAsidePage: Page {
     let alarm: String?
     let action: String
     let rows: [Row]
+    let paid: [String]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
@@ -30,11 +31,18 @@ struct SetAsidePage: Page {
         action = Routes.address("/ledger/schools/{school}/set-aside", school)
         rows = money.rows.filter { $0.amount > .zero && $0.id == named ?? $0.id }
             .map { Row(id: $0.id, text: visit.words($0), isAsked: asked.contains($0.id)) }
+        paid = money.paidRows.filter { $0.row.id == named ?? $0.row.id }.map { visit.words($0.payout, of: $0.row) }
     }
 }
 
 extension Visit {
+    /// Canteen shows the same code beside the row's name, which Ledger does not know.
     func words(_ row: SetAsideMoney.Row) -> String {
-        tr("%@ by the act of %@, former account %@", money(row.amount), row.act.dotted, row.formerNumber ?? "—")
+        let text: String = tr("Row %@: %@ by the act of %@", row.id.text.suffix(6).uppercased(), money(row.amount), row.act.dotted)
+        return row.formerNumber.map { tr("%@, former account %@", text, $0) } ?? text
+    }
+
+    func words(_ payout: SetAsideMoney.RowPayout, of row: SetAsideMoney.Row) -> String {
+        tr("%@: paid out on %@, document no. %@", words(row), payout.paidOn?.dotted ?? "", payout.paper ?? "")
     }
 }

@@ -42,7 +42,7 @@ extension HolderDebtPage {
             return try (
                 debt, tx.nextOrderNumber(of: school, on: visit.today), SupplyTerms(of: debt.creditor.school, in: tx).paidInto,
                 debt.orders.isEmpty ? [] : BankOrder.paidOtherwise(of: school, in: tx),
-                debt.claims.contains(where: \.ground.isOfSetAsideMoney) ? SetAsideMoney(of: school, in: tx).total : nil
+                debt.claims.contains(where: \.ground.isOfSetAsideMoney) ? SetAsideMoney(of: school, in: tx).rows.map(\.amount) : []
             )
         }
         let form = try await FormRenderer(for: visit, errors: errors)
@@ -57,7 +57,7 @@ extension HolderDebtPage {
             .init(name: visit.tr("In orders that wait for the bank"), value: visit.money(debt.ordered)),
             .init(name: visit.tr("Not in any order yet"), value: visit.money(debt.left)),
         ]
-        facts = sums + (aside.map { [.init(name: visit.tr("Set aside now, in all"), value: visit.money($0))] } ?? [])
+        facts = sums + Self.facts(ofSetAside: aside, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = form.errors[inputs.id] ?? (mayOrder ? nil : form.errors[inputs.amount])
         if debt.hasExcessOrders {
@@ -79,6 +79,14 @@ extension HolderDebtPage {
             let amount: Money = debt.signed(claim.amount, from: claim.debtor)
             return Line(title: Self.words(claim, visit), date: claim.day.dotted, amountText: visit.signed(amount))
         }
+    }
+
+    private static func facts(ofSetAside rows: [Money], _ visit: Visit) -> [SupplierPaymentPage.Fact] {
+        let sums: [(name: String, amount: Money)] = [
+            (visit.tr("Included in the debt: set-aside money of families without an account"), rows.filter { $0 > .zero }.total),
+            (visit.tr("Subtracted from the debt: set-aside debts of families without an account"), -rows.filter { $0 < .zero }.total),
+        ]
+        return sums.filter { $0.amount != .zero }.map { .init(name: $0.name, value: visit.money($0.amount)) }
     }
 
     /// Proposes the account into which the creditor's families pay, which has the Treasury's codes.

@@ -90,9 +90,43 @@ extension SchoolOfTests {
             try await expect(accountant.get("/ledger/desk").body.contains("Подтвердить выплату отложенных денег"))
             try await expect(accountant.get("\(root)/opening-balances").body.contains("Подтвердить выплату семье"))
             for _ in 1...2 { try await expectEqual(accountant.post("\(root)/set-aside/payout", form).status, .seeOther) }
+            let page: String = try await accountant.get("\(root)/opening-balances").body
+            for text in [school.rowID(0).text.suffix(6).uppercased(), "документ № 17"] { expect(page.contains(text)) }
             try await expectEqual(school.setAside().total, .zero)
             try await expectEqual(school.debts().map(\.unpaid), [Money(roubles: isByOperator ? 350 : 1250)])
             try await expectEqual(school.confirm(school.listOfRows([(900, true)], minute: 1)), false)
+        }
+    }
+
+    @Test("IN-6: a waiting list is shown with what it changes in the set-aside money") func change() async throws {
+        let school: SchoolOfTests = school
+        try await school.open()
+        try await school.confirm(school.listOfRows([(400, false), (80, false)]))
+        for (minute, isPosted) in [(1, false), (2, true)] {
+            let list: OpeningListSent = school.listOfRows([(400, isPosted), (80, false)], minute: minute)
+            let change: SetAsideMoney.Change? = try await school.database.transaction { tx in
+                try WhenOpeningListIsSent.remember(list, in: tx, school.outbox)
+                let lists: [OpeningList] = try OpeningList.all(of: school.school, in: tx)
+                return try lists.last.map(SetAsideMoney(lists, in: tx).change(by:))
+            }
+            expectEqual(change, SetAsideMoney.Change(posted: Money(roubles: isPosted ? 400 : 0)))
+        }
+    }
+
+    @Test("IN-1: the accountant is warned of an opening balance that another school has posted") func movedPupil() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let list: OpeningListSent = school.listOfRows([(300, true)])
+            try await school.database.transaction { tx in
+                try tx.execute(
+                    """
+                    insert into opening_balance (account_id, school_id, amount, day, sent_at)
+                    select id, gen_random_uuid(), 30000, \(list.day)::date, now() from meals_account where person_id = \(school.children[0])
+                    """)
+                try WhenOpeningListIsSent.remember(list, in: tx, school.outbox)
+            }
+            try await expect(accountant.get("/ledger/schools/\(school.school.text)/opening-balances").body.contains("другая школа уже"))
         }
     }
 
