@@ -22,6 +22,21 @@ struct BalanceColumns {
         .init("debit", titles: closing("дебет", "дт"), value: .balance), .init("credit", titles: closing("кредит", "кт"), value: .balance),
     ]
 
+    /// The columns of a turnover sheet that are read only if a user chooses them: those that repeat a title with nothing to tell
+    /// them apart, and those of the opening balance and of the turnover.
+    static let unread: [String: String] = {
+        let letters: [String] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".map(String.init)
+        let groups: [String] = ["сальдо", "остаток"].flatMap { word in
+            ["", " периода", " месяца"].map { "\(word) на начало\($0)" }
+        }
+        let others: [String] = [
+            "начальное сальдо", "входящее сальдо", "начальный остаток", "входящий остаток", "обороты", "оборот", "обороты за период",
+            "оборот за период", "обороты за месяц",
+        ]
+        let titles: [String] = ["дебет", "дт", "кредит", "кт"].flatMap { side in (letters + groups + others).map { "\(side) (\($0))" } }
+        return Dictionary(uniqueKeysWithValues: titles.map { ($0, "") })
+    }()
+
     private(set) var questions: [ListQuestion] = []
     /// The keys of the columns that are read: that of the family's money, and that of its debt.
     private var keys: (money: String, debt: String) = ("balance", "debt")

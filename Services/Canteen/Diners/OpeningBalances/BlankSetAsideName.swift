@@ -17,6 +17,6 @@ struct BlankSetAsideName: Inputs {
             guard let id = rows.first(where: { $0.line == line })?.asideID else { throw Problem.notFound }
             try OpeningList.blankNames(at: "\(school)", where: "aside_id = \(id)", in: tx)
         }
-        return .seeOther(Routes.address("/canteen/schools/{school}/opening-balances", school))
+        return .seeOther(Routes.address("/canteen/schools/{school}/opening-balances", school, query: ["saved": "1"]))
     }
 }

@@ -31,13 +31,16 @@ extension ListDoor {
 struct ImportOpeningBalances {
     static let kind: TableKind = TableKind(
         "opening balances",
-        ImportCategories.kind.columns.filter { ["full_name", "surname", "given_name", "patronymic", "class"].contains($0.key) } + [
+        [nameColumn] + ImportCategories.kind.columns.filter { ["surname", "given_name", "patronymic", "class"].contains($0.key) } + [
             .init(
                 "former_number", "лицевой счёт", "л/с", "лс", "счёт", "номер счёта", "№ счёта", "номер лицевого счёта", "№ лицевого счёта",
                 "№ л/с", value: .number),
             .init("pupil_code", "ИДН", value: .line),
         ] + BalanceColumns.columns
-    ).readingHeadings()
+    ).readingHeadings().calling(BalanceColumns.unread)
+
+    private static let nameColumn: TableKind.Column = TableKind.Column(
+        "full_name", titles: (ImportCategories.kind.column("full_name")?.titles ?? []) + ["контрагенты", "контрагент"], value: .line)
 
     struct Entry {
         let line: Int
@@ -50,6 +53,8 @@ struct ImportOpeningBalances {
         var asideID: UUID?
 
         var child: ChildRecord? { if case .pupil(let child) = match { child } else { nil } }
+        /// Whether it has the code of a bookkeeping account for a name, perhaps with that account's title.
+        var isOfAccount: Bool { name.wholeMatch(of: /[0-9]{2,3}([.,][0-9]{1,2})*(, .*)?/) != nil }
     }
 
     private(set) var entries: [Entry] = []
@@ -57,6 +62,8 @@ struct ImportOpeningBalances {
     private var unreadable: [ListOutcome.BadRow]
     private var account: CellAccount = CellAccount()
     private var questions: [ListQuestion]
+    /// What the reading of the file has said of a total, before the rows of bookkeeping accounts were left out.
+    private var withdrawn: [Sentence] = []
     private let hasSums: Bool
     private let roll: OpeningRoll
 
@@ -83,6 +90,7 @@ struct ImportOpeningBalances {
             }
             if columns.isEmpty(row) { account.guess(Sentence("An empty balance is read as zero.")) }
         }
+        leaveOutAccountRows(of: table, columns)
         // Neither of two rows is surely the pupil's: one may be that of a namesake who has left.
         let places: [UUID?: [Int]] = Dictionary(grouping: entries.indices) { entries[$0].child?.id }
         for (child, same) in places where child != nil && same.count > 1 {
@@ -90,6 +98,29 @@ struct ImportOpeningBalances {
             for place in same { entries[place].match = .none(why: why) }
         }
         recogniseSetAsideRows(answers)
+    }
+
+    /// A turnover sheet has rows such as «76.05», each of which sums up all pupils or those down to the next such row.
+    private mutating func leaveOutAccountRows(of table: Table, _ columns: BalanceColumns) {
+        let all: [Entry] = entries
+        entries = all.filter { !$0.isOfAccount }
+        guard entries.count < all.count, unreadable.isEmpty else { return }
+        let total: Money = entries.map(\.amount).total
+        let agrees: Sentence = Sentence("It is a total. It agrees with what was read.")
+        for (place, entry) in all.enumerated() where entry.isOfAccount {
+            let below: Money = all[(place + 1)...].prefix { !$0.isOfAccount }.map(\.amount).total
+            if [total, below].contains(entry.amount) {
+                account.skip(row: entry.line, cells: [entry.name], why: agrees)
+            } else {
+                let why: Sentence = Sentence("«%@» is no name, and its sum is not the total of the other rows.", entry.name)
+                unreadable.append(.init(line: entry.line, why: why))
+            }
+        }
+        for row in table.totals {
+            guard case .read(total) = columns.sum(of: row) else { continue }
+            withdrawn += table.notes.filter { $0.values.first == "\(row.line)" } + [table.place(ofLine: row.line)]
+            account.skip(row: row.line, cells: row.cells, why: Sentence("It is a total."))
+        }
     }
 
     /// Asks about each row that only resembles one which is set aside.
@@ -129,19 +160,25 @@ struct ImportOpeningBalances {
 
     var outcome: ListOutcome {
         var unmatched: [ListOutcome.BadRow] = []
+        var aside: [ListOutcome.Stored] = []
         var changing: [ListOutcome.Stored] = []
         var same: [ListOutcome.Stored] = []
         for entry in entries {
             switch entry.match {
-            case .none(let why): unmatched.append(.init(line: entry.line, why: why))
+            case .none(let why):
+                unmatched.append(.init(line: entry.line, why: why, subject: entry.name))
+                aside.append(
+                    .init([("To be set aside", entry.name), ("Class", entry.className), ("Balance, ₽", Self.shown(entry.amount))]))
             case .pupil(let child):
                 if isChanging(entry) { changing.append(row(entry, of: child)) } else { same.append(row(entry, of: child)) }
             }
         }
         var outcome: ListOutcome = ListOutcome(
             [.init("balances of pupils", entries.count - unmatched.count), .init("rows to set aside", unmatched.count)],
-            isNews: canBeLoaded, bad: (unreadable + unmatched).sorted { $0.line < $1.line }, remarks: remarks, account: account,
-            stored: changing + same)
+            isNews: canBeLoaded, bad: canBeLoaded ? [] : (unreadable + unmatched).sorted { $0.line < $1.line },
+            remarks: remarks + (canBeLoaded ? Self.reasons(of: unmatched) : []), account: account,
+            stored: changing + (canBeLoaded ? aside : []) + same)
+        outcome.withdrawn = withdrawn
         let next: Sentence =
             roll.sent.amounts.isEmpty
             ? Sentence("The list is stored. Go on, and enter the day and the total of the act")
@@ -149,6 +186,14 @@ struct ImportOpeningBalances {
         outcome.heading = changing.isEmpty && setAsideChanges.isEmpty ? Sentence("The list repeats what is sent already") : next
         outcome.questions = questions
         return outcome
+    }
+
+    /// Names the rows that match no pupil, each group before its reason.
+    private static func reasons(of rows: [ListOutcome.BadRow]) -> [Sentence] {
+        Dictionary(grouping: rows, by: \.why).values.sorted { $0[0].line < $1[0].line }.prefix(30).flatMap { group -> [Sentence] in
+            let names: String = few(group.compactMap(\.subject))
+            return [Sentence("Rows that match no pupil and can be set aside: %@ (%@).", "\(group.count)", names), group[0].why]
+        }
     }
 
     /// What each row adds to the set-aside money, where that is not zero.
@@ -235,8 +280,8 @@ struct ImportOpeningBalances {
     func store(at school: UUID, by: UUID, now: Date, in tx: borrowing Transaction) throws {
         let id: UUID = .v7(at: now)
         let people: [String] = entries.map { $0.child?.id.text ?? "" }
-        let names: [String] = entries.map { $0.child == nil ? String($0.name.prefix(200)) : "" }
-        let classes: [String] = entries.map { String($0.className.prefix(40)) }
+        let names: [String] = entries.map { $0.child == nil && !isBlanked($0) ? String($0.name.prefix(200)) : "" }
+        let classes: [String] = entries.map { isBlanked($0) ? "" : String($0.className.prefix(40)) }
         let numbers: [String] = entries.map { $0.formerNumber ?? "" }
         let asideIDs: [String] = entries.enumerated().map { place, entry in
             entry.asideID?.text ?? (entry.child == nil ? OpeningList.asideID(of: place + 1, in: id).text : "")
@@ -252,6 +297,8 @@ struct ImportOpeningBalances {
                 with ordinality as new (person, name, class_name, number, amount, aside, line)
             """)
     }
+
+    private func isBlanked(_ entry: Entry) -> Bool { entry.child == nil && entry.asideID.map(roll.sent.setAside.isNameless) == true }
 
     private static func shown(_ sum: Money) -> String { CellValue.decimal.shown(sum.description) }
 

@@ -14,7 +14,7 @@ struct OpeningBalanceRoutes {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
         let sending: SendOpeningList = SendOpeningList.inputs
-        book.page("/canteen/schools/{school}/opening-balances", .loadOpeningBalances, about: school) {
+        book.page("/canteen/schools/{school}/opening-balances", .loadOpeningBalances, about: school, inputs: Input.saved) {
             try await OpeningBalancesPage(for: $0, database)
         }
         book.form(

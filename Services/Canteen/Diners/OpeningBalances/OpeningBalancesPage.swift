@@ -30,6 +30,7 @@ struct OpeningBalancesPage: Page {
     let schoolName: String
     let upload: String
     let alarm: String?
+    let saved: String?
     let draft: List?
     /// The URL of the draft's form; nil unless the reader has loaded it.
     let action: String?
@@ -57,6 +58,7 @@ struct OpeningBalancesPage: Page {
         schoolName = name
         upload = ListDoor.openingBalances.address(of: school)
         alarm = form.errors[inputs.list]
+        saved = visit.isAsked(.saved) ? visit.tr("The name is blanked.") : nil
         draft = unsent.map { Self.shown($0, known.setAside, visit) }
         action = unsent?.loadedBy == visit.viewer.personID ? Routes.address("/canteen/schools/{school}/opening-balances", school) : nil
         blanking = Routes.address("/canteen/schools/{school}/opening-balances/blanking", school)
@@ -76,8 +78,8 @@ struct OpeningBalancesPage: Page {
         let state: String =
             switch list.isConfirmed {
             case nil: list.sentAt == nil ? visit.tr("not sent yet") : visit.tr("waits for the accountant")
-            case true?: visit.tr("confirmed by the accountant")
-            case false?: visit.tr("declined by the accountant")
+            case true?: list.isCorrection ? visit.tr("correction confirmed") : visit.tr("confirmed by the accountant")
+            case false?: list.isCorrection ? visit.tr("correction declined") : visit.tr("declined by the accountant")
             }
         let act: String? = list.day.map { visit.tr("Act of %@: %@", visit.format.date($0), visit.format.money(list.total)) }
         let listed: [OpeningList.Row] = aside.filter { !list.stands || known.isCurrent($0) }
@@ -90,8 +92,10 @@ struct OpeningBalancesPage: Page {
 
     private static func shown(_ row: OpeningList.Row, of list: OpeningList, _ known: SetAsideRows, _ visit: Visit) -> Row {
         let isPaid: Bool = row.asideID.map(known.paidOut.contains) ?? false
+        // Ledger's pages of payouts show the same code in place of the name.
         let words: [String] = [
             row.name.isEmpty ? visit.tr("no name is kept") : "", row.label, visit.format.money(row.amount),
+            list.stands ? row.asideID.map { visit.tr("row code %@", $0.text.suffix(6).uppercased()) } ?? "" : "",
             isPaid ? visit.tr("paid out to the family") : "",
         ]
         let isPayable: Bool = list.isConfirmed == true && list.paidOut != nil && row.amount > .zero && !isPaid

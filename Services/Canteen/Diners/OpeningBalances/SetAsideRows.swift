@@ -85,6 +85,9 @@ struct SetAsideRows {
         row.asideID.map { !posted.contains($0) && latest[$0]?.listID == row.listID } ?? true
     }
 
+    /// Whether a row's name is blanked, so that a list which repeats the row does not store it again.
+    func isNameless(_ id: UUID) -> Bool { latest[id]?.name.isEmpty ?? false }
+
     /// Returns for each row of a new list the set-aside row that it is, if any. No two get the same.
     ///
     /// - Parameter isSame: decides about a set-aside row and the place of a new row that only resembles it.

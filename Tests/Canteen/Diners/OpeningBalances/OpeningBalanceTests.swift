@@ -66,6 +66,7 @@ private struct Head {
             let preview: String = try await head.load(
                 "ФИО;Класс;Лицевой счёт;Остаток\nКим Мария;3Б;0041200731;350,00\nГромов Пётр;5А;0041200732;-128,00\n")
             for text in ["Такого ученика в школе нет", "Учеников без строки: 1"] { expect(preview.contains(text)) }
+            expect(!preview.contains("загрузить нельзя"))
             let draft: OpeningList? = try await head.lists().first
             try await expectEqual(head.send(draft, total: "350", setsAside: true), 422)
             try await expectEqual(head.send(draft, total: "222"), 422)
@@ -235,6 +236,53 @@ private struct Head {
                 let sums: [String] = table.rows.map { if case .read(let sum) = columns.sum(of: $0) { "\(sum)" } else { "refused" } }
                 expectEqual(sums, expected, "\(table.header)")
             }
+        }
+    }
+
+    private static let turnovers: String = """
+        Счет;Сальдо на начало периода;;Обороты за период;;Сальдо на конец периода;
+        Контрагенты;Дебет;Кредит;Дебет;Кредит;Дебет;Кредит
+        76.05;5;10;245;462;128;350
+        Ким Мария;;10;200;62;128;
+        Ким Тимур;5;;45;400;;350
+        Итого;5;10;245;462;128;350
+        """
+
+    @Test("IN-1: of 1C's turnover sheet the closing balances are read, and the account's row is a total")
+    func turnoverSheet() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let school: UUID = head.canteen.school
+            let roll: OpeningRoll = try await head.canteen.database.read { try OpeningRoll(of: school, after: [], in: $0) }
+            func read(_ file: Data) throws -> ImportOpeningBalances {
+                let table: Table = try Table(TableFile(file, name: ""), as: [ImportOpeningBalances.kind])
+                return ImportOpeningBalances(table, roll: roll, answers: ["sides": "money"])
+            }
+            for file in [Data(Self.turnovers.utf8), SampleBook(Self.turnovers, merges: ["B1:C1", "D1:E1", "F1:G1"]).xlsx] {
+                let list: ImportOpeningBalances = try read(file)
+                expectEqual(list.entries.map(\.amount), [Money(roubles: -128), Money(roubles: 350)])
+                expectEqual(list.entries.map(\.child?.id), [head.canteen.masha, head.canteen.timur])
+                expect(list.canBeLoaded)
+            }
+            try expect(!read(Data(Self.turnovers.replacing("76.05;5;10;245;462;128", with: "76.05;5;10;245;462;100").utf8)).canBeLoaded)
+        }
+    }
+
+    @Test("IN-1: of pairs that have the same titles none is preselected") func samePairs() throws {
+        let file: TableFile = try TableFile(Data(Self.turnovers.drop { $0 != "\n" }.dropFirst().utf8), name: "")
+        expectEqual(FileColumns(of: file, as: ImportOpeningBalances.kind)?.columns.compactMap(\.meaning), ["full_name"])
+    }
+
+    @Test("IN-6: the old file does not bring a blanked name back") func blanking() async throws {
+        try await Counter.story(canteen) { counter in
+            let head: Head = try await Head(counter)
+            let file: String = "ФИО;Класс;Лицевой счёт;Остаток\nКим Мария;3Б;0041200731;350\nГромов Пётр;5А;0041200732;40\n"
+            try await head.load(file)
+            let list: OpeningList? = try await head.lists().first
+            try await expectEqual(head.send(list, total: "390", setsAside: true), 303)
+            _ = try await head.browser.post(head.root + "/opening-balances/blanking", ["list": list?.id.text ?? "", "line": "2"])
+            try await head.load(file)
+            try await expectEqual(head.lists().flatMap(\.setAside).map(\.label), ["0041200732", "0041200732"])
         }
     }
 
