@@ -54,6 +54,9 @@ create table directory_school (
 create index directory_school_admissions on directory_school using gin (admissions jsonb_path_ops) where admissions is not null;
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;
+create trigger protects after update on directory_school
+    for each row when (old.closed_on is distinct from new.closed_on or old.admissions is distinct from new.admissions) execute function
+    record_copied_protection();
 
 -- One row is a copy of a class, as Identity has last published it.
 create table directory_class (
@@ -92,6 +95,8 @@ create table directory_person (
 create index directory_person_list_numbers on directory_person using gin (list_numbers jsonb_path_ops) with (fastupdate=off);
 create index directory_person_roster_number on directory_person (roster_number);
 create index directory_person_school on directory_person (school_id);
+create trigger protects after update on directory_person
+    for each row when ((old.surname = '—') <> (new.surname = '—')) execute function record_copied_protection();
 
 -- One row is a copy of a pupil's school, class and account numbers, as Identity has last published them; `id` is the person's id.
 create table directory_pupil (
@@ -137,6 +142,10 @@ create table directory_rights (
 create index directory_rights_former on directory_rights using gin (former_children jsonb_path_ops) where former_children <> '[]';
 -- Few people have such entries, so the questions about a child or a school read all of them.
 create index directory_rights_restricted on directory_rights (id) where pickup_restrictions <> '[]';
+create trigger protects after update on directory_rights
+    for each row when (old.roles is distinct from new.roles or old.children is distinct from new.children or old.ended is distinct from
+    new.ended or old.former_children is distinct from new.former_children or old.pickup_restrictions is distinct from
+    new.pickup_restrictions) execute function record_copied_protection();
 create trigger roles_changed after update on directory_rights
     for each row when (old.id is distinct from new.id or old.roles is distinct from new.roles or old.ended is distinct from new.ended)
     execute function keep_roles();
@@ -310,6 +319,117 @@ create table directory_begun_day (
 );
 create index directory_begun_day_school on directory_begun_day (school_id, day);
 
+-- ---- Migrations/2410-protective-acts.sql ------------------------------------------------------------------------------------------------
+
+-- One row is one act that protects somebody, which a restore applies again if the backup is older.
+create table protective_act (
+    id uuid default gen_random_uuid() primary key,
+    at timestamptz not null default clock_timestamp(),
+    kind text not null,
+    -- What the act is about; the opposite act deletes the rows of this kind and subject.
+    subject text not null,
+    school_id uuid,
+    -- The person whose erasure deletes the row.
+    person_id uuid,
+    -- A second person, who is only named.
+    other_id uuid,
+    -- Set only while a carried-over row is due or failed, because the backup may not know the people.
+    names text,
+    details jsonb not null default '{}',
+    state text not null default 'applied',
+    constraint protective_act_state_known check (state in ('applied', 'due', 'failed', 'checked'))
+);
+create index protective_act_age on protective_act (at);
+create index protective_act_due on protective_act (at, id) where state = 'due';
+create index protective_act_failed on protective_act (school_id) where state = 'failed';
+create index protective_act_person on protective_act (person_id) where person_id is not null;
+create index protective_act_subject on protective_act (subject, kind);
+
+-- What a restore reads from the data that it replaces. A token lives for minutes, so only the last hour's ended sessions matter to a copy.
+create view protective_act_named as
+select a.id, a.at, a.kind, a.subject, a.school_id, a.person_id, a.other_id, n.names, a.details, a.state,
+    concat_ws('; ', replace(a.kind, '-', ' '), n.names, a.details ->> 'title', ( select directory_school.name
+           from directory_school
+          where directory_school.id = a.school_id)) as summary
+   from protective_act a
+     cross join lateral ( select coalesce(a.names, string_agg(concat_ws(' ', p.surname, p.given_name, p.patronymic), ', ' order by (p.id <> a.person_id))) as names
+           from directory_person p
+          where p.id in (a.person_id, a.other_id)) n
+union all
+ select directory_ended_session.id, directory_ended_session.ended_at as at, 'copy-of-ended-session' as kind,
+    directory_ended_session.id::text as subject, null::uuid as school_id, directory_ended_session.person_id,
+    null::uuid as other_id, null::text as names, '{}' as details, 'applied' as state,
+    'copy of ended session' as summary
+   from directory_ended_session
+  where directory_ended_session.ended_at > (now() - '01:00:00'::interval);
+
+-- An act that is being applied again keeps its row, so the three functions do nothing meanwhile.
+create function is_reapplying_protection() returns boolean language sql stable as $$
+    select coalesce(current_setting('zvonok.reapplying_protection', true) = 'yes', false)
+$$;
+
+-- Adds an act; several may share a subject. Without a school it takes that of the pupil among the two people, or the first one's.
+create function record_protection(act text, about text, who uuid, other uuid, school uuid, facts jsonb)
+    returns void language plpgsql set search_path from current as $$
+begin
+    if is_reapplying_protection() then return; end if;
+    insert into protective_act (kind, subject, person_id, other_id, details, school_id)
+    values (act, about, who, other, coalesce(facts, '{}'), coalesce(
+        school,
+        (select u.school_id from directory_pupil u where u.id in (who, other) limit 1),
+        (select p.school_id from directory_person p where p.id = who)));
+end $$;
+
+-- Deletes all acts of a kind about a subject.
+create function cancel_protection(act text, about text) returns void language plpgsql set search_path from current as $$
+begin
+    if is_reapplying_protection() then return; end if;
+    delete from protective_act where subject = about and kind = act;
+end $$;
+
+-- Replaces the details of all acts of a kind about a subject, which keep their times.
+create function amend_protection(act text, about text, facts jsonb) returns void language plpgsql set search_path from current as $$
+begin
+    if is_reapplying_protection() then return; end if;
+    update protective_act set details = facts where subject = about and kind = act;
+end $$;
+
+-- The service's copy of Identity's acts. Each subject has one row, with the latest state; a new restriction gives it a new id.
+create function record_copied_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    act text;
+    who uuid := new.id;
+    facts jsonb;
+    is_narrowed boolean;
+begin
+    case tg_table_name
+    when 'directory_rights' then
+        act := 'copy-of-rights';
+        facts := to_jsonb(new);
+        is_narrowed := new.ended > old.ended or not new.roles @> old.roles or not new.children @> old.children
+            or not old.pickup_restrictions @> new.pickup_restrictions or not old.former_children @> new.former_children
+            or jsonb_path_query_array(new.children, '$[*].until') <> jsonb_path_query_array(old.children, '$[*].until');
+    when 'directory_school' then
+        act := 'copy-of-school';
+        who := null;
+        facts := to_jsonb(new) - 'contacts';
+        is_narrowed := new.closed_on is not null and new.closed_on is distinct from old.closed_on
+            or old.admissions is not null and new.admissions is distinct from old.admissions;
+    when 'directory_person' then
+        act := 'copy-of-erased-name';
+        facts := jsonb_build_object('epoch', new.epoch, 'version', new.version);
+        is_narrowed := new.surname = '—';
+        if not is_narrowed then perform cancel_protection(act, new.id::text); end if;
+    end case;
+    if is_narrowed then
+        perform cancel_protection(act, new.id::text);
+        perform record_protection(act, new.id::text, who, null, null, facts);
+    else
+        perform amend_protection(act, new.id::text, facts);
+    end if;
+    return null;
+end $$;
+
 -- ---- keep_roles.sql ---------------------------------------------------------------------------------------------------------------------
 
 -- Keeps directory_role equal to the roles in directory_rights, whoever writes them: also a copy of the service that knows no such table.
@@ -396,6 +516,8 @@ create table brought_list (
     is_long boolean,
     -- The answers to the questions of the preview, by the questions' keys. It is null before the first.
     answers jsonb,
+    -- Whether the content is the JSON of what an importer has read from a file that is no table.
+    is_document boolean not null default false,
     constraint brought_list_taken_with_outcome check ((taken_at is null) = (outcome is null))
 );
 create index brought_list_by_time on brought_list (brought_at);
@@ -540,7 +662,9 @@ create table peer (
     version text,
     -- By the name of a state, the revision at which the service can send it.
     revisions jsonb not null default '{}',
-    waits_for text[] not null default '{}'
+    waits_for text[] not null default '{}',
+    -- The recent rows of another service's `lost_writes` as it has announced them, in Unix seconds.
+    losses jsonb not null default '[]'
 );
 
 -- How far each queue has come in fetching each kind of state from its owner; see CatchUp. Deleting a row fetches that kind again.
@@ -616,6 +740,28 @@ create table school_turn (
     replica uuid not null,
     taken_at timestamptz not null,
     primary key (job, school_id)
+);
+
+-- ---- Migrations/2430-lost-writes.sql ----------------------------------------------------------------------------------------------------
+
+-- One row is a period whose writes this service may have lost, because its database was restored or went back in time.
+create table lost_writes (
+    starts_at timestamptz not null,
+    ends_at timestamptz primary key
+);
+
+-- One row is a member of staff's word that he has checked a lost period. Its id is a hash of the person, the service and the period.
+create table confirmed_loss (
+    id uuid primary key,
+    confirmed_at timestamptz not null
+);
+
+-- One row says that a service lists, for a role at a school, protective acts that a restore could not apply.
+create table open_list (
+    service text not null,
+    school_id uuid not null,
+    role text not null,
+    primary key (school_id, role, service)
 );
 
 -- =========================================================================================================================================

@@ -59,6 +59,9 @@ create unique index device_serial_is_unique on device ((settings ->> 'serial')) 
 create trigger list_of_changed_device after update of school_id, name, ended, settings on device
     for each row execute function note_list_change();
 create trigger list_of_device after insert on device for each row execute function note_list_change();
+create trigger protects after update of ended, password_hash on device
+    for each row when (not old.ended and (new.ended or old.password_hash <> new.password_hash)) execute function
+    record_device_protection();
 
 -- One row is a card, bracelet or fob that was given to one person, with its present status.
 create table card (
@@ -100,6 +103,11 @@ create trigger list_of_changed_card after update on card
     for each row when (old.person_id is distinct from new.person_id or old.value is distinct from new.value or old.mask is distinct from
     new.mask or old.status is distinct from new.status or old.valid_until is distinct from new.valid_until) execute function
     note_card_change();
+create trigger protects after update on card
+    for each row when (old.status <> new.status and (old.status = 'blocked' or (new.status in ('blocked', 'ended'))) or old.status =
+    'blocked' and (old.is_lost > new.is_lost or old.blocked_by_holder_in is not null and new.blocked_by_holder_in is null)) execute
+    function record_card_protection();
+create trigger protects_new after insert on card for each row when (new.status = 'active') execute function record_card_protection();
 
 -- A line of a card list whose person the roster has not brought yet.
 create table waiting_card (
@@ -388,6 +396,8 @@ create index visitor_announced_by on visitor (announced_by, until_on);
 create unique index visitor_number_is_one on visitor (school_id, number);
 create index visitor_of_days on visitor (school_id, until_on, from_on);
 create index visitor_of_host on visitor (host_person_id, until_on);
+create trigger protects after update of cancelled_at on visitor
+    for each row when (old.cancelled_at is null and new.cancelled_at is not null) execute function record_visitor_protection();
 
 -- Each time that he was let in.
 create table visit (
@@ -559,6 +569,7 @@ create table early_leave_rule (
     school_id uuid primary key,
     last_grade integer not null
 );
+create trigger protects after insert or delete or update on early_leave_rule for each row execute function record_leave_rule_protection();
 
 -- A permission for a whole class is a row for each pupil, all with one id. It holds only while the pupil is in this class.
 create table leave_permission (
@@ -580,6 +591,7 @@ create table leave_permission (
 create index leave_permission_by_age on leave_permission (day);
 create index leave_permission_of_school on leave_permission (school_id, day);
 create unique index leave_permission_once_a_day on leave_permission (person_id, day, is_by_teacher) where withdrawn_at is null;
+create trigger protects after insert or update of withdrawn_at on leave_permission for each row execute function record_leave_protection();
 
 -- From Journal: the lessons that a class really has on a day, without cancelled ones and clubs.
 create table class_hours (
@@ -622,6 +634,10 @@ create table noted_absence (
 create index noted_absence_by_age on noted_absence (until_on);
 create index noted_absence_of_person on noted_absence (person_id, until_on);
 create index noted_absence_of_school on noted_absence (school_id, until_on);
+create trigger protects after update on noted_absence
+    for each row when (old.ended <> new.ended or not new.ended and (new.from_on > old.from_on or new.until_on < old.until_on or
+    coalesce(new.first_lesson, 0) > coalesce(old.first_lesson, 0) or coalesce(new.last_lesson, 99) < coalesce(old.last_lesson, 99) or
+    new.leaves_at > old.leaves_at)) execute function record_release_protection();
 
 -- ---- Migrations/355-controller-memory.sql -----------------------------------------------------------------------------------------------
 
@@ -814,6 +830,7 @@ create table trip_place (
 );
 create index trip_place_of_person on trip_place (person_id, until_on);
 create index trip_place_of_school on trip_place (school_id, until_on);
+create trigger protects after update on trip_place for each row when (old.ended <> new.ended) execute function record_release_protection();
 
 -- ---- Migrations/1000-buildings.sql ------------------------------------------------------------------------------------------------------
 
@@ -871,6 +888,8 @@ create table alone_permission (
     version bigint not null
 );
 create index alone_permission_of_person on alone_permission (person_id);
+create trigger protects after update on alone_permission
+    for each row when (old.ended <> new.ended) execute function record_release_protection();
 
 -- ---- Migrations/1430-complete-passages.sql ----------------------------------------------------------------------------------------------
 
@@ -952,12 +971,6 @@ create index roll_call_sighted_of_person on roll_call_sighted (person_id);
 
 -- ---- Migrations/1630-lost-periods.sql ---------------------------------------------------------------------------------------------------
 
--- One row is a time whose readings may be lost, because the database was restored or went back.
-create table lost_period (
-    starts_at timestamptz not null,
-    ends_at timestamptz primary key
-);
-
 -- One row is a day on which all entrances of a school were silent at once while pupils were expected.
 create table silent_school_day (
     school_id uuid not null,
@@ -1033,6 +1046,108 @@ create table parked_batch (
     device_id uuid not null references device (id),
     received_at timestamptz not null
 );
+
+-- ---- Migrations/2420-protective-acts.sql ------------------------------------------------------------------------------------------------
+-- These triggers record the acts that AccessService.protections applies again after a restore.
+
+-- A card is named by its holder and number, because it gets a new identifier whenever it is given anew.
+create function record_card_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    about text := new.person_id || ' ' || new.low16;
+    facts jsonb := jsonb_build_object('value', new.value, 'mask', new.mask, 'isByFamily', new.is_lost,
+        'isByHolder', coalesce(new.blocked_by_holder_in = new.version, false));
+begin
+    if tg_op = 'INSERT' then
+        perform cancel_protection('card-ended', about), cancel_protection('card-blocked', about);
+    elsif old.status = 'ended' then
+        return null;
+    elsif new.status = 'blocked' then
+        perform record_protection('card-blocked', about, new.person_id, null, null, facts);
+    elsif new.status <> 'ended' then
+        perform cancel_protection('card-blocked', about);
+    -- A leaver's cards and an expired card end by themselves.
+    elsif new.left_as is null and coalesce(new.valid_until >= current_date, true) then
+        perform record_protection('card-ended', about, new.person_id, null, null, facts);
+    end if;
+    return null;
+end
+$$;
+
+-- A new password is two acts: a restore revokes the old one again, and lists the new one, which it does not bring back.
+create function record_device_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('title', coalesce(new.own_name, new.name));
+begin
+    perform cancel_protection('device-password-issued', new.id::text);
+    if new.ended then
+        perform record_protection('device-retired', new.id::text, null, null, new.school_id, facts);
+    else
+        perform record_protection('device-password-revoked', new.id::text, null, null, new.school_id, facts);
+        perform record_protection('device-password-issued', new.id::text, null, null, new.school_id, facts);
+    end if;
+    return null;
+end
+$$;
+
+-- The act names every withdrawn permission of the day that no standing one covers, because a backup may hold any of them.
+create function record_leave_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    about text := concat_ws(' ', new.person_id, new.day, new.is_by_teacher);
+    facts jsonb;
+begin
+    with own as (select * from leave_permission where person_id = new.person_id and day = new.day and is_by_teacher = new.is_by_teacher)
+    select jsonb_object_agg(id, withdrawn_by) into facts from own
+    where withdrawn_at is not null and not exists (select from own s where s.withdrawn_at is null and s.from_time <= own.from_time);
+    if facts is null or tg_op = 'UPDATE' then perform cancel_protection('leave-permission-withdrawn', about); end if;
+    if facts is null then return null; end if;
+    if tg_op = 'UPDATE' then
+        perform record_protection('leave-permission-withdrawn', about, new.person_id, null, new.school_id, facts);
+    else
+        perform amend_protection('leave-permission-withdrawn', about, facts);
+    end if;
+    return null;
+end
+$$;
+
+create function record_leave_rule_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('lastGrade', new.last_grade);
+begin
+    if tg_op = 'DELETE' then
+        perform cancel_protection('early-leave-rule-widened', old.school_id::text);
+    elsif new.last_grade > coalesce(old.last_grade, 0) then
+        perform record_protection('early-leave-rule-widened', new.school_id::text, null, null, new.school_id, facts);
+    elsif new.last_grade < old.last_grade then
+        perform amend_protection('early-leave-rule-widened', new.school_id::text, facts);
+    end if;
+    return null;
+end
+$$;
+
+create function record_visitor_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform record_protection('visitor-cancelled', new.id::text, null, null, new.school_id, null);
+    return null;
+end
+$$;
+
+-- The copies of what lets a pupil out: Journal's permissions and notes, and Notifier's places on trips.
+create function record_release_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform cancel_protection('copy-of-ended-release', new.id::text);
+    if new.ended or not old.ended then
+        perform record_protection('copy-of-ended-release', new.id::text, new.person_id, null, new.school_id, null);
+    end if;
+    return null;
+end
+$$;
+
+-- ---- Migrations/2431-shared-lost-periods.sql --------------------------------------------------------------------------------------------
+
+-- The name under which release 1.2.0 reads and writes `lost_writes`.
+create view lost_period as
+select lost_writes.starts_at, lost_writes.ends_at
+   from lost_writes;
 
 -- ---- Turnstiles/Gates/Lists/note_list_change.sql ----------------------------------------------------------------------------------------
 -- Notes in list_change whatever may change an allow-list, whoever writes it: also a command, or an older copy of the service.

@@ -59,6 +59,7 @@ create table dish (
     primary key (meal_id, "position"),
     constraint dish_price_not_negative check (price_kopecks >= 0)
 );
+create trigger protects after insert on dish for each row execute function record_label_protection();
 
 -- One row is a product that a school's canteen sells by the piece, with its present price.
 create table product (
@@ -74,6 +75,8 @@ create table product (
     constraint product_name_once unique (school_id, name),
     constraint product_price_positive check (price_kopecks > 0)
 );
+create trigger protects after update of allergens on product
+    for each row when (old.allergens <> new.allergens) execute function record_label_protection();
 
 -- One row is a till in a school's canteen, which authenticates with its own key.
 create table till (
@@ -91,6 +94,7 @@ create table till (
 );
 create unique index till_name_unique on till (school_id, name) where not ended;
 create index till_of_school on till (school_id);
+create trigger protects after update of ended on till for each row when (new.ended > old.ended) execute function record_till_protection();
 
 -- Access's cards, to know who stands at the till.
 create table known_card (
@@ -108,6 +112,9 @@ create index known_card_at_till on known_card (low16) where status <> 'ended';
 create index known_card_by_low16 on known_card (low16) where status = 'active';
 -- A till's supply, and the export and erasure of one person.
 create index known_card_of_person on known_card (person_id);
+create trigger protects after update on known_card
+    for each row when ((old.status in ('blocked', 'ended')) <> (new.status in ('blocked', 'ended'))) execute function
+    record_card_protection();
 
 -- Ledger's accounts as last heard: shown at the till «as of», never decided upon.
 create table account_hint (
@@ -167,6 +174,10 @@ create table sale (
     cash_kopecks bigint,
     cash_parts jsonb,
     cash_returned_at timestamptz,
+    -- The number of the declined attempt that the accountant decided not to charge. A later attempt is not dismissed by it.
+    dismissed_attempt integer,
+    dismissed_by uuid,
+    dismissed_at timestamptz,
     constraint sale_amount_positive check (amount_kopecks > 0),
     constraint sale_kind_known check (kind in ('personal', 'collective')),
     -- A cashier takes his last sale back: it keeps what it was, and why it is none any more.
@@ -224,6 +235,7 @@ create table ban (
     constraint ban_scope_known check (scope in ('product', 'group'))
 );
 create index ban_of_person on ban (person_id);
+create trigger protects after insert or delete on ban for each row execute function record_ban_protection();
 
 -- ---- Migrations/030-rations.sql ---------------------------------------------------------------------------------------------------------
 
@@ -381,6 +393,10 @@ create table diet (
 );
 create index diet_ended on diet (person_id, ended_at) where ended_at is not null;
 create index diet_of_person on diet (person_id);
+create trigger protects after update on diet
+    for each row when (old.ended_at is null and (new.ended_at is not null or old.allergens_confirmed_at is null and
+    new.allergens_confirmed_at is not null)) execute function record_diet_protection();
+create trigger protects_new after insert on diet for each row execute function record_diet_protection();
 
 -- ---- Migrations/036-subsidies.sql -------------------------------------------------------------------------------------------------------
 
@@ -578,6 +594,9 @@ create table health_consent (
     -- Whether a guardian's consent stands; diets are shown without one too. Null from an older Identity.
     is_given boolean
 );
+create trigger protects after update on health_consent
+    for each row when (old.holds <> new.holds) execute function record_consent_protection();
+create trigger protects_new after insert on health_consent for each row when (not new.holds) execute function record_consent_protection();
 
 -- ---- Migrations/180-comparisons.sql -----------------------------------------------------------------------------------------------------
 
@@ -1168,6 +1187,12 @@ create table opening_list (
     -- as Ledger has said; null while the list waits
     is_confirmed boolean,
     review_version bigint not null default 0,
+    -- Whether its rows have their aside_id.
+    is_linked boolean not null default false,
+    -- Whether it was sent without an act of its own.
+    is_correction boolean not null default false,
+    -- Its set-aside rows that Ledger has paid out; null until Ledger knows its rows.
+    paid_out uuid[],
     constraint opening_list_sent_with_day check ((day is null) = (sent_at is null))
 );
 create index opening_list_of_school on opening_list (school_id);
@@ -1186,6 +1211,8 @@ create table opening_row (
     former_number text,
     -- below zero for a debt
     amount_kopecks bigint not null,
+    -- Names a set-aside row in every list that repeats, corrects or posts it; null for the other rows of pupils.
+    aside_id uuid,
     primary key (list_id, line),
     constraint opening_row_one_for_pupil unique (person_id, list_id)
 );
@@ -1298,6 +1325,112 @@ create table former_subsidy_ration (
     ration text,
     primary key (school_id, title, until_on, is_one_day)
 );
+
+-- ---- Migrations/2421-protective-acts.sql ------------------------------------------------------------------------------------------------
+-- These triggers record the acts that CanteenService.protections applies again after a restore.
+
+create function record_diet_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    if new.ended_at is not null then
+        perform cancel_protection('allergy-or-diet-recorded', new.id::text), cancel_protection('allergy-or-diet-confirmed', new.id::text);
+    elsif tg_op = 'INSERT' then
+        perform record_protection('allergy-or-diet-recorded', new.id::text, new.person_id, null, null, jsonb_build_object(
+            'kind', new.kind, 'what', new.what, 'until', new.until_on, 'by', new.said_by, 'isByNurse', new.confirmed_at is not null,
+            'isHidden', false));
+    else
+        perform record_protection(
+            'allergy-or-diet-confirmed', new.id::text, new.person_id, null, null, jsonb_build_object('by', new.confirmed_by));
+    end if;
+    return null;
+end
+$$;
+
+create function record_ban_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    if tg_op = 'DELETE' then
+        perform cancel_protection('buffet-ban', old.id::text);
+    else
+        perform record_protection('buffet-ban', new.id::text, new.person_id, null, null,
+            jsonb_build_object('scope', new.scope, 'name', new.name, 'by', new.set_by));
+    end if;
+    return null;
+end
+$$;
+
+-- The act is a food's latest label. A day's dishes are replaced together, and a backup can hold only a day that had a menu before.
+create function record_label_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('title', new.name, 'label', new.allergens);
+    school uuid;
+begin
+    if tg_table_name = 'product' then
+        perform cancel_protection('product-labelled', new.id::text);
+        perform record_protection('product-labelled', new.id::text, null, null, new.school_id, facts);
+        return null;
+    end if;
+    select m.school_id into school from meal join menu m on m.id = meal.menu_id
+    where meal.id = new.meal_id and m.version > 1 and m.day >= current_date - 1;
+    if found then
+        perform cancel_protection('dish-labelled', new.meal_id || ' ' || new.name);
+        perform record_protection('dish-labelled', new.meal_id || ' ' || new.name, null, null, school,
+            facts || jsonb_build_object('meal', new.meal_id))
+        where new.allergens <> '';
+    end if;
+    return null;
+end
+$$;
+
+create function record_till_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform record_protection('till-retired', new.id::text, null, null, new.school_id, jsonb_build_object('title', new.name));
+    return null;
+end
+$$;
+
+create function record_card_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform cancel_protection('copy-of-blocked-card', new.id::text);
+    if new.status in ('blocked', 'ended') then
+        perform record_protection('copy-of-blocked-card', new.id::text, new.person_id, null, null, null);
+    end if;
+    return null;
+end
+$$;
+
+-- Without the consent the nurse may not read an entry in the list of unapplied acts either.
+create function record_consent_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    if is_reapplying_protection() then return null; end if;
+    update protective_act set details = details || jsonb_build_object('isHidden', not new.holds)
+    where person_id = new.person_id and kind = 'allergy-or-diet-recorded';
+    if new.holds then
+        perform cancel_protection('copy-of-withdrawn-consent', new.person_id::text);
+    else
+        perform record_protection('copy-of-withdrawn-consent', new.person_id::text, new.person_id, null, null, null);
+    end if;
+    return null;
+end
+$$;
+
+-- ---- Migrations/2460-coming-meals.sql ---------------------------------------------------------------------------------------------------
+
+-- The coming ordered meals of a child and the family's share of them, as they were last published.
+create table coming_meals (
+    person_id uuid primary key,
+    periods jsonb not null,
+    version bigint not null
+);
+
+-- The pupils and schools whose coming meals are to be worked out anew, and when.
+create table stale_order (
+    id uuid default gen_random_uuid() primary key,
+    school_id uuid not null,
+    -- null: all pupils of the school
+    person_id uuid,
+    due_at timestamptz not null default now()
+);
+create index stale_order_of_person on stale_order (person_id);
+create index stale_order_of_school on stale_order (school_id, due_at);
 
 -- ---- Diners/Categories/entitled.sql -----------------------------------------------------------------------------------------------------
 

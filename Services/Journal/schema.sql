@@ -819,6 +819,11 @@ create index absence_note_of_class on absence_note (class_id, until_on);
 create index absence_note_of_person on absence_note (person_id, until_on);
 create index absence_note_of_writer on absence_note (written_by);
 create trigger absence_note_takes_files_along after delete on absence_note for each row execute function forget_files_of_note();
+create trigger protects after update on absence_note
+    for each row when (not old.ended and greatest(old.until_on, new.until_on) >= (current_date - 1) and (old.ended is distinct from
+    new.ended or old.from_on is distinct from new.from_on or old.until_on is distinct from new.until_on or old.first_lesson is distinct
+    from new.first_lesson or old.last_lesson is distinct from new.last_lesson or old.leaves_at is distinct from new.leaves_at)) execute
+    function record_note_protection();
 
 -- ---- Migrations/051-gate.sql ------------------------------------------------------------------------------------------------------------
 
@@ -894,6 +899,8 @@ create table calendar_link (
 );
 create index calendar_link_of_child on calendar_link (child_id);
 create index calendar_link_of_person on calendar_link (person_id, child_id);
+create trigger protects after update of ended on calendar_link
+    for each row when (new.ended > old.ended) execute function record_calendar_protection();
 
 -- ---- Migrations/060-files-of-notes.sql --------------------------------------------------------------------------------------------------
 
@@ -1602,6 +1609,9 @@ create table child_certificate (
     constraint child_certificate_presence check (presence in ('forbidden', 'name', 'codeWord'))
 );
 create index child_certificate_to_take on child_certificate (person_id) where number is distinct from taken_number;
+create trigger protects after update on child_certificate
+    for each row when (old.presence is distinct from new.presence or old.code_word_hash is distinct from new.code_word_hash) execute
+    function record_enrolment_protection();
 
 -- Certificates that an organisation has tried with a name or a code word, in windows of time.
 create table presence_try (
@@ -2972,6 +2982,8 @@ create table pickup_permission (
     constraint pickup_permission_of_one_kind check ((name is null) = (relation is null) and (phone is null) <> (alone_from is null))
 );
 create index pickup_permission_of_person on pickup_permission (person_id);
+create trigger protects after insert or update of withdrawn_at on pickup_permission
+    for each row execute function record_pickup_protection();
 
 -- What the teacher of an extended-day group pressed about a child. Absences themselves are in the table attendance.
 create table door_press (
@@ -3608,6 +3620,75 @@ create table teacher_sighting (
     primary key (school_id, day, person_id, lesson_id)
 );
 create index teacher_sighting_of_person on teacher_sighting (person_id);
+
+-- ---- Migrations/2423-protective-acts.sql ------------------------------------------------------------------------------------------------
+-- These triggers record the acts that JournalService.protections applies again after a restore.
+
+-- What a permission shares with the one that replaces it: its collector, leaving alone, or a guardian's own number.
+create function pickup_subject(p pickup_permission) returns text language sql stable as $$
+    select concat_ws(' ', p.person_id, p.school_id, case when p.alone_from is null then p.given_by end, md5(lower(p.name)))
+$$;
+
+-- The act names every withdrawn permission of the subject that no standing one covers, because a backup may hold any of them.
+create function record_pickup_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    about text := pickup_subject(new);
+    facts jsonb;
+begin
+    with own as (select * from pickup_permission p where p.person_id = new.person_id and pickup_subject(p) = about)
+    select jsonb_object_agg(id, withdrawn_by) into facts from own
+    where withdrawn_at is not null
+        and not exists (select from own s where s.withdrawn_at is null and (s.alone_from is null or s.alone_from <= own.alone_from));
+    if facts is null or tg_op = 'UPDATE' then perform cancel_protection('pickup-permission-withdrawn', about); end if;
+    if facts is null then return null; end if;
+    if tg_op = 'UPDATE' then
+        perform record_protection('pickup-permission-withdrawn', about, new.person_id, null, new.school_id, facts);
+    else
+        perform amend_protection('pickup-permission-withdrawn', about, facts);
+    end if;
+    return null;
+end
+$$;
+
+-- A note lets a pupil out, and keeps the school from missing him. One whose days are over does neither.
+create function record_note_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('isWithdrawn', new.ended, 'from', new.from_on, 'until', new.until_on, 'by', new.written_by,
+        'firstLesson', new.first_lesson, 'lastLesson', new.last_lesson, 'leavesAt', to_char(new.leaves_at, 'HH24:MI'));
+begin
+    if new.ended or new.from_on > old.from_on or new.until_on < old.until_on or new.leaves_at > old.leaves_at
+        or coalesce(new.first_lesson, 0) > coalesce(old.first_lesson, 0) or coalesce(new.last_lesson, 99) < coalesce(old.last_lesson, 99)
+    then
+        perform record_protection('absence-note-cut', new.id::text, new.person_id, null, new.school_id, facts);
+    else
+        perform amend_protection('absence-note-cut', new.id::text, facts);
+    end if;
+    return null;
+end
+$$;
+
+create function record_calendar_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform record_protection('calendar-link-revoked', new.id::text, new.person_id, new.child_id, null, null);
+    return null;
+end
+$$;
+
+-- The digest tells whether a backup has the code word that the family has now.
+create function record_enrolment_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('by', new.set_by, 'digest', case when new.presence = 'codeWord' then md5(new.code_word_hash) end);
+begin
+    if new.presence = 'name' then
+        perform cancel_protection('enrolment-restricted', new.person_id::text);
+    elsif old.presence = 'forbidden' then
+        perform amend_protection('enrolment-restricted', new.person_id::text, facts);
+    else
+        perform record_protection('enrolment-restricted', new.person_id::text, new.person_id, null, null, facts);
+    end if;
+    return null;
+end
+$$;
 
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 

@@ -336,6 +336,7 @@ create table limit_change (
 );
 create trigger limit_change_never_changes before delete or update or truncate on limit_change
     for each statement execute function refuse_change();
+create trigger protects after insert on limit_change for each row execute function record_limit_protection();
 
 -- ---- Migrations/003-terminals.sql -------------------------------------------------------------------------------------------------------
 -- Money that payment terminals and banks bring (AC-03, AC-04), and the registers by which both sides compare.
@@ -379,6 +380,9 @@ create table partner (
 );
 create index partner_of_school on partner (school_id);
 create trigger partner_never_deleted before delete or truncate on partner for each statement execute function refuse_change();
+create trigger protects after update on partner
+    for each row when (old.revoked_at is null and new.revoked_at is not null or old.password_hash <> new.password_hash) execute function
+    record_partner_protection();
 
 -- A payment that a partner brought, under the number it gave; written once, with the transfer it became.
 create table partner_payment (
@@ -1813,8 +1817,17 @@ create table statement_payment (
     caterer_id uuid,
     -- The INN of the organisation that has sent a payment which had to wait. It is empty where a person has paid.
     payer_inn text not null default '',
+    -- By how much the incoming payments of its statement exceeded the bank's own total; null if they did not.
+    -- Until released_at only an accountant's decision credits such a payment.
+    excess bigint,
+    -- Whether that statement had the same document before.
+    is_repeat boolean not null default false,
+    -- Null where a statement with a sufficient total has released the payment.
+    released_by uuid,
+    released_at timestamptz,
     constraint statement_payment_once primary key (partner_id, number)
 );
+create index statement_payment_held on statement_payment (school_id) where excess is not null and released_at is null;
 create index statement_payment_of_caterer on statement_payment (caterer_id) where caterer_id is not null and person_id is null;
 create index statement_payment_of_day on statement_payment (partner_id, day);
 create index statement_payment_of_document on statement_payment (document, day);
@@ -2025,7 +2038,9 @@ create table card_difference (
     amount bigint not null,
     happened_at timestamptz not null,
     ended_at timestamptz,
-    ended_by uuid
+    ended_by uuid,
+    -- Of a payment that is on no account: each account's sum and fee, as its metadata give them.
+    shares jsonb
 );
 create index card_difference_of_payment on card_difference (payment_id);
 create index card_difference_of_thing on card_difference (shop, thing);
@@ -2225,6 +2240,8 @@ create table trip_place (
     told_at timestamptz,
     constraint trip_place_owed_not_negative check (owed >= 0)
 );
+-- Finds the coming trips of a school that closes.
+create index trip_place_by_day on trip_place (from_on);
 create index trip_place_of_person on trip_place (person_id);
 create index trip_place_open on trip_place (id) where not is_settled or unpaid > 0;
 
@@ -2577,6 +2594,10 @@ create table opening_list (
     operator jsonb,
     -- The former account numbers of the rows that are set aside, without leading zeros.
     set_aside_numbers text[] not null default '{}',
+    -- The rows that the list sets aside, and the earlier ones that it posts; null until Canteen has told them.
+    set_aside_rows jsonb,
+    -- Whether the list corrects earlier ones without an act of its own.
+    is_correction boolean not null default false,
     constraint opening_list_takes_two check (not (is_confirmed and decided_by = sent_by))
 );
 create index opening_list_of_school on opening_list (school_id);
@@ -2615,6 +2636,130 @@ create table town_category_title (
     primary key (municipality_id, title)
 );
 
+-- ---- Migrations/2422-protective-acts.sql ------------------------------------------------------------------------------------------------
+-- These triggers record the acts that LedgerService.protections applies again after a restore.
+
+-- A limit that is raised again may still be below the backup's, so its acts stay, with the new sum.
+create function record_limit_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('limit', new.limit_after, 'by', new.by_id);
+begin
+    if new.limit_after is null then
+        perform cancel_protection('daily-limit-lowered', new.account_id::text);
+    elsif new.limit_after > new.limit_before then
+        perform amend_protection('daily-limit-lowered', new.account_id::text, facts);
+    else
+        perform record_protection('daily-limit-lowered', id::text, person_id, null, school_id, facts)
+        from meals_account where id = new.account_id;
+    end if;
+    return null;
+end
+$$;
+
+-- A new key is two acts: a restore revokes the old one again, and names the new one, which it does not bring back.
+create function record_partner_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    facts jsonb := jsonb_build_object('title', new.name);
+begin
+    perform cancel_protection('partner-key-issued', new.name);
+    if old.revoked_at is null then perform record_protection('partner-key-revoked', new.name, null, null, null, facts); end if;
+    if new.revoked_at is null then perform record_protection('partner-key-issued', new.name, null, null, null, facts); end if;
+    return null;
+end
+$$;
+
+-- ---- Migrations/2432-lost-payments.sql --------------------------------------------------------------------------------------------------
+
+-- One row is a payment, refund or opening balance that a restore took away, which the accountant ticks off.
+create table lost_payment (
+    -- The id of the lost transfer.
+    id uuid primary key,
+    school_id uuid not null,
+    -- The restored data may lack this account.
+    account_id uuid not null,
+    account_number text not null,
+    kind text not null,
+    method text,
+    -- What the account gained; below zero for what it lost.
+    amount bigint not null,
+    what text not null,
+    receipt text,
+    -- The acquirer's ID of the payment, if the comparison with the acquirer finds this money again.
+    acquirer_id text,
+    made_at timestamptz not null,
+    checked_at timestamptz,
+    checked_by uuid,
+    constraint lost_payment_kind_known check (kind in ('topUp', 'return', 'payout', 'refund', 'opening', 'move'))
+);
+create index lost_payment_of_account on lost_payment (account_id);
+create index lost_payment_of_school on lost_payment (school_id, made_at);
+
+-- ---- Migrations/2450-recharge-requests.sql ----------------------------------------------------------------------------------------------
+
+-- One row is a request to charge a meal again that was refunded as not eaten, with the decision of a second person.
+create table recharge_request (
+    id uuid primary key,
+    -- shared by the requests of one form, which are decided together
+    group_id uuid not null,
+    refund_id uuid not null references refund_request (id),
+    -- of the sale that Canteen makes anew
+    sale_id uuid not null,
+    account_id uuid not null,
+    -- that served the meal
+    school_id uuid not null,
+    amount bigint not null,
+    reason text not null,
+    asked_by uuid not null,
+    asked_at timestamptz not null,
+    state text not null default 'asked',
+    decided_by uuid,
+    decided_at timestamptz,
+    answer text,
+    constraint recharge_amount_positive check (amount > 0),
+    constraint recharge_decided_by_somebody_else check (decided_by <> asked_by),
+    constraint recharge_decision_complete check ((state = 'asked') = (decided_by is null) and (decided_by is null) = (decided_at is null)),
+    constraint recharge_reason_given check (reason <> ''),
+    constraint recharge_state_known check (state in ('asked', 'confirmed', 'refused'))
+);
+create index recharge_of_account on recharge_request (account_id);
+create index recharge_of_school on recharge_request (school_id, state);
+create unique index recharge_once on recharge_request (sale_id) where state <> 'refused';
+create trigger recharge_request_ends_once before update on recharge_request for each row execute function keep_request_ended();
+
+-- ---- Migrations/2460-coming-meals.sql ---------------------------------------------------------------------------------------------------
+
+-- What Canteen says is ordered for a child on the coming days, and what it costs his family.
+create table coming_meals (
+    person_id uuid primary key,
+    periods jsonb not null,
+    version bigint not null
+);
+
+-- ---- Migrations/2471-set-aside-money.sql ------------------------------------------------------------------------------------------------
+
+-- One row is the payout of one set-aside row of the opening balances to its family.
+create table set_aside_payout (
+    school_id uuid not null,
+    row_id uuid not null,
+    -- the list that has given the row its sum
+    list_id uuid not null references opening_list (id),
+    amount bigint not null,
+    asked_by uuid not null,
+    asked_at timestamptz not null,
+    confirmed_by uuid,
+    -- null while it waits
+    confirmed_at timestamptz,
+    -- the school's day of confirmed_at
+    paid_on date,
+    -- the number of the payment's document
+    paper text,
+    -- whether the former operator has paid the family himself
+    is_by_operator boolean not null default false,
+    primary key (school_id, row_id),
+    constraint set_aside_payout_amount_positive check (amount > 0),
+    constraint set_aside_payout_takes_two check (confirmed_by <> asked_by)
+);
+
 -- ---- Bookkeeping/Books/account_line.sql -------------------------------------------------------------------------------------------------
 
 -- The lines of accounts that people have, each with its movement: what a statement is made of, and what a settlement adds up. One account's
@@ -2644,6 +2789,13 @@ union all
 -- never paid. The examples in deploy/tills.md test this rule, the till's and `BudgetDay`.
 create function budget_parts(child_account uuid, meal_day date, benefit jsonb) returns budget_share[];
 
+-- ---- Purchases/Charging/charge_counted.sql ----------------------------------------------------------------------------------------------
+
+-- What of a personal purchase counts against the daily limit (AC-07): all but the budget's part and the ordered portions.
+--
+-- `rest` is its amount less all refunds. `budget` lists the budget's parts, and `refunded` the lines that refunds have named.
+create function charge_counted(rest bigint, portions jsonb, budget jsonb, refunded jsonb) returns bigint;
+
 -- ---- Purchases/Charging/charge_limit_left.sql -------------------------------------------------------------------------------------------
 
 -- What may still be spent today (AC-07); null where there is no limit.
@@ -2665,6 +2817,11 @@ create function charge_spent(spent bigint, spent_on date, purchase text, amount 
 
 -- The newest day that purchases are counted for, after a posted charge (AC-07).
 create function charge_spent_on(spent_on date, purchase text, business_on date) returns date;
+
+-- ---- Purchases/Charging/charge_still_counted.sql ----------------------------------------------------------------------------------------
+
+-- What of a stored charge counts against the daily limit, as its refunds and corrections have left it (AC-07).
+create function charge_still_counted(asked uuid) returns bigint;
 
 -- ---- Bookkeeping/Books/check_account.sql ------------------------------------------------------------------------------------------------
 

@@ -288,6 +288,7 @@ create table consent (
     primary key (person_id, kind)
 );
 create trigger consent_changed after insert or delete or update on consent for each row execute function look_at_reader_again();
+create trigger protects after insert or update on consent for each row execute function record_consent_protection();
 
 -- ---- Migrations/015-letter-queue.sql ----------------------------------------------------------------------------------------------------
 -- One queue for letters of every kind: claimed, sent and settled in one place.
@@ -378,6 +379,9 @@ create index announcement_audiences on announcement using gin (audiences);
 create index announcement_current on announcement (school_id, last_on);
 create index announcement_of_school on announcement (school_id, published_at);
 create index announcement_of_writer on announcement (written_by);
+create trigger protects after update of withdrawn_at on announcement
+    for each row when (old.withdrawn_at is null and new.withdrawn_at is not null) execute function
+    record_withdrawal_protection('announcement-withdrawn');
 
 -- One row says when one person first read one announcement, and when the person confirmed that, if at all.
 create table announcement_reading (
@@ -564,6 +568,7 @@ create table push_device (
 create index push_device_gone on push_device (gone_at) where gone_at is not null;
 create index push_device_of_person on push_device (person_id);
 create index push_device_of_session on push_device (session_id);
+create trigger protects after insert or delete or update of gone_at on push_device for each row execute function record_push_protection();
 
 -- By what push services know us (RFC 8292). It lives as long as the devices: they take messages under this key alone.
 create table push_key (
@@ -760,6 +765,9 @@ create table news_story (
     constraint news_story_publisher_known check (publisher_kind in ('organisation', 'authority', 'regionalOperator'))
 );
 create index news_story_of_publisher on news_story (publisher_id, id);
+create trigger protects after update of withdrawn_at on news_story
+    for each row when (old.withdrawn_at is null and new.withdrawn_at is not null) execute function
+    record_withdrawal_protection('news-withdrawn');
 
 -- What organisations hold, with day, place and whom it is for.
 create table school_event (
@@ -852,6 +860,10 @@ create table information_application (
 create index information_application_of_merged on information_application (made_for) where made_for is not null;
 create index information_application_of_school on information_application (school_id);
 create trigger application_changed after insert or update on information_application for each row execute function look_at_reader_again();
+create trigger protects after insert or delete on information_application for each row execute function record_application_protection();
+create trigger protects_address after update on information_application
+    for each row when (old.phone is distinct from new.phone or old.email is distinct from new.email) execute function
+    record_application_protection();
 
 -- ---- Migrations/185-forgetting.sql ------------------------------------------------------------------------------------------------------
 
@@ -1081,6 +1093,9 @@ create table trip_answer (
 );
 create index trip_answer_of_child on trip_answer (child_id);
 create index trip_answer_of_trip on trip_answer (trip_id, child_id);
+create trigger protects after update of state on trip_answer
+    for each row when (new.is_on_paper and new.state = 'void' and old.state <> 'void') execute function record_trip_protection();
+create trigger protects_new after insert on trip_answer for each row execute function record_trip_protection();
 
 -- Whom to ring during a trip, as somebody gave it for this purpose. The telephone of a profile is shown to nobody.
 create table trip_contact (
@@ -1136,6 +1151,8 @@ create table question (
     led_by uuid
 );
 create index question_of_leader on question (led_by) where led_by is not null;
+create trigger protects after update of is_cancelled on question
+    for each row when (new.is_cancelled > old.is_cancelled) execute function record_question_protection();
 
 -- The children for whom a question has been answered. It says neither what, nor when, nor by which parent:
 -- of an anonymous poll this is all that is kept about a person.
@@ -1533,7 +1550,7 @@ create table sms_month (
 
 -- The latest fault of each kind that Kannel or SMS.RU has shown, for Notifier's `check`.
 create table sms_fault (
-    -- 'account', 'lost' (no usable answer) or 'unlisted' (a refusal whose code is unknown).
+    -- 'account', 'limit' (of a number), 'link' (Kannel only queues), 'lost' (no usable answer) or 'unlisted' (an unknown code).
     kind text primary key,
     -- The sentence that the operator reads.
     reason text not null,
@@ -1553,3 +1570,101 @@ create table sighting (
     primary key (child_id, day, class_id)
 );
 create index sighting_of_class on sighting (day, class_id);
+
+-- ---- Migrations/2424-protective-acts.sql ------------------------------------------------------------------------------------------------
+-- These triggers record the acts that NotifierService.protections applies again after a restore.
+
+-- The act is the last word of one voice, a parent or the papers: a refusal, or a paper consent that was removed.
+create function record_trip_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    about text := concat_ws(' ', new.trip_id, new.child_id, case when not new.is_on_paper then new.answered_by end);
+    last_word trip_answer;
+begin
+    select * into last_word from trip_answer w
+    where trip_id = new.trip_id and child_id = new.child_id and terms = new.terms and is_on_paper = new.is_on_paper
+        and (is_on_paper or answered_by = new.answered_by)
+    order by state <> 'void' desc, is_yes and state = 'void' desc, id desc limit 1;
+    perform cancel_protection('trip-consent-withdrawn', about);
+    if last_word.is_yes = (last_word.state = 'void') then
+        perform record_protection('trip-consent-withdrawn', about, new.child_id, null, null, jsonb_build_object(
+            'trip', new.trip_id, 'by', last_word.answered_by, 'isOnPaper', new.is_on_paper, 'isRefusal', not last_word.is_yes));
+    end if;
+    return null;
+end
+$$;
+
+create function record_question_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform record_protection('trip-cancelled', a.id::text, null, null, a.school_id, jsonb_build_object('title', a.title))
+    from trip t join announcement a on a.id = t.announcement_id where t.announcement_id = new.announcement_id;
+    return null;
+end
+$$;
+
+-- The argument is the kind of act.
+create function record_withdrawal_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    perform record_protection(tg_argv[0], new.id::text, null, null, new.school_id, jsonb_build_object('title', new.title));
+    return null;
+end
+$$;
+
+-- A push address is a secret, so the subject holds its digest. Subscribing again in the same browser cancels the act.
+create function record_push_protection() returns trigger language plpgsql set search_path from current as $$
+begin
+    if new.id is not null and new.gone_at is null then
+        perform cancel_protection('push-subscription-ended', new.person_id || ' ' || md5(new.address));
+    elsif old.id is not null and old.gone_at is null then
+        perform record_protection('push-subscription-ended', old.person_id || ' ' || md5(old.address), old.person_id, null, null,
+            jsonb_build_object('device', old.id));
+    end if;
+    return null;
+end
+$$;
+
+-- A new address is two acts: a restore ends the application with the old one, and lists the new one, which it does not bring back.
+create function record_application_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    who uuid := coalesce(new.person_id, old.person_id);
+    school uuid := coalesce(new.school_id, old.school_id);
+    about text := who || ' ' || school;
+    facts jsonb := jsonb_build_object('digest', md5(new.phone || coalesce(new.email, '')));
+begin
+    if tg_op <> 'INSERT' then
+        perform cancel_protection('alert-application-replaced', about);
+        perform record_protection('alert-application-ended', about, who, null, school, facts);
+    elsif not exists (select from protective_act where subject = about and kind = 'alert-application-ended') then
+        return null;
+    end if;
+    if tg_op <> 'DELETE' then
+        perform amend_protection('alert-application-ended', about, facts);
+        perform record_protection('alert-application-replaced', about, who, null, school, null);
+    end if;
+    return null;
+end
+$$;
+
+-- The low 40 bits of the version count the decisions, so a consent without any is open, and not withdrawn.
+create function record_consent_protection() returns trigger language plpgsql set search_path from current as $$
+declare
+    about text := new.person_id || ' ' || new.kind;
+    is_withdrawn boolean := not new.holds and new.version % (1::bigint << 40) <> 0;
+    was_withdrawn boolean := coalesce(not old.holds and old.version % (1::bigint << 40) <> 0, false);
+begin
+    if is_withdrawn > was_withdrawn then
+        perform record_protection('copy-of-withdrawn-consent', about, new.person_id, null, null, jsonb_build_object('kind', new.kind));
+    elsif is_withdrawn < was_withdrawn then
+        perform cancel_protection('copy-of-withdrawn-consent', about);
+    end if;
+    return null;
+end
+$$;
+
+-- ---- Migrations/2460-coming-meals.sql ---------------------------------------------------------------------------------------------------
+
+-- What Canteen says is ordered for a child on the coming days, and what it costs his family.
+create table coming_meals (
+    child_id uuid primary key,
+    periods jsonb not null,
+    version bigint not null
+);
