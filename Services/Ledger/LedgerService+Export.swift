@@ -25,7 +25,7 @@ extension LedgerService {
             opening_list opening_line opening_balance set_aside_payout
             """,
             .details: """
-            trip_place trip_refund
+            trip_place trip_refund closing_refund
             charge refund_request desk_day partner_payment partner_conflict partner_cancel register_day register_line
             payment_part top_up_part cash_share cash_deposit
             meal_decision recharge_request

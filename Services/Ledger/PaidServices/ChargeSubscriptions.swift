@@ -49,6 +49,8 @@ struct ChargeSubscriptions: ScheduledJob {
         case resume
         /// The pupil has left, the subscriber has lost his rights, the service is over.
         case end
+        /// The school is open on days whose price went back because of its closing.
+        case reopen
         /// An unpaid month reaches beyond the last day of the pupil, the service or the school.
         case shorten
         /// A period has begun.
@@ -57,6 +59,8 @@ struct ChargeSubscriptions: ScheduledJob {
         case trip
         /// The money has come.
         case retry
+        /// A paid month or term reaches the school's closing day.
+        case giveBack
     }
 }
 
@@ -114,6 +118,16 @@ extension Transaction {
                 "select u.id, u.id from \(ResumeSubscription.due(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
             case .end:
                 "select u.id, u.id from \(subscriptionsOver(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
+            case .reopen:
+                """
+                select r.id, u.id from \(ClosedDays.reopened(at: now))
+                    and (\(last)::uuid is null or r.id > \(last)) order by r.id limit 200
+                """
+            case .giveBack:
+                """
+                select d.id, d.subscription_id from \(ClosedDays.paid)
+                    and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
+                """
             case .shorten:
                 """
                 select d.id, d.subscription_id from \(ShortenDue.overlong(at: now))
@@ -173,6 +187,10 @@ extension Transaction {
             let over: SQL = "select \(hasLapsed(at: now)) from \(subscriptionsOver(at: now)) and u.id = \(id)"
             guard let mayResume = try first(over, as: Bool.self) else { return false }
             return try EndSubscription(id: id, child: subscription.child, by: nil, mayResume: mayResume).run(in: self, outbox, at: now)
+        case .reopen:
+            return try ClosedDays.oweAgain(id, in: self, outbox, at: now)
+        case .giveBack:
+            return try ClosedDays.giveBack(of: id, in: self, outbox, at: now)
         case .shorten:
             return try ShortenDue(due: id).run(in: self, outbox, at: now)
         case .begin:

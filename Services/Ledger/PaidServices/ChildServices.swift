@@ -180,7 +180,11 @@ extension Visit {
     }
 
     func nothingCharged(fromClosing day: Day) -> String {
-        tr("The school is closed from %@: nothing is charged for that day or later ones.", date(day))
+        tr("Nothing is charged for %@, the school's closing day, or for later days.", date(day))
+    }
+
+    func refunded(fromClosing day: Day) -> String {
+        nothingCharged(fromClosing: day) + " " + tr("What was paid for those days goes back to the account.")
     }
 
     func state(of subscription: Subscription, _ service: PaidService, _ owed: ServiceDue?, _ reading: ServicesReading) -> String {
@@ -195,9 +199,12 @@ extension Visit {
             let last: Day = reading.comingEnd.awayFrom.map { min($0 - 1, end) } ?? end
             return service.rhythm == .once ? tr("paid") : tr("ends on %@, nothing more is charged", date(last))
         }
+        if service.isSchoolClosed(on: max(today, subscription.startsOn)) { return tr("paused by the school's closing") }
         if subscription.startsOn > today { return tr("begins on %@", date(subscription.startsOn)) }
-        let isRefunded: Bool = reading.dues.contains { $0.serviceID == service.id && $0.last >= today && $0.refunded >= $0.amount }
-        if let paid = reading.paidUntil(service.id), service.rhythm != .visit, !isRefunded {
+        let isRefunded: Bool = reading.dues.filter { $0.serviceID == service.id && $0.state == .paid && $0.last >= today }
+            .allSatisfy { $0.refunded >= $0.amount }
+        if let charged = reading.paidUntil(service.id), service.rhythm != .visit, !isRefunded {
+            let paid: Day = min(charged, service.closingDay.map { $0 - 1 } ?? charged)
             guard service.rhythm == .month else { return tr("paid") }
             guard let last = reading.lastDay(at: service), last < paid else { return tr("paid until %@", date(paid)) }
             return UnusedDays.all(of: service, reading).isEmpty
@@ -216,7 +223,8 @@ extension Visit {
             return tr("It is charged as soon as the money is there, until %@; after that nothing is owed.", date(last))
         }
         guard subscription.endsOn == nil else { return nil }
-        let closing: String? = service.closingDay.map(nothingCharged(fromClosing:))
+        let isPaidAhead: Bool = service.rhythm == .month || service.isPaidOnceForTerm
+        let closing: String? = service.closingDay.map { isPaidAhead ? refunded(fromClosing: $0) : nothingCharged(fromClosing: $0) }
         if service.isSchoolClosed(on: today) { return closing }
         if service.rhythm == .visit { return tr("Charged when the teacher notes a lesson.") }
         // A month is charged some time after it has begun, and waits for a change of year.

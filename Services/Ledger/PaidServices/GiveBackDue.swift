@@ -4,14 +4,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Gives back what was paid for a contract or a trip and is not owed any more, without anybody's request.
+/// Gives back what was paid for a contract, a trip or the days of a closed school and is not owed any more, without anybody's request.
 ///
 /// It comes from whoever was paid, at whatever school the child is now. The account must be locked.
 struct GiveBackDue {
     let due: ServiceDue
     let amount: Money
     let child: UUID
-    /// The contract's organisation or the trip's leader.
+    /// The contract's organisation, the trip's leader, or whoever entered the service.
     let by: UUID
 
     /// - Returns: the id of the refund, which the caller records with its cause; nil when there is nothing to give.

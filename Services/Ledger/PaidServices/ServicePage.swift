@@ -153,6 +153,8 @@ extension ServicePage {
         let lines: [String]
         switch Leaving(service.rhythm, paidUntil: reading.paidUntil(service.id), today: reading.account.today) {
         case .paidForGood: return nil
+        case .afterPaid(let paid) where service.isSchoolClosed(on: paid):
+            lines = [visit.tr("The service ends with the school's closing, and does not go on if the school is reopened.")]
         case .afterPaid(let paid):
             let last: Day = min(paid, reading.lastDay(at: service) ?? paid)
             lines = [

@@ -102,7 +102,7 @@ struct EndSubscription {
         let paid = try transaction.paidUntil(service.id, accountID, from: account.today)
         var endsOn: Day
         switch Leaving(service.rhythm, paidUntil: paid, today: account.today) {
-        case .afterPaid(let last): endsOn = last
+        case .afterPaid(let last): endsOn = min(last, service.closingDay.map { max($0, account.today) - 1 } ?? last)
         case .paidForGood:
             guard by == nil else { throw SubscriptionRefused.paidForGood }
             endsOn = account.today

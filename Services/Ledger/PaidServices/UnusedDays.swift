@@ -3,8 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The days of a paid month that lie after the pupil's last day at the school, and those of a paid month or term that lie after the
-/// school's own. Only a request for a refund returns their share.
+/// The days of a paid month that lie after the pupil's last day at the school. Only a request for a refund returns their share.
 struct UnusedDays: Equatable {
     let due: ServiceDue
     let first: Day
@@ -13,17 +12,13 @@ struct UnusedDays: Equatable {
 
     /// Returns those of a service whose share has not been given back in full.
     static func all(of service: PaidService, _ reading: ServicesReading) -> [UnusedDays] {
-        let isMonthly: Bool = service.rhythm == .month && service.isInCatalogue
-        guard isMonthly || service.isPaidOnceForTerm,
-            let last = [isMonthly ? reading.lastDay(at: service) : nil, service.closingDay.map { $0 - 1 }].compactMap(\.self).min()
-        else { return [] }
+        guard service.rhythm == .month, let last = reading.lastDay(at: service) else { return [] }
         let paid: [ServiceDue] = reading.dues.filter { $0.serviceID == service.id && $0.state == .paid && $0.last > last }
         return paid.compactMap { due -> UnusedDays? in
-            guard let price = isMonthly ? service.price(on: due.first) : due.amount else { return nil }
+            guard let price = service.price(on: due.first) else { return nil }
             let first: Day = max(due.first, last + 1)
             let used: Int = due.first.days(until: first)
-            let length: Int = isMonthly ? Month(of: due.first).length : due.first.days(until: due.last) + 1
-            let kept: Money = used > 0 ? ServiceTerms.share(of: price, days: used, of: length) : .zero
+            let kept: Money = used > 0 ? ServiceTerms.share(of: price, days: used, of: Month(of: due.first).length) : .zero
             let share: Money = due.amount - kept
             return share > due.refunded ? UnusedDays(due: due, first: first, share: share) : nil
         }

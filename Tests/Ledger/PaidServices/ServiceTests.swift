@@ -132,6 +132,33 @@ import Testing
         try await expectEqual(dues(school.masha), ["once paid 1000"])
     }
 
+    private func close(from iso: String?, version: Int64) async throws {
+        let changed: SchoolChanged = SchoolChanged(
+            schoolID: school.school, version: version, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            closedOn: try iso.map(day))
+        try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
+    }
+
+    @Test("ID-35: paid days from a closing on go back once, and those after a reopening are charged again", arguments: [true, false])
+    func closingAfterPayment(isMonthly: Bool) async throws {
+        try await school.open()
+        try await school.topUp(school.masha, 10_000)
+        let club: UUID = try await isMonthly ? offer(.month, 3_100) : offer(.once, 2_300, until: "2026-12-31")
+        try await subscribe(school.masha, club, agreed: .roubles(2_300), at: noon("2026-12-09"))
+        // Each row has the closing day, the day on which the job looks, and the roubles that stay charged.
+        let steps: [(String?, String, Int64)] = [
+            ("2026-12-15", "2026-12-09", 600), (nil, "2026-12-10", 2_300), ("2026-12-20", "2026-12-11", 1_100),
+            ("2026-12-15", "2026-12-12", 600), ("2026-12-15", "2026-12-21", 600), (nil, "2026-12-22", 1_600),
+        ]
+        for (index, (closing, today, charged)) in steps.enumerated() {
+            try await close(from: closing, version: Int64(index + 1))
+            _ = try await look(today)
+            try await expectEqual(look(today), 0)
+            try await expectEqual(balance(school.masha), .roubles(10_000 - charged))
+        }
+        try await expect(school.firstDifference() == nil)
+    }
+
     @Test("the charge of a paid service is not reported to Canteen, which would list it as a sale that it has lost")
     func notCompared() async throws {
         try await school.open()

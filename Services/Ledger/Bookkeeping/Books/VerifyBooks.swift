@@ -249,7 +249,7 @@ struct VerifyBooks {
                 order by c.id limit 1
                 """),
         Claim(
-            text: "a refund has its confirmed request, contract or trip, a payout its paid one, and no other has moved money",
+            text: "a refund has its confirmed request, contract, trip or closing, a payout its paid one, and no other has moved money",
             firstBreach: """
                 select format('%s %s', asked.kind, asked.id)
                 from (
@@ -260,6 +260,8 @@ struct VerifyBooks {
                     select 'refund', id, amount, true from funding_refund
                     union all
                     select 'refund', id, amount, true from trip_refund
+                    union all
+                    select 'refund', id, amount, true from closing_refund
                 ) asked
                 full join transfer t on t.id = asked.id and t.kind = asked.kind
                 where (asked.id is not null or t.kind in ('refund', 'payout'))

@@ -175,7 +175,7 @@ struct ContradictionGroupView: Encodable, Sendable {
 
     private static func note(of choice: MealChoice, _ days: [ContradictedDay], _ visit: Visit) -> String? {
         switch choice {
-        case .uneaten: visit.tr("The supplier returns the whole sum once a second person confirms it. That cannot be undone.")
+        case .uneaten: visit.tr("The supplier returns the whole sum once a second person confirms it.")
         case .budget where days.contains(where: { !$0.isEntitled }): visit.tr("For a child without an entitlement the family pays.")
         case .budget, .family: nil
         }

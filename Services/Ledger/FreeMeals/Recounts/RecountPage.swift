@@ -101,7 +101,14 @@ extension RecountPage {
             decided = try transaction.records(
                 """
                 select made_at, made_by, reason, choice, count(distinct account_id) as accounts, min(day) as first_day, max(day) as last_day
-                from meal_decision where school_id = \(school) and made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
+                from (
+                    select made_at, made_by, reason, choice, account_id, day from meal_decision where school_id = \(school)
+                    union all
+                    select a.asked_at, a.asked_by, a.reason, 'recharge', a.account_id, (
+                        select coalesce(c.meal_on, c.business_on) from refund_request r join charge c on c.id = r.charge_id
+                        where r.id = a.refund_id)
+                    from recharge_request a where a.school_id = \(school) and a.state <> 'refused'
+                ) decision where made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
                 group by made_at, made_by, reason, choice order by made_at desc limit 20
                 """
             ) { row in
@@ -112,7 +119,7 @@ extension RecountPage {
                 return try Made(
                     when: visit.format.moment(row["made_at"], now: visit.now),
                     author: isOwn ? visit.tr("you") : visit.tr("accountant"), reason: row["reason"],
-                    sums: "\(choice ?? ""): \(accounts), \(days.map { visit.date($0) }.joined(separator: " – "))")
+                    sums: "\(choice ?? visit.tr("Charge again")): \(accounts), \(days.map { visit.date($0) }.joined(separator: " – "))")
             }
         }
     }

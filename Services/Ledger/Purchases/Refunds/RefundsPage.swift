@@ -68,6 +68,8 @@ struct RefundsPage: Page {
     let groups: [RefundGroupView]
     /// What became of the group that the reader has just decided.
     let groupDone: String?
+    /// The addresses at which the reader can ask to charge a refunded meal again, one for each of his schools.
+    let recharges: [String]
 
     static let decidedID = Input.identifier("decided").optional
 }
@@ -105,6 +107,7 @@ extension RefundsPage {
                     }.map(\.id)),
                 groups: try RefundGroup.waiting(at: seen.filter { $0.schoolClass == nil }.map(\.school), in: tx),
                 decidingSchools: Set(decides.filter { $0.schoolClass == nil }.map(\.school)),
+                recountingSchools: Set(Self.reach(try Directory.places(of: visit.viewer, .closeMealMonth, in: tx)).map(\.school)).sorted(),
                 lastDays: try Departure.lastDays(of: Set(stays), at: visit.now, in: tx))
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
@@ -149,7 +152,8 @@ extension RefundsPage {
                 Routes.address("/ledger/refunds", query: ["code": search.code, "page": $0], fragment: "sales")
             }, done: decided.first { $0.id == visit.query(Self.decidedID) },
             groups: read.groups.map { RefundGroupView($0, decides: read.decidingSchools.contains($0.schoolID), refusedForm) },
-            groupDone: try await Self.outcomeOfGroup(at: read.decidingSchools, visit, database))
+            groupDone: try await Self.outcomeOfGroup(at: read.decidingSchools, visit, database),
+            recharges: read.recountingSchools.map { Routes.address("/ledger/schools/{school}/recount", $0, fragment: "recharge") })
     }
 
     private static func outcomeOfGroup(at schools: Set<UUID>, _ visit: Visit, _ database: Database) async throws -> String? {
@@ -175,6 +179,7 @@ extension RefundsPage {
         let leavers: Set<UUID>
         let groups: [RefundGroup]
         let decidingSchools: Set<UUID>
+        let recountingSchools: [UUID]
         let lastDays: [Departure.Stay: Day]
     }
 }
