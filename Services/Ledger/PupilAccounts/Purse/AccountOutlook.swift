@@ -52,7 +52,7 @@ extension Transaction {
         return outlooks
     }
 
-    /// A JSON list of the canteen's among the latest charges that stand.
+    /// A JSON list of the canteen's among the latest charges that stand, since the pupil `m` came to his present school.
     ///
     /// Each kind is found through an index of its own: paid with own money alone, and with the budget or subsidies.
     private func latestPurchases(of account: SQL, on today: Day) -> SQL {
@@ -62,7 +62,7 @@ extension Transaction {
         return """
             (select coalesce(jsonb_agg(jsonb_build_object(
                 'id', id, 'day', day, 'amount', amount, 'budget', coalesce(budget, 0), 'subsidised', subsidised, 'portions', portions,
-                'isClassMeal', purchase = 'collective', 'refunded', case when refunded = 0 then 0 else (
+                'isReturned', refunded = amount, 'isClassMeal', purchase = 'collective', 'refunded', case when refunded = 0 then 0 else (
                     select coalesce(sum(e.amount), 0) from transfer t
                     cross join lateral (select amount from entry where transfer_id = t.id and account_id = \(account) offset 0) e
                     where t.refunds = latest.id) end)), '[]')
@@ -76,7 +76,9 @@ extension Transaction {
                     where account_id = \(account) and payee_id is null and state = 'posted' and decided_at >= \(since)
                     order by decided_at desc limit 60)
             ) latest
-            where purchase in ('collective', 'personal') and day is not null)
+            where purchase in ('collective', 'personal') and day > (
+                select coalesce(max(stay.until_on), '-infinity') from \(Directory.allStays) stay
+                where stay.person_id = m.person_id and stay.school_id <> m.school_id and stay.until_on < \(today)))
             """
     }
 }

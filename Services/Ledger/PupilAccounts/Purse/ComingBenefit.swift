@@ -17,6 +17,8 @@ struct ComingBenefit: Codable, Sendable {
         let refunded: Money
         let portions: [SoldPortions]?
         let isClassMeal: Bool
+        /// Whether all of it was refunded, so that it takes nothing of the day's rate.
+        var isReturned: Bool = false
     }
 
     let categoryID: UUID
@@ -41,7 +43,7 @@ struct ComingBenefit: Codable, Sendable {
     static func reprice(_ sales: [Sale], by benefits: [ComingBenefit], on day: Day) -> [MoneyForecast.Purchase] {
         let categories: [BudgetDay.Category] = benefits.compactMap { $0.category(on: day) }
         return Dictionary(grouping: sales, by: \.day).values.flatMap { ofDay -> [MoneyForecast.Purchase] in
-            let sold: [BudgetDay.Sale] = ofDay.map {
+            let sold: [BudgetDay.Sale] = ofDay.filter { !$0.isReturned }.map {
                 // The meal with the class is the one that the budget pays, and a second portion is the family's.
                 BudgetDay.Sale(
                     id: $0.id, soldAt: $0.isClassMeal ? .distantPast : .distantFuture, portions: $0.portions ?? [], left: $0.amount,
@@ -49,11 +51,12 @@ struct ComingBenefit: Codable, Sendable {
             }
             let parts: [UUID: [BudgetPart]] = categories.isEmpty ? [:] : BudgetDay(sales: sold, categories: categories).parts
             return ofDay.map { sale in
-                let budget: Money = benefits.isEmpty || sale.portions == nil ? sale.budget : parts[sale.id]?.amount ?? .zero
+                let isAsPaid: Bool = benefits.isEmpty || sale.portions == nil || sale.isReturned
+                let budget: Money = isAsPaid ? sale.budget : parts[sale.id]?.amount ?? .zero
                 let meals: Money = sale.isClassMeal ? sale.amount : (sale.portions ?? []).map { $0.price * $0.quantity }.total
                 return MoneyForecast.Purchase(
                     day: sale.day, share: max(.zero, sale.amount - budget - sale.subsidised), buffet: sale.amount - meals,
-                    refunded: sale.refunded, isClassMeal: sale.isClassMeal)
+                    refunded: sale.isReturned ? sale.amount : sale.refunded, isClassMeal: sale.isClassMeal)
             }
         }
     }

@@ -9,6 +9,7 @@ struct MealHabits: Codable, Sendable {
     private struct Sale: Codable, Sendable {
         let id: UUID
         let day: Day
+        let school: UUID?
         let share: Money
         let budget: Money
         let isClassMeal: Bool
@@ -118,10 +119,21 @@ struct MealHabits: Codable, Sendable {
         let refunded: [UUID: Money] = Dictionary(
             refunds.map { (WhenSomethingHappens.purchase(of: $0.saleID), $0.amount) }, uniquingKeysWith: +)
         let categories: [BudgetDay.Category] = rights.compactMap { $0.category(on: day) }
-        return Dictionary(grouping: sales, by: \.day).values.flatMap { ofDay -> [MoneyForecast.Purchase] in
+        // What he ate at a former school says nothing about this one.
+        let own: [Sale] = sales.filter { $0.school == nil || $0.school == place?.school }
+        return Dictionary(grouping: own, by: \.day).values.flatMap { ofDay -> [MoneyForecast.Purchase] in
+            // A meal that was refunded takes nothing of the day's rate. One that was then charged again counts once.
+            let kept: [Sale] = ofDay.filter { sale in refunded[sale.id].map { $0 < sale.share } ?? true }
+            let standing: [Sale] = kept.filter { sale in
+                rights.isEmpty || !sale.isClassMeal || sale.portion == nil
+                    || kept.first { $0.isClassMeal && $0.meal == sale.meal }?.id == sale.id
+            }
             let parts: [UUID: [BudgetPart]] =
-                categories.isEmpty ? [:] : BudgetDay(sales: ofDay.compactMap(\.portion), categories: categories).parts
+                categories.isEmpty ? [:] : BudgetDay(sales: standing.compactMap(\.portion), categories: categories).parts
             return ofDay.map { sale in
+                guard sale.portion == nil || standing.contains(where: { $0.id == sale.id }) else {
+                    return MoneyForecast.Purchase(day: sale.day, share: sale.share, refunded: sale.share, isClassMeal: sale.isClassMeal)
+                }
                 let budget: Money = parts[sale.id]?.amount ?? .zero
                 let share: Money = rights.isEmpty || sale.portion == nil ? sale.share : max(.zero, sale.share + sale.budget - budget)
                 let buffet: Money = sale.isClassMeal ? .zero : sale.meal ?? "buffet" == "buffet" ? share : sale.goods

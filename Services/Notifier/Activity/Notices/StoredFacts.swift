@@ -336,14 +336,14 @@ extension StoredFacts {
     static func recentPurchases(of child: SQL, upTo day: Day) -> SQL {
         """
         (select coalesce(jsonb_agg(jsonb_build_object(
-            'id', id, 'day', day, 'share', share, 'isClassMeal', is_class_meal, 'meal', meal,
+            'id', id, 'day', day, 'school', school_id, 'share', share, 'isClassMeal', is_class_meal, 'meal', meal,
             'budget', case when budget ~ '^[0-9]{1,15}$' then budget::bigint else 0 end,
             'price', case when prices::text ~ '^.[0-9]{1,15}.$' then prices -> 0 end,
             'goods', (
                 select coalesce(sum((good ->> 'price')::bigint * (good ->> 'quantity')::bigint), 0) from jsonb_array_elements(goods) good
                 where good ->> 'price' ~ '^[0-9]{1,12}$' and good ->> 'quantity' ~ '^[0-9]{1,3}$'))), '[]')
         from (
-            select id, day, coalesce(\(purchaseKopecks), 0) as share, \(isWithClass) as is_class_meal,
+            select id, day, school_id, coalesce(\(purchaseKopecks), 0) as share, \(isWithClass) as is_class_meal,
                 facts ->> 'meal' as meal, facts ->> 'budget' as budget,
                 jsonb_path_query_array(facts, '$.items[*] ? (exists(@.parts[0]) || $.items.size() == 1).price') as prices,
                 jsonb_path_query_array(facts, '$.items[*] ? (!exists(@.parts[0]))') as goods
