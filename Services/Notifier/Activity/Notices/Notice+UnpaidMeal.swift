@@ -10,11 +10,15 @@ extension Notice {
         return Self.unpaidReasons.contains(reason)
     }
 
-    /// A meal that a till did not hand out, because of the account or the daily limit.
-    var isRefusedMeal: Bool {
-        guard case .refusal(let bill, let kind, let reason, _) = facts, kind != .collective else { return false }
-        return (reason == .dailyLimit || Self.unpaidReasons.contains(reason)) && bill.items.contains { !$0.parts.isEmpty }
+    /// The names of the meals that a till did not hand out, because of the account or the daily limit.
+    var refusedMeals: [String] {
+        guard case .refusal(let bill, let kind, let reason, _) = facts, kind != .collective,
+            reason == .dailyLimit || Self.unpaidReasons.contains(reason)
+        else { return [] }
+        return bill.items.filter { !$0.parts.isEmpty }.map(\.name)
     }
+
+    var isRefusedMeal: Bool { !refusedMeals.isEmpty }
 
     /// Whether a top-up would settle it.
     var asksForMoney: Bool {

@@ -65,8 +65,8 @@ struct Words: Sendable {
             guard let paid = bill.fromBudget, showsMoney else { return what }
             return joined(what, tr("the budget paid %@", format.money(paid)))
         case .refusal(let bill, let kind, let why, let bannedGoods):
-            let what = joined(goods(bill), showsMoney ? format.money(bill.amount) : nil)
-            let refused = kind == .collective ? tr("Meal with the class not paid: %@", what) : tr("Purchase declined: %@", what)
+            let what: String = joined(goods(bill), showsMoney ? sum(ofRefused: bill) : nil)
+            let refused: String = kind == .collective ? unpaid(what, notice) : tr("Purchase declined: %@", what)
             return refused + "; " + reason(why, bannedGoods: bannedGoods)
         case .complaintAnswer(_, let items, let text): return tr("The canteen replied about «%@»: %@", names(items), text)
         case .mealsCancelled(let inTime, let tooLate): return cancelled(saved: inTime, late: tooLate)
@@ -185,6 +185,20 @@ struct Words: Sendable {
     func moment(_ date: Date) -> String { "\(format.date(zone.day(of: date))), \(format.time(date))" }
 
     /// What was on the bill; the place where that is not known.
+    /// A tutor may confirm a meal days later, and then its day is named.
+    private func unpaid(_ meal: String, _ notice: Notice) -> String {
+        zone.day(of: notice.at) > notice.day
+            ? tr("Meal with the class of %@ not paid: %@", format.date(notice.day), meal) : tr("Meal with the class not paid: %@", meal)
+    }
+
+    /// Where the budget would have paid a part of a meal, the sum is called the family's part.
+    private func sum(ofRefused bill: Notice.Bill) -> String {
+        // In floating point, so that a damaged bill cannot overflow.
+        let price: Double = bill.items.map { Double($0.price.kopecks) * Double($0.quantity) }.reduce(0, +)
+        let isPart: Bool = bill.items.contains { !$0.parts.isEmpty } && price > Double(bill.amount.kopecks)
+        return isPart ? tr("the family's part is %@", format.money(bill.amount)) : format.money(bill.amount)
+    }
+
     private func goods(_ bill: Notice.Bill) -> String { bill.items.isEmpty ? bill.tillName : names(bill.items) }
 
     private func names(_ items: [SoldItem]) -> String {

@@ -212,9 +212,9 @@ struct DueAlerts: Sendable {
         // Who needs none of it is not waited for.
         guard !told.isEmpty, max(awake, apart) > now else { return .now(told, dropped: dropped) }
         // HM-5: days at home wait for no other letter, and for the end of quiet hours only if the next school morning stays as it was.
-        // The withdrawal of a false alert waits for no other letter either.
+        // Nor do the withdrawal of a false alert and a meal that a till refused wait for another letter.
         let pressing: [Notice] = told.filter { notice in
-            notice.homeDaysNews.map { $0.isPressing || awake <= now } ?? (notice.withdrawsAlert && awake <= now)
+            notice.homeDaysNews.map { $0.isPressing || awake <= now } ?? ((notice.withdrawsAlert || notice.isRefusedMeal) && awake <= now)
         }
         return pressing.isEmpty ? .later(max(awake, apart)) : .now(pressing, dropped: dropped)
     }

@@ -31,26 +31,35 @@ enum PlanAlerts {
         }
     }
 
-    private struct ChildsDay: Hashable {
+    private struct UnpaidMeal: Hashable {
         let child: UUID
         let day: Day
-        let isWithClass: Bool
+        /// The name of a meal that a till refused; nil for all of the day's meals with the class.
+        let meal: String?
     }
 
-    /// Returns the IDs of notices that repeat an unpaid meal, or a refused one, of the same child and day. Each is alerted only once.
+    /// Returns the IDs of notices that repeat a child's unpaid meals of a day, or a till's refusal of the same meal on that day.
     private static func toldOfUnpaid(_ notices: [Notice], in tx: borrowing Transaction) throws -> Set<UUID> {
         let unpaid = notices.filter { $0.isUnpaidMeal || $0.isRefusedMeal }.sorted { ($0.at, $0.id) < ($1.at, $1.id) }
         guard !unpaid.isEmpty else { return [] }
-        var told = Set(
+        var told: Set<UnpaidMeal> = Set(
             try tx.rows(
                 """
-                select distinct n.child_id, n.day, \(StoredFacts.isWithClass) from notice n join alert a on a.notice_id = n.id
+                select distinct n.child_id, n.day, case when not \(StoredFacts.isWithClass) then coalesce(item ->> 'name', '') end
+                from notice n join alert a on a.notice_id = n.id
+                left join lateral jsonb_path_query(n.facts, '$.items[*] ? (exists(@.parts[0]))') item on true
                 where n.child_id = any(\(unpaid.map(\.childID))) and n.day = any(\(unpaid.map(\.day))) and n.kind = 'refusal'
                     and a.kind = \(AlertKind.money.rawValue)
-                """, as: UUID.self, Day.self, Bool.self
-            ).map { child, day, isWithClass in ChildsDay(child: child, day: day, isWithClass: isWithClass) })
-        return Set(
-            unpaid.filter { !told.insert(ChildsDay(child: $0.childID, day: $0.day, isWithClass: $0.isUnpaidMeal)).inserted }.map(\.id))
+                """, as: UUID.self, Day.self, String?.self
+            ).map { child, day, meal in UnpaidMeal(child: child, day: day, meal: meal) })
+        var repeated: Set<UUID> = []
+        for notice in unpaid {
+            let names: [String?] = notice.isUnpaidMeal ? [nil] : notice.refusedMeals
+            let meals: [UnpaidMeal] = names.map { UnpaidMeal(child: notice.childID, day: notice.day, meal: $0) }
+            if told.isSuperset(of: meals) { repeated.insert(notice.id) }
+            told.formUnion(meals)
+        }
+        return repeated
     }
 
     /// Queues the alerts for these notices.

@@ -23,8 +23,8 @@ import Testing
             let mother: TripClass.Adult = try await trip.adult(of: trip.school.pupil(0).id)
             let closing: Day = SchoolZone.moscow.day(of: Date()) + 10
             try await trip.school.database.execute("update directory_school set closed_on = \(closing)")
-            try await check(mother.browser.get(trip.address).body, has: ["Школа закрыта с"])
-            try await check(trip.teacher.post("/notifier/trips", TripClass.form()).body, has: ["Школа закрыта с"])
+            try await check(mother.browser.get(trip.address).body, has: ["день закрытия школы"])
+            try await check(trip.teacher.post("/notifier/trips", TripClass.form()).body, has: ["день закрытия школы"])
             for changes in [["price": ""], ["from": (closing - 1).iso]] {
                 try await expectEqual(trip.teacher.post("/notifier/trips", TripClass.form(changes)).status, .seeOther)
             }

@@ -109,6 +109,29 @@ import Testing
         try await expectEqual(school.database.rows(mailed, as: UUID.self), [school.masha, school.masha])
     }
 
+    @Test("BY-05: each meal that a till refuses is mailed at once, however recent the last letter is")
+    func refusedAtOnce() async throws {
+        try await open()
+        let parts: Parts = try await school.parts
+        let sender: SendAlerts = SendAlerts(context: JobContext(parts), pages: parts.pages, publicAddress: parts.publicAddress)
+        let now: Date = Date()
+        let awake: Date = QuietHours.usual.next(after: now + 300, in: .moscow)
+        for (second, name) in ["Обед", "Завтрак", "Обед"].enumerated() {
+            let meal: SoldItem = SoldItem(name: name, quantity: 1, price: Money(roubles: 100), parts: [SoldPart(name: "Чай", quantity: 1)])
+            let refused: SaleRefused = SaleRefused(
+                saleID: .v7(), personID: school.masha, schoolID: school.school, amount: meal.price, reason: .notEnoughMoney, items: [meal],
+                tillName: "Касса", at: now, day: today, kind: .personal, fromBudget: Money(roubles: 90))
+            try await school.database.transaction { tx in
+                try NotifierHearings.tell([Received(refused)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+            }
+            _ = try await sender.send(at: awake + Double(second))
+        }
+        let mailed: SQL = "select subject from letter where person_id = \(school.mother) and kind = 'alert' order by queued_at"
+        let subjects: [String] = try await school.database.rows(mailed, as: String.self)
+        expectEqual(subjects.map { $0.contains("Завтрак") }, [false, true])
+        expect(subjects.allSatisfy { $0.contains("доля семьи 10") })
+    }
+
     @Test("CA-07: who cannot pay for a meal with the class is told to his class teacher and his parents, once a day, until it is paid")
     func unpaid() async throws {
         try await open()

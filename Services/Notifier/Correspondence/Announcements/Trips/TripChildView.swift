@@ -94,6 +94,8 @@ extension TripChildView {
         card?.offersConsent = buttons?.consent != nil && consent.standing == .silent
         let text: TripCard.Text? = card?.text(words, seesMoney: child.seesMoney)
         card?.offersConsent = true
+        let refund: [String] = consent.owed(for: trip) > .zero ? [visit.tr("What was paid for this trip goes back to the account.")] : []
+        let closed: String? = closing.map { ([visit.nothingCharged(fromClosing: $0)] + refund).joined(separator: " ") }
         self.init(
             name: child.record.name?.given ?? "", accent: child.record.accent.rawValue,
             standing: trip.isCancelled || !trip.asks(about: child.record) && !went ? visit.tr("Does not take part") : standing,
@@ -102,7 +104,7 @@ extension TripChildView {
                 return $0.isYes ? visit.tr("Consent: %@", signature) : visit.tr("Refusal: %@", signature)
             },
             explanation: Self.explanation(child, trip, visit),
-            payment: closing.flatMap { child.seesMoney ? visit.nothingCharged(fromClosing: $0) : nil } ?? text?.money, topUp: text?.topUp,
+            payment: (child.seesMoney ? closed : nil) ?? text?.money, topUp: text?.topUp,
             balanceAfterConsent: child.seesMoney && buttons?.consent != nil && consent.standing == .refused ? card?.balance(words) : nil,
             wrong: form.errors[AnswerTrip.inputs.isYes], buttons: buttons)
     }
@@ -144,7 +146,7 @@ extension Visit {
     }
 
     func nothingCharged(fromClosing day: Day) -> String {
-        tr("The school is closed from %@: nothing is charged for that day or later ones.", format.date(day))
+        tr("Nothing is charged for %@, the school's closing day, or for later days.", format.date(day))
     }
 }
 
