@@ -105,8 +105,14 @@ import Testing
             try await expectEqual(readers.accountant.declinedMeals(at: checks, dismissed: true), [listed[0]])
             // The document has come late, and pays 82 of the 110 roubles from 5 October.
             try await school.give(.poor, to: .paying, from: 5)
+            try await expect(readers.accountant.get(form).body.contains("сейчас семья заплатила бы 28"))
+            // A page that was drawn before the dismissal still has both meals ticked.
+            try await readers.accountant.decideDeclined(listed, "charge", at: form)
+            try await school.site.deliver(times: 2)
+            try await expectEqual(Self.balance(.paying, school), -11_000 - 2_800)
+            try await expectEqual(readers.accountant.declinedMeals(at: checks, dismissed: true), [listed[0]])
             for _ in 1...2 {
-                try await readers.accountant.decideDeclined(listed, "charge", at: form)
+                try await readers.accountant.decideDeclined(listed, "charge-dismissed", at: form)
                 try await school.site.deliver(times: 2)
                 try await expectEqual(Self.balance(.paying, school), -11_000 - 11_000 - 2_800)
             }

@@ -109,7 +109,7 @@ extension EatenPage {
         ordered = own.filter { $0.isOrdered || $0.bill != nil }.map { Row($0, ticks, read, visit) }
         others = own.filter { !$0.isOrdered && $0.bill == nil }.map { Row($0, ticks, read, visit) }
         summary = Self.summary(own, read.uneaten, visit)
-        hasRefused = own.contains(where: \.isUnpaid)
+        hasRefused = own.contains { $0.isUnpaid && $0.bill?.isDismissed == false }
         hasOpen = own.contains { $0.box == .eaten }
         isUneatenPaid = rules.isUneatenPaid
         let coveredCount = own.count(where: \.isCovered)

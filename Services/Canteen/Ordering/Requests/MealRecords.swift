@@ -32,7 +32,8 @@ struct MealRecords: Sendable {
             select s.person_id, s.school_id, s.meal, s.id, s.class_id, s.state, s.reason, s.amount_kopecks,
                 s.budget_kopecks + recounted.budget as budget_kopecks, s.subsidy_kopecks + recounted.subsidy as subsidy_kopecks,
                 s.undone_because is not null as is_taken_back, \(Serving.isRefunded) as is_refunded,
-                (select paid.charged_on from attempt paid where paid.sale_id = s.id and paid.state = 'accepted') as charged_on
+                (select paid.charged_on from attempt paid where paid.sale_id = s.id and paid.state = 'accepted') as charged_on,
+                coalesce(s.dismissed_attempt = (select max(number) from attempt where sale_id = s.id), false) as is_dismissed
             from \(Serving.sales(of: children, on: day))
             cross join lateral (
                 select coalesce(sum(k.budget_kopecks), 0)::bigint as budget, coalesce(sum(k.subsidy_kopecks), 0)::bigint as subsidy
@@ -46,7 +47,7 @@ struct MealRecords: Sendable {
                 sale: row["id"], classID: row["class_id"], state: Sale.State(rawValue: row["state"]) ?? .pending,
                 reason: row["reason", as: String?.self].flatMap(DeclineReason.init), amount: row["amount_kopecks"],
                 isTakenBack: row["is_taken_back"], isRefunded: row["is_refunded"], chargedOn: row["charged_on"],
-                fromBudget: row["budget_kopecks"], fromSubsidies: row["subsidy_kopecks"])
+                fromBudget: row["budget_kopecks"], fromSubsidies: row["subsidy_kopecks"], isDismissed: row["is_dismissed"])
             return try Charged(child: row["person_id"], school: row["school_id"], meal: row["meal"], bill: bill)
         }
         charged = Dictionary(grouping: bills, by: \.child)

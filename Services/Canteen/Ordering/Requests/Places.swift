@@ -22,6 +22,8 @@ struct Place: Sendable {
         let chargedOn: Day?
         var fromBudget = Money.zero
         var fromSubsidies: Money = .zero
+        /// Whether the accountant has decided not to charge the declined meal.
+        var isDismissed: Bool = false
 
         var isPaid: Bool { state == .completed && !isTakenBack && !isRefunded }
     }

@@ -20,6 +20,8 @@ struct DeclinedMeal: Sendable {
     let isEaten: Bool
     /// Whether the accountant has decided not to charge it.
     let isDismissed: Bool
+    /// What the budget would pay of it now. Only `priced` finds it.
+    var fromBudget: Money = .zero
 
     /// Returns the declined meals of an open month, by day. The first open month has those too that were confirmed after their own
     /// month was closed.
@@ -38,6 +40,19 @@ struct DeclinedMeal: Sendable {
                 and (d.day >= \(month.first) or d.sold_at >= (select max(closed_at) from booked_month where school_id = \(booked.school)))
             order by d.day, d.id
             """, as: DeclinedMeal.self)
+    }
+
+    /// Returns the declined meals of an open month with the budget's parts by today's documents and rates.
+    static func priced(of booked: BookedMonth, in tx: borrowing Transaction) throws -> [DeclinedMeal] {
+        var priced: [DeclinedMeal] = []
+        for (day, meals) in try Dictionary(grouping: all(of: booked, in: tx), by: \.day).sorted(by: { $0.key < $1.key }) {
+            let coverage: [UUID: Coverage] = try Coverage.of(meals.map(\.child), at: booked.school, on: day, in: tx)
+            for var one in meals {
+                if one.isEaten { one.fromBudget = coverage[one.child]?.budgetParts(of: [one.meal: one.amount])[one.meal] ?? .zero }
+                priced.append(one)
+            }
+        }
+        return priced
     }
 
     /// Charges meals by a new attempt of their sales, whatever the accounts hold. The caller has read them under `Serving.lock`.

@@ -59,6 +59,7 @@ struct DeclinedMealsView: Encodable, Sendable {
         let details: [String?] = [
             naming.schoolClass(of: meal.child, on: meal.day), visit.format.date(meal.day), visit.tr(meal.meal.title), why,
             meal.isEaten ? nil : visit.tr("ordered, but not eaten"),
+            meal.fromBudget > .zero ? visit.tr("the family would now pay %@", visit.format.money(meal.amount - meal.fromBudget)) : nil,
         ]
         return Row(
             id: meal.chargeID, who: naming.pupil(meal.child), details: details.compactMap(\.self).joined(separator: " · "),
@@ -77,7 +78,7 @@ struct DeclinedMealsPage: Page {
         title = visit.tr("Declined meals")
         declined = try await database.read { tx in
             let booked: BookedMonth = try BookedMonth.of(visit.uuid("school"), Month(askedIn: visit), in: tx)
-            let meals: [DeclinedMeal] = try DeclinedMeal.all(of: booked, in: tx)
+            let meals: [DeclinedMeal] = try DeclinedMeal.priced(of: booked, in: tx)
             return try DeclinedMealsView(meals, MonthNaming(booked, people: Set(meals.map(\.child)), for: visit, in: tx), mayDecide: true)
         }
     }

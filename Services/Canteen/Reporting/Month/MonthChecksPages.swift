@@ -230,7 +230,7 @@ private struct CheckedMonth: Sendable {
     init(for visit: Visit, in transaction: borrowing Transaction) throws {
         let booked = try BookedMonth.of(visit.uuid("school"), Month(askedIn: visit), in: transaction)
         let days = booked.isClosed ? [] : try FedDay.all(of: booked, in: transaction)
-        declined = try DeclinedMeal.all(of: booked, in: transaction)
+        declined = try DeclinedMeal.priced(of: booked, in: transaction)
         naming = try MonthNaming(booked, people: Set(days.map(\.person) + declined.map(\.child)), for: visit, in: transaction)
         agreement = try MonthAgreement(of: booked, in: transaction)
         mayRecount = try Directory.decide(visit.viewer, .closeMealMonth, about: visit.subject, on: visit.today, in: transaction) == .allowed
