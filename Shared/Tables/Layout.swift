@@ -43,7 +43,16 @@ struct Layout {
         }
         var byField: [Int: (match: Match, column: Int)] = [:]
         var byColumn: [Int: (match: Match, field: Int)] = [:]
-        for (match, field, column) in claims.sorted(by: { $0 < $1 }) {
+        // Of equally good titles with dates, «Дебет (Сальдо на 30.11.2026)», the latest comes first, and of one date the rightmost.
+        let ranks: [Int] = header.titles.enumerated().map { column, title in
+            let dates: [Int] = title.prefix(200).split { !$0.isNumber && $0 != "." }.compactMap { word in
+                let parts: [Int] = word.split(separator: ".").compactMap { $0.count <= 4 ? Int($0) : nil }
+                return parts.count == 3 ? parts[2] % 100 * 10_000 + parts[1] * 100 + parts[0] : nil
+            }
+            return dates.max().map { -1 - $0 * header.titles.count - column } ?? column
+        }
+        claims.sort { ($0.match, $0.field, ranks[$0.column]) < ($1.match, $1.field, ranks[$1.column]) }
+        for (match, field, column) in claims {
             let title = header.titles[column]
             let meaning = kind.columns[field].title
             switch (byField[field], byColumn[column]) {

@@ -223,7 +223,9 @@ private struct Head {
             Ким Тимур;7А;5;;45;400;;350
             """
         let short: String = "ФИО;Класс;Сальдо;\n;;Дебет;Кредит\nКим Мария;3Б;128;\nКим Тимур;7А;;350"
+        let dated: String = sheet.replacing("начало периода", with: "01.11.2026").replacing("конец периода", with: "30.11.2026")
         let files: [(file: Data, question: String)] = [
+            (Data(dated.utf8), "sides"), (Data(dated.replacing("за период", with: "за 01.11.2026 - 30.11.2026").utf8), "sides"),
             (Data(sheet.utf8), "sides"), (SampleBook(sheet, merges: ["A1:A2", "B1:B2", "C1:D1", "E1:F1", "G1:H1"]).xlsx, "sides"),
             (Data(short.utf8), "sides"), (Data("ФИО;Долг\nКим Мария;128\nКим Тимур;-350".utf8), "minus in debt"),
             (Data("ФИО;Сальдо\nКим Мария;128\nКим Тимур;-350".utf8), "minus in balance"),
