@@ -156,6 +156,10 @@ extension EdgeSchool {
         let list: UUID = try await upload(statement, at: door, by: world.catererAccountant, in: database)
         try await database.execute("update brought_list set is_document = true where id = \(list)")
         name(["list": list], at: door)
+        // Only a table has columns and refused rows.
+        let table: UUID = try await upload(
+            "txn_id;date;account;sum\n1;01.12.2026;1;10\n", at: door, by: world.catererAccountant, in: database)
+        for page in ["columns", "refused"] { name(["list": table], at: "\(door)/{list}/\(page)") }
     }
 
     /// Gives the municipality a category, and the caterer a product, a cyclic menu and two uploaded files.

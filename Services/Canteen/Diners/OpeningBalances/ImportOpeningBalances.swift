@@ -173,9 +173,11 @@ struct ImportOpeningBalances {
                 if isChanging(entry) { changing.append(row(entry, of: child)) } else { same.append(row(entry, of: child)) }
             }
         }
+        // A leaver's row is no fault, but a row without a name is.
+        let bad: [ListOutcome.BadRow] = unreadable + unmatched.filter { !canBeLoaded || $0.subject == "" }
         var outcome: ListOutcome = ListOutcome(
             [.init("balances of pupils", entries.count - unmatched.count), .init("rows to set aside", unmatched.count)],
-            isNews: canBeLoaded, bad: canBeLoaded ? [] : (unreadable + unmatched).sorted { $0.line < $1.line },
+            isNews: canBeLoaded, bad: bad.sorted { $0.line < $1.line },
             remarks: remarks + (canBeLoaded ? Self.reasons(of: unmatched) : []), account: account,
             stored: changing + (canBeLoaded ? aside : []) + same)
         outcome.withdrawn = withdrawn
