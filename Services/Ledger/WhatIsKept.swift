@@ -98,7 +98,7 @@ enum WhatIsKept {
         KeptTable("card_offset", about: ["person_id", "payer_id"], hides: ["receipt"], .blanked("receipt = null")),
         KeptTable("card_advance_review", about: [], where: ofAccount, .deleted),
         KeptTable("chargeback_reversal", about: [], merely: ["made_by"], where: ofAccount, .kept(books)),
-        KeptTable("lost_payment", about: [], merely: ["checked_by"], where: ofAccount, .kept(books)),
+        KeptTable("lost_payment", about: [], merely: ["checked_by"], where: ofAccount, .blanked("roster_number = null, class_name = null")),
         KeptTable("card_difference", about: [], merely: ["ended_by"], where: ofAccount, .kept(books)),
         KeptTable("certificate", about: ["person_id"], .kept(books)),
         KeptTable("chosen_programme", about: ["person_id"], .kept(books)),

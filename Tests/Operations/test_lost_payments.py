@@ -57,5 +57,18 @@ def test_only_what_the_backup_lacks_is_listed_and_a_second_restore_keeps_the_lis
     ledger.query("set search_path = ledger;" + (ROOT / "Services/Ledger/Migrations/2432-lost-payments.sql").read_text())
     assert {row["id"] for row in restore_without(ledger, ticked, unticked)} == {ticked, unticked}
     ledger.query("update ledger.lost_payment set checked_at = now() where id = %s", ticked)
-    assert {row["id"] for row in restore_without(ledger, later)} == {unticked, later}
+    assert {row["id"]: "is_new" in row for row in restore_without(ledger, later)} == {unticked: False, later: True}
     assert dict(ledger.rows("lost_payment", "id::text, checked_at is null")) == {ticked: False, unticked: True, later: True}
+
+
+def test_a_line_keeps_the_roster_number_and_class_only_if_its_account_is_lost_too(ledger: Schema) -> None:
+    ledger.query("set search_path = ledger;" + (ROOT / "Services/Ledger/Migrations/2432-lost-payments.sql").read_text())
+    ledger.query("update ledger.directory_pupil set roster_number = 'К-17'")
+    rows = lost_payments.read(ledger)
+    gone, kept, *_ = {row["account_id"]: row for row in rows if row["class_name"]}.values()
+    ledger.query(
+        "set session_replication_role = replica; delete from ledger.transfer where id in (%s, %s);"
+        "delete from ledger.meals_account where id = %s", gone["id"], kept["id"], gone["account_id"])
+    lost_payments.store(ledger, rows)
+    assert dict(ledger.rows("lost_payment", "id::text, roster_number || class_name")) == {
+        gone["id"]: "К-17" + gone["class_name"], kept["id"]: None}

@@ -80,7 +80,9 @@ def list_lost_payments(installation: Installation, payments: list[lost_payments.
     if not (lost := lost_payments.store(schema, payments)):
         return "It has lost no payment, refund or opening balance."
     if lost_payments.is_stored(schema):
-        return f"Payments, refunds and opening balances that the accountants find listed on their pages: {len(lost)}."
+        new = sum("is_new" in row for row in lost)
+        earlier = f" Still open there from earlier restores: {len(lost) - new}." if new < len(lost) else ""
+        return f"Payments, refunds and opening balances that this restore adds to the accountants' lists: {new}.{earlier}"
     return "\n".join(["The installed program cannot list these for the accountants, so pass them on:", *lost_payments.lines(lost)])
 
 

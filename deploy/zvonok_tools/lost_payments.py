@@ -8,7 +8,7 @@ import psycopg2
 
 from .schema import Schema
 
-#: A row of Ledger's table `lost_payment`. It has an account's number, and no name.
+#: A row of Ledger's table `lost_payment`. It has an account's number, and no name. `is_new` marks one that no earlier restore has listed.
 Row = dict[str, Any]
 
 # The organisation's side of a transfer tells which school took or paid the money, since the pupil may have moved.
@@ -17,8 +17,10 @@ Row = dict[str, Any]
 TRANSFERS = """
 select to_jsonb(line) from (
     select t.id, coalesce(c.school_id, side.school_id, m.school_id) as school_id, t.account_id, m.number as account_number,
-        case c.subject when 'opening' then 'opening' when 'payment' then 'move' else t.kind end as kind, t.method,
-        coalesce(c.amount, case when t.kind in ('return', 'payout') then -t.amount else t.amount end) as amount, t.what, t.receipt,
+        case c.subject when 'opening' then 'opening' when 'payment' then 'move' else t.kind end as kind,
+        coalesce(t.method, paid.method, case when t.kind = 'payout' and side.kind = 'cashDesk' then 'cashDesk' end) as method,
+        pupil.roster_number, k.grade || k.letter as class_name, coalesce(t.receipt, paid.receipt) as receipt, true as is_new,
+        coalesce(c.amount, case when t.kind in ('return', 'payout') then -t.amount else t.amount end) as amount, t.what,
         coalesce(
             (select p.acquirer_id from ledger.card_payment p where p.transfer_id = t.id),
             (select p.acquirer_id from ledger.card_refund r join ledger.card_payment p on p.id = r.payment_id
@@ -27,8 +29,11 @@ select to_jsonb(line) from (
     from ledger.transfer t
     join ledger.meals_account m on m.id = t.account_id
     left join ledger.correction c on c.id = t.id
+    left join ledger.transfer paid on paid.id = c.about_id and c.subject = 'payment'
+    left join ledger.directory_pupil pupil on pupil.id = m.person_id
+    left join ledger.directory_class k on k.id = pupil.class_id
     left join lateral (
-        select a.school_id from ledger.entry e join ledger.account a on a.id = e.account_id
+        select a.school_id, a.kind from ledger.entry e join ledger.account a on a.id = e.account_id
         where e.transfer_id = t.id and a.kind in ('cashDesk', 'acquiring', 'terminal', 'bankRegister', 'payouts') limit 1) side on true
     where t.made_at >= %s::timestamptz - interval '1 day'
         and (t.kind in ('topUp', 'return', 'payout') or t.kind = 'refund' and t.by_id is not null or c.subject in ('opening', 'payment'))
@@ -66,7 +71,11 @@ def store(schema: Schema, rows: list[Row]) -> list[Row]:
     """Lists the rows that the restored books lack, and returns those that are not ticked off."""
     ids = [row["id"] for row in rows]
     present = {row[0] for row in schema.query("select id::text from ledger.transfer where id = any(%s::uuid[])", ids)}
-    lost = [row for row in rows if row["id"] not in present]
+    accounts = [row["account_id"] for row in rows]
+    known = {row[0] for row in schema.query("select id::text from ledger.meals_account where id = any(%s::uuid[])", accounts)}
+    # The roster number and the class serve only to find a pupil whose account is lost too.
+    unnamed = {"roster_number": None, "class_name": None}
+    lost = [row | unnamed if row["account_id"] in known else row for row in rows if row["id"] not in present]
     if is_stored(schema):
         schema.query(STORE, json.dumps(lost))
     return [row for row in lost if not row["checked_at"]]
@@ -83,6 +92,7 @@ def line(row: Row) -> str:
         f"school {row['school_id']}", datetime.datetime.fromisoformat(row["made_at"]).isoformat(" ", "seconds"),
         f"account {row['account_number']}", f"{'-' if row['amount'] < 0 else '+'}{roubles}.{kopecks:02}", TITLES[row["kind"]],
         row["method"], row["receipt"] and f"receipt {row['receipt']}",
+        row["roster_number"] and f"the account is lost too: roster number {row['roster_number']}",
         row["acquirer_id"] and f"{row['acquirer_id']} at ЮKassa: do not enter it, the comparison with ЮKassa finds it",
     ]
     return "  ".join(word for word in words if word)

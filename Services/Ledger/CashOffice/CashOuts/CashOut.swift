@@ -114,6 +114,8 @@ struct EndCashOut {
     var child: UUID?
     /// Whether the accountant states that the bank had the order before the request lapsed.
     var wasSent: Bool = false
+    /// Whether the money was paid before a restore took its entry away. It is then booked whatever has become of the request.
+    var wasLost: Bool = false
 
     /// Ending twice the same way changes nothing.
     /// - Throws: `CashOutRefused`.
@@ -142,8 +144,8 @@ struct EndCashOut {
         else { throw CashOutRefused.noRequest }
         let (amount, way, schoolID) = (request.amount, request.way, request.schoolID)
         let isHeld: Bool = request.state == CashOutState.asked.rawValue
-        let isPaidLate: Bool = request.isVoid && paper != nil
-        guard !isPaidLate || wasSent && way == CashOutWay.bank.rawValue else { throw CashOutRefused.hasLapsed }
+        let isPaidLate: Bool = paper != nil && (request.isVoid || wasLost && request.state != CashOutState.paid.rawValue)
+        guard !isPaidLate || wasLost || wasSent && way == CashOutWay.bank.rawValue else { throw CashOutRefused.hasLapsed }
         guard isHeld || isPaidLate else {
             guard isSame(request.state, request.paper, request.answer) else { throw CashOutRefused.hasEnded }
             return
@@ -151,7 +153,7 @@ struct EndCashOut {
         switch end {
         case .paid(let paper):
             guard !paper.isEmpty, paper.count <= 40 else { throw CashOutRefused.noPaper }
-            // What the bank has paid is booked even if the released money has been spent.
+            // What has been paid is booked even if the released money has been spent.
             guard amount <= account.balance || isPaidLate else { throw CashOutRefused.noLongerThere(account.balance) }
             guard try !transaction.isPosted(id) else { throw CashOutRefused.idTaken }
             if way == CashOutWay.cashDesk.rawValue {
