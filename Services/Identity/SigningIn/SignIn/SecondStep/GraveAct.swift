@@ -19,7 +19,7 @@ enum GraveAct {
         case ("card-payments", "refunds"): "Refund to the bank card"
         case ("card-payments", "chargebacks"): "Enter the chargeback"
         case ("card-payments", "reversal"): "Undo the chargeback"
-        case ("leavers", "payouts"): "Pay out the leaver's balance"
+        case ("leavers", "payouts"), ("set-aside", "payout"): "Pay out the leaver's balance"
         case ("leavers", "transfers"): "Move the leaver's balance"
         case ("opening-balances", "opening-balances"): "Confirm the balances"
         case ("archive", "removal"): "Destroy the year's archive"
