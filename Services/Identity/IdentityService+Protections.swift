@@ -11,11 +11,17 @@ extension IdentityService {
     private static let rightsProtections: [Protection] = [
         Protection(
             "parent-rights-ended", in: "rights_ending", listedFor: .managePeople,
-            advice: { $1.tr("The parent's rights to the child were ended. If you enter this parent again, end them again.") }
+            advice: { act, visit in
+                let entry: String = try ReapplyEndedRights.entryText(of: act, visit)
+                return visit.tr("The parent's rights to the child were ended. If you enrol the two again, end them again: %@.", entry)
+            }
         ) { try ReapplyEndedRights(act: $0, outbox: $2).endParentRights(in: $1) },
         Protection(
             "pickup-restricted", in: "pickup_restriction", listedFor: .managePeople,
-            advice: { $1.tr("The parent was forbidden to take the child from school. Enter the restriction again.") }
+            advice: { act, visit in
+                let entry: String = try ReapplyEndedRights.entryText(of: act, visit)
+                return visit.tr("The parent may not collect the child. Enrol whoever is missing, then enter the restriction: %@.", entry)
+            }
         ) { try ReapplyEndedRights(act: $0, outbox: $2).restrictPickup(in: $1) },
         Protection("guardianship-ended", in: "guardianship") { try ReapplyEndedRights(act: $0, outbox: $2).endGuardianship(in: $1) },
         Protection("access-narrowed", in: "guardianship") { try ReapplyEndedRights(act: $0, outbox: $2).narrowAccess(in: $1) },

@@ -18,7 +18,8 @@ def act(number: int, kind: str = "role-ended", person: str | None = "Белов"
     at = f"2026-12-26T11:{number:02}:00.5+03:00"
     return Act("identity", {
         "id": f"00000000-0000-4000-8000-0000abcd{number:04}", "at": at, "kind": kind, "summary": f"{kind}; Белов",
-        "person_id": person, "school_id": None if kind.startswith("copy-") else "school", "subject": "school"})
+        "person_id": person, "school_id": None if kind.startswith("copy-") else "school", "subject": "school",
+        "state": "applied", "left_out": False, "ticked": False})
 
 
 def review(*words: str, version: tuple[int, ...] = (1, 3, 0)) -> Review:
@@ -62,11 +63,41 @@ def test_each_act_is_printed_once_and_a_copy_never(capsys: pytest.CaptureFixture
     assert len(chosen.to_apply) == 3
 
 
-@pytest.mark.parametrize(("words", "lines"), [((), 20), (("--list-acts",), 30)])
-def test_a_common_kind_hides_no_rare_one(words: tuple[str, ...], lines: int, capsys: pytest.CaptureFixture[str]) -> None:
-    review(*words).begin([*(act(number, "session-ended") for number in range(30)), act(31)])
+def test_a_left_out_act_is_printed_before_the_question_and_stays_left_out(
+        capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
+    printed: list[str] = []
+
+    def answer(question: str) -> str:
+        printed.append(capsys.readouterr().out)
+        return "y"
+
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+    monkeypatch.setattr("builtins.input", answer)
+    first = review("--leave-out-from", "26.12.2026 11:00 MSK")
+    first.begin([act(1), act(2, "copy-of-rights")])
+    assert act(1).name in printed[0]
+    assert first.has_acts_for("identity")
+    (row,) = first.rows_for("identity")
+    assert row == act(1).row | {"state": "due", "left_out": True}
+    second = review()
+    second.begin([Act("identity", row | {"state": "failed"})])
+    assert (second.to_apply, second.rows_for("identity")) == ([], [row])
+
+
+def test_a_ticked_act_is_carried_unchanged_and_one_that_only_failed_is_tried_again() -> None:
+    ticked = act(1).row | {"state": "checked", "ticked": True, "names": "Белов"}
+    chosen = review()
+    chosen.begin([Act("identity", ticked), Act("identity", act(2).row | {"state": "checked"})])
+    assert chosen.rows_for("identity") == [act(2).row | {"state": "due"}, ticked]
+
+
+@pytest.mark.parametrize(("kind", "words", "lines"), [
+    ("card-blocked", (), 20), ("session-ended", (), 0), ("session-ended", ("--list-acts",), 30),
+])
+def test_a_common_kind_hides_no_rare_one(kind: str, words: tuple[str, ...], lines: int, capsys: pytest.CaptureFixture[str]) -> None:
+    review(*words).begin([*(act(number, kind) for number in range(30)), act(31)])
     printed = capsys.readouterr().out
-    assert (printed.count("session-ended; Белов"), printed.count("role-ended; Белов")) == (lines, 1)
+    assert (printed.count(f"{kind}; Белов"), printed.count("role-ended; Белов")) == (lines, 1)
 
 
 def test_the_previous_release_is_restored_only_after_a_confirmation(capsys: pytest.CaptureFixture[str]) -> None:
@@ -80,7 +111,7 @@ def test_the_previous_release_is_restored_only_after_a_confirmation(capsys: pyte
 
 
 @pytest.mark.parametrize(("version", "answer", "goes_on"), [
-    ((1, 3, 0), "", True), ((1, 3, 0), "n", False), ((1, 2, 0), "", False), ((1, 2, 0), " Yes", True),
+    ((1, 3, 0), "y", True), ((1, 3, 0), "", False), ((1, 2, 0), "", False), ((1, 2, 0), " Yes", True),
 ])
 def test_a_person_at_a_terminal_is_asked(version: tuple[int, ...], answer: str, goes_on: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)

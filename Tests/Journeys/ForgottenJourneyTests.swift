@@ -137,6 +137,11 @@ import Testing
             let identifiers = people.leavers.flatMap { [$0.text, $0.uuidString] }
             let unlisted = try await Self.places(of: identifiers, six).filter { !Self.keepsIdentifier($0) }
             #expect(unlisted.isEmpty, "\(unlisted.sorted())")
+            for service in ["access", "canteen", "journal", "notifier"] {
+                let kinds: [String] = try await six.member(service).database.rows(
+                    "select kind from protective_act where person_id = any(\(people.leavers))", as: String.self)
+                expectEqual(Set(kinds).subtracting(["copy-of-erased-name", "copy-of-rights"]), [], "\(service)")
+            }
             let left = try await Self.places(of: ["Егор", "Савина"], six)
             #expect(left.isSuperset(of: ["notifier.digest.content", "journal.mark.given_by_name", "journal.mark_change.changed_by_name"]))
             try await expect(Self.places(of: ["0000000042"], six).contains("access.raw_reading.body"))
@@ -146,6 +151,8 @@ import Testing
     private static func keepsIdentifier(_ place: String) -> Bool {
         // Directory remembers that he has ended, so that nothing which comes late brings him back.
         if place.contains(".directory_") || keptIdentifiers.keys.contains(where: { place.hasPrefix($0) }) { return true }
+        // A restore of an older backup must erase him again, and end his rights and the rights to him.
+        if ["person_id", "subject", "details"].contains(where: { place.hasSuffix(".protective_act.\($0)") }) { return true }
         let books = [
             "access": Access.WhatIsKept.book, "canteen": Canteen.WhatIsKept.book, "journal": Journal.WhatIsKept.book,
             "notifier": Notifier.WhatIsKept.book,

@@ -19,10 +19,12 @@ from .system import ERRORS, Failed, say
 TABLE = "protective_act"
 #: The first release whose programs record and apply acts.
 FIRST_RELEASE = "1.3.0"
-#: How many acts of one kind a restore prints; a town's people sign out thousands of times a day.
+#: How many acts of one kind a restore prints.
 PRINTED_OF_A_KIND = 20
+#: The kind that is only counted; a town's people sign out thousands of times a day.
+COUNTED_KIND = "session-ended"
 #: The states of an act that the service could not apply, and what each means to the operator.
-FAILURES = {"failed": "listed for the school", "checked": "on no school's list"}
+FAILURES = {"failed": "listed for the school until it is ticked off, or the service learns of the person", "checked": "on no school's list"}
 #: By the kind of a copy, the kinds of Identity's acts from which it follows.
 ORIGINS = {
     "copy-of-rights": {"parent-rights-ended", "pickup-restricted", "guardianship-ended", "access-narrowed", "role-ended", "person-erased"},
@@ -46,6 +48,11 @@ class Act:
     def is_copy(self) -> bool:
         """A service's copy of another service's act holds only until the service has caught up, so the operator is not shown it."""
         return self.row["kind"].startswith("copy-")
+
+    @property
+    def is_settled(self) -> bool:
+        """An act that an earlier restore left out, or that the school has ticked off, is carried over and never applied."""
+        return bool(self.row.get("left_out") or self.row.get("ticked"))
 
     @property
     def at(self) -> float:
@@ -91,6 +98,8 @@ class Review:
         #: The acts that the restored services apply, and those that their programs are too old to apply.
         self.to_apply: list[Act] = []
         self.to_repeat: list[Act] = []
+        #: The acts that the restored services only list for the schools.
+        self.to_list: list[Act] = []
 
     def read(self, schema: Schema, restored_ids: set[str]) -> list[Act]:
         """The acts of the live schema that the restored data lack. A staging copy has none, and neither have unreadable data."""
@@ -103,11 +112,29 @@ class Review:
                 self.recorded.add(schema.name)
         except ERRORS:
             return []
-        return [Act(schema.name, row) for row in rows if row["id"] not in restored_ids]
+        acts = [Act(schema.name, row) for row in rows if row["id"] not in restored_ids]
+        if schema.name == "ledger":
+            self.add_names([act for act in acts if act.row["person_id"] and not act.is_copy and not (act.row["names"] or "").strip()])
+        return acts
+
+    def add_names(self, acts: list[Act]) -> None:
+        """Ledger keeps no names, so they are taken from Identity where this machine can read it."""
+        if not acts:
+            return
+        try:
+            names = dict(self.installation.schema("identity").query(
+                "select id::text, concat_ws(' ', surname, given_name, patronymic) from identity.person where id = any(%s::uuid[])",
+                [act.row["person_id"] for act in acts]))
+        except ERRORS:
+            return
+        for act in acts:
+            if name := names.get(act.row["person_id"]):
+                kind, *rest = [part for part in act.row["summary"].split("; ") if part.strip()]
+                act.row |= {"names": name, "summary": "; ".join([kind, name, *rest])}
 
     def is_left_out(self, act: Act) -> bool:
         since = self.options.leave_out_from
-        return act.name in self.options.leave_out or (since is not None and act.at >= since.at)
+        return bool(act.row.get("left_out")) or act.name in self.options.leave_out or (since is not None and act.at >= since.at)
 
     def begin(self, acts: list[Act]) -> None:
         """Runs before anything is stopped."""
@@ -124,19 +151,25 @@ class Review:
         # A copy goes with the acts that caused it: a service could act on it before it has caught up, and some are never replaced.
         undone = {copy for act in acts for copy in act.copies} - {copy for act in wanted for copy in act.copies}
         wanted = [act for act in wanted if (act.row["kind"], act.about) not in undone]
-        services = {act.service for act in wanted}
+        services = {act.service for act in acts}
         too_old = {service for service in services if self.installation.version(service) < numbers_of(FIRST_RELEASE)}
+        wanted = [act for act in wanted if not act.is_settled]
         self.to_apply = [act for act in wanted if act.service not in too_old]
+        self.to_list = [
+            act for act in acts if (act.is_settled or self.is_left_out(act)) and not act.is_copy and act.service not in too_old]
         self.to_repeat = [act for act in wanted if act.service in too_old and not act.is_copy]
         new = [act for act in acts if act.row["id"] not in self.shown and not act.is_copy]
         self.shown |= {act.row["id"] for act in new}
-        self.show("These protective acts are left out:", [act for act in new if self.is_left_out(act)])
-        kept = [act for act in new if not self.is_left_out(act)]
+        self.show("These protective acts, of all schools, are left out. The schools' lists show the allergies, bans and limits among them:",
+                  [act for act in new if self.is_left_out(act)])
+        kept = [act for act in new if not self.is_left_out(act) and not act.is_settled]
+        self.show("The schools have entered these protective acts again, so they are not applied:",
+                  [act for act in new if not self.is_left_out(act) and act.is_settled])
         self.show("These protective acts are newer than the restored data, and are applied again:",
                   [act for act in kept if act.service not in too_old])
         if by_hand := [act for act in kept if act.service in too_old]:
             say("\n".join(["The installed program cannot apply these protective acts, so the restore undoes them:", *map(str, by_hand)]))
-        if kept and not self.options.list_acts:
+        if new and not self.options.list_acts:
             self.confirm(needs_yes=bool(by_hand) and not self.options.repeat_by_hand)
 
     def show(self, heading: str, acts: list[Act]) -> None:
@@ -146,10 +179,15 @@ class Review:
         counts: Counter[tuple[str, str]] = Counter()
         for act in acts:
             counts[act.service, act.row["kind"]] += 1
-            if self.options.list_acts or counts[act.service, act.row["kind"]] <= PRINTED_OF_A_KIND:
+            is_among_first = act.row["kind"] != COUNTED_KIND and counts[act.service, act.row["kind"]] <= PRINTED_OF_A_KIND
+            if self.options.list_acts or is_among_first:
                 say(str(act))
+        if self.options.list_acts:
+            return
         for (service, kind), count in counts.items():
-            if count > PRINTED_OF_A_KIND and not self.options.list_acts:
+            if kind == COUNTED_KIND:
+                say(f"{service}: {count} of the kind «{kind}», which --list-acts prints")
+            elif count > PRINTED_OF_A_KIND:
                 say(f"{service}: {count - PRINTED_OF_A_KIND} more of the kind «{kind}», which --list-acts prints")
 
     def confirm(self, needs_yes: bool) -> None:
@@ -157,13 +195,20 @@ class Review:
         if needs_yes:
             if not sys.stdin.isatty() or ask("Will the schools repeat them by hand? Type yes to restore and start: ") != "yes":
                 raise Failed("nothing is restored. Give the schools this list, and confirm with --repeat-by-hand")
-        elif sys.stdin.isatty() and ask("Restore? [Y/n] ") not in ("", "y", "yes", "д", "да"):
+        elif sys.stdin.isatty() and ask("Restore? [y/N] ") not in ("y", "yes", "д", "да"):
             raise Failed("nothing is restored. --leave-out ACT and --leave-out-from TIME leave acts out")
 
+    def rows_for(self, service: str) -> list[dict[str, Any]]:
+        """Returns the rows that a restored service gets. It lists a due row that is left out instead of applying it."""
+        due = [act.row | {"state": "due", "left_out": False, "ticked": False} for act in self.to_apply if act.service == service]
+        return due + [
+            act.row | {"state": "checked" if act.row.get("ticked") else "due", "left_out": self.is_left_out(act)}
+            for act in self.to_list if act.service == service]
+
     def insertion(self, service: str) -> str:
-        """Returns the statement that makes a service's acts due; it can be repeated, and does nothing before the table exists."""
+        """Returns the statement that inserts a service's acts; it can be repeated, and does nothing before the table exists."""
         # In hexadecimal, no name can end a quotation.
-        rows = json.dumps([act.row | {"state": "due"} for act in self.to_apply if act.service == service]).encode().hex()
+        rows = json.dumps(self.rows_for(service)).encode().hex()
         return f"""
             do $$ begin if to_regclass('{service}.{TABLE}') is not null then
                 insert into {service}.{TABLE} select * from jsonb_populate_recordset(
@@ -171,7 +216,7 @@ class Review:
             end if; end $$"""
 
     def has_acts_for(self, service: str) -> bool:
-        return any(act.service == service for act in self.to_apply)
+        return any(act.service == service for act in self.to_apply + self.to_list)
 
     def outcome(self, service: str) -> str:
         """What the operator is told of a restored service's acts."""

@@ -106,7 +106,7 @@ begin
     when 'person' then
         if is_reapplying_protection() then return null; end if;
         delete from protective_act where person_id = new.id and kind not like 'copy-%';
-        update protective_act set names = null where state = 'failed' and other_id = new.id;
+        update protective_act set names = null where (state = 'failed' or ticked) and other_id = new.id;
         perform record_protection('person-erased', new.id::text, new.id, null, null, null);
     when 'school' then
         about := new.id::text;

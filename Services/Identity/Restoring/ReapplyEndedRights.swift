@@ -5,6 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 import Service
+import Web
 
 /// Applies again, after a restore, an act that has ended or narrowed somebody's rights.
 struct ReapplyEndedRights: Sendable {
@@ -27,6 +28,14 @@ struct ReapplyEndedRights: Sendable {
 
     let act: ProtectiveAct
     let outbox: Outbox
+
+    /// Returns the document and the days of the office's entry, which its form asks for.
+    static func entryText(of act: ProtectiveAct, _ visit: Visit) throws -> String {
+        let entry: Entry = try act.details(as: Entry.self)
+        let paper: String = visit.tr("%@ № %@ of %@", visit.tr(entry.kind.title), entry.paperNumber, visit.fullDate(entry.paperDay))
+        guard let until: Day = entry.until else { return visit.tr("%@; in force from %@", paper, visit.fullDate(entry.from)) }
+        return visit.tr("%@; in force from %@ to %@", paper, visit.fullDate(entry.from), visit.fullDate(until))
+    }
 
     func endParentRights(in tx: borrowing Transaction) throws {
         let entry: Entry = try act.details(as: Entry.self)

@@ -91,7 +91,7 @@ func serviceGroup<S: SchoolService>(
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
         SweepInbox(context: context, protections: S.protections), MeasureReadiness(checks: checks, logger: parts.logger),
     ]
-    services += [watch, republishing, catchingUp]
+    services += [watch, republishing, catchingUp, RetryProtections(context: context, protections: S.protections)]
     services += loops.map(\.loop)
     services += S.work(parts)
     services.append(BackupMetrics(context: context))

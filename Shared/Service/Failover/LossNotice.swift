@@ -47,7 +47,7 @@ struct LossNotice: Sendable {
 
     /// Confirms only the periods that the page showed, because another may have been recorded since.
     func confirm(_ visit: Visit) async throws -> Answer {
-        let seen: String = try await visit.formReader()[Self.seen] ?? ""
+        guard let seen: String = try await visit.formReader()[Self.seen], !seen.isEmpty else { throw Problem.badRequest }
         try await database.transaction { tx in
             let ids: [UUID] = try unconfirmed(for: visit, in: tx).losses.map(\.id).filter { seen.contains($0.text) }
             try tx.execute("insert into confirmed_loss (id, confirmed_at) select unnest(\(ids)), \(visit.now) on conflict do nothing")
@@ -85,10 +85,12 @@ struct LossNotice: Sendable {
         return (rows.compactMap(\.0), rows.first?.1 ?? [])
     }
 
-    /// Joins overlapping periods, which must be sorted by their starts: the services of one restore each record their own.
+    /// Joins periods that touch on a clock with minutes. They must be sorted by their starts; each restored service records its own.
     private static func merged(_ periods: [DateInterval]) -> [DateInterval] {
         periods.reduce(into: []) { merged, period in
-            guard let last: DateInterval = merged.last, last.intersects(period) else { return merged.append(period) }
+            guard let last: DateInterval = merged.last,
+                (period.start.timeIntervalSince1970 / 60).rounded(.down) <= (last.end.timeIntervalSince1970 / 60).rounded(.up)
+            else { return merged.append(period) }
             merged[merged.count - 1].end = max(last.end, period.end)
         }
     }

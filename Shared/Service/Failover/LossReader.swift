@@ -58,6 +58,9 @@ public enum LossReader: Sendable {
 
     private func ownCheck(afterLossIn service: String, _ visit: Visit) -> String? {
         switch (self, service) {
+        case (.office, "identity"):
+            visit.tr("Check enrolments, transfers, dismissals, parents' rights and bans. A password changed then may need replacing.")
+        case (.office, "access"): visit.tr("Check cards, collectors and permissions to leave.")
         case (.nurse, "identity"): visit.tr("Check the allergies of pupils enrolled in that time, once they are entered again.")
         case (.nurse, "canteen"):
             visit.tr("Check the allergies and diets entered in that time. Have the kitchen check its menus and their allergens.")
@@ -73,7 +76,7 @@ public enum LossReader: Sendable {
 
     private static func schoolsCheck(afterLossIn service: String, _ visit: Visit) -> String {
         switch service {
-        case "identity": visit.tr("The office checks enrolments, dismissals, parents' rights, consents and bans on collecting a child.")
+        case "identity": visit.tr("The office checks enrolments, transfers, dismissals, parents' rights, consents and bans on collecting.")
         case "access": visit.tr("The guard and the office check passages, blocked cards, collectors and permissions to leave.")
         case "canteen": visit.tr("The nurse checks allergies and diets, and the canteen checks menus and orders.")
         case "ledger": visit.tr("The accountant checks payments, refunds and opening balances.")

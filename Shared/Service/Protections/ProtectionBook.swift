@@ -101,6 +101,43 @@ public struct ProtectionBook: Sendable {
         }
     }
 
+    /// Tries the listed acts again whose person the service knows, and returns how many are applied now.
+    ///
+    /// A service that is restored alone learns of newer pupils only when it catches up. Another republication carries the changed states.
+    func retryListed(in database: Database, outbox: Outbox) async throws -> Int {
+        let listed: [UUID] = try await database.rows(
+            """
+            select a.id from protective_act a
+            where a.state = 'failed' and not a.left_out
+                and (exists (select from directory_person p where p.id = a.person_id)
+                    or exists (select from directory_pupil u where u.id = a.person_id))
+            order by a.at, a.id
+            """, as: UUID.self)
+        var count: Int = 0
+        for id in listed {
+            count += try await database.transaction { try retry(id, in: $0, outbox) }
+        }
+        return count
+    }
+
+    private func retry(_ id: UUID, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {
+        let locked: [ProtectiveAct] = try tx.records(
+            "select \(ProtectiveAct.columns) from protective_act where id = \(id) and state = 'failed' for update skip locked",
+            as: ProtectiveAct.self)
+        guard let act: ProtectiveAct = locked.first, case .applied = try apply(act, in: tx, outbox.muted) else { return 0 }
+        // What followed the act, such as a diet's confirmation, found nothing to change the first time.
+        let sequels: [ProtectiveAct] = try tx.records(
+            """
+            select \(ProtectiveAct.columns) from protective_act
+            where subject = \(act.subject) and kind <> \(act.kind) and kind not like 'copy-%' and at >= \(act.at) and state = 'applied'
+            order by at, id for update
+            """, as: ProtectiveAct.self)
+        for sequel in sequels { _ = try apply(sequel, in: tx, outbox.muted) }
+        try tx.execute("update database_history set republish_after = greatest(republish_after, clock_timestamp())")
+        try announceReaders(in: tx, outbox)
+        return 1
+    }
+
     /// Tells the first pages of all services which roles at which schools have lines in this service's list.
     func announceReaders(in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let pairs: [(kind: String, role: String)] = readers.flatMap { kind, reader in reader.roles.keys.map { (kind, $0.rawValue) } }
@@ -123,8 +160,15 @@ public struct ProtectionBook: Sendable {
             try announceReaders(in: tx, outbox)
             return .finished
         }
+        return try apply(act, in: tx, outbox)
+    }
+
+    /// Applies a locked act, unless the operator has left it out, and stores its state.
+    private func apply(_ act: ProtectiveAct, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Step {
         try tx.execute("select set_config('zvonok.reapplying_protection', 'yes', true)")
+        let isLeftOut: Bool = try tx.first("select left_out from protective_act where id = \(act.id)", as: Bool.self) ?? false
         do {
+            if isLeftOut { throw Protection.Inapplicable("the operator has left it out") }
             try tx.savepoint {
                 if try Directory.reapply(act, in: tx) { return }
                 guard let protection: Protection = protection(of: act.kind) else { throw Protection.Inapplicable() }

@@ -13,6 +13,8 @@ struct UnappliedActsPage: Page {
         let names: String
         let time: String
         let advice: String
+        /// Whether the operator has left the act out, perhaps as a mistake that the restore was to undo.
+        let isLeftOut: Bool
     }
 
     static let template: String = "unapplied-acts"
@@ -21,64 +23,77 @@ struct UnappliedActsPage: Page {
     /// Where a line is ticked off.
     let address: String
     let lines: [Line]
+    let ticked: [Line]
     let nothing: StateBlock
 
     init(for visit: Visit, _ book: ProtectionBook, _ database: Database) async throws {
         title = visit.tr("Repeat after the restore")
         address = visit.path
-        nothing = .empty(visit.tr("Nothing to repeat"), visit.tr("No ban or restriction is waiting to be entered again."))
-        lines = try await database.read { tx -> [Line] in
-            var lines: [Line] = []
-            for act in try book.unapplied(for: visit.viewer, at: visit.now, in: tx) {
+        nothing = .empty(
+            visit.tr("No lines for you"), visit.tr("Only the nurse sees lost allergies, and only the office sees lost bans and limits."))
+        let all: [(line: Line, isTicked: Bool)] = try await database.read { tx -> [(line: Line, isTicked: Bool)] in
+            var all: [(line: Line, isTicked: Bool)] = []
+            for (act, isLeftOut, isTicked) in try book.listed(for: visit.viewer, at: visit.now, in: tx) {
                 guard let school: UUID = act.schoolID, let protection: Protection = book.protection(of: act.kind) else { continue }
                 let format: Format = Format(visit.language, zone: try Directory.zone(of: school, in: tx))
-                lines.append(
-                    Line(
-                        id: act.id.text, names: act.names ?? "", time: format.moment(act.at, now: visit.now),
-                        advice: try protection.advice(act, visit)))
+                let line: Line = Line(
+                    id: act.id.text, names: act.names ?? "", time: format.moment(act.at, now: visit.now),
+                    advice: try protection.advice(act, visit), isLeftOut: isLeftOut)
+                all.append((line, isTicked))
             }
-            return lines
+            return all
         }
+        lines = all.filter { !$0.isTicked }.map(\.line)
+        ticked = all.filter(\.isTicked).map(\.line)
     }
 }
 
 extension ProtectionBook {
-    /// Adds the page `/SERVICE/protections`, which lists the acts that could not be applied, and its form.
+    typealias Listed = (act: ProtectiveAct, isLeftOut: Bool, isTicked: Bool)
+
+    /// Adds the page `/SERVICE/protections`, which lists the acts that were not applied, and its form.
     public func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let path: String = book.prefix + "/protections"
         let input: Input<UUID> = Input.identifier("act")
+        let reopen: Input<String> = Input.raw("reopen", isTrimmed: true)
         book.page(path, .seeOneself, about: .oneself) { try await UnappliedActsPage(for: $0, self, database) }
-        book.post(path, .seeOneself, about: .oneself, inputs: input) { visit in
-            guard let id: UUID = try await visit.formReader()[input] else { throw Problem.badRequest }
+        book.post(path, .seeOneself, about: .oneself, inputs: input.and(reopen.conditional)) { visit in
+            let form: FormReader = try await visit.formReader()
+            guard let id: UUID = form[input] else { throw Problem.badRequest }
+            let isTicked: Bool = form[reopen] != "yes"
             try await database.transaction { tx in
-                guard try unapplied(for: visit.viewer, at: visit.now, in: tx).contains(where: { $0.id == id }) else { return }
-                try tx.execute("update protective_act set state = 'checked', names = null where id = \(id)")
+                guard try listed(for: visit.viewer, at: visit.now, in: tx).contains(where: { $0.act.id == id }) else { return }
+                try tx.execute(
+                    """
+                    update protective_act set state = \(isTicked ? "checked" : "failed"), ticked = \(isTicked)
+                    where id = \(id) and state <> 'applied'
+                    """)
                 try announceReaders(in: tx, outbox)
             }
             return .seeOther(path)
         }
     }
 
-    /// Returns the acts that could not be applied, that nobody has ticked off, and that the viewer may see at their schools.
-    func unapplied(for viewer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [ProtectiveAct] {
-        let failed: [ProtectiveAct] = try tx.records(
+    /// Returns the acts that were not applied, ticked off or not, that the viewer may see at their schools.
+    func listed(for viewer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [Listed] {
+        let stored: [Listed] = try tx.records(
             """
-            select \(ProtectiveAct.columns) from protective_act
-            where state = 'failed'
+            select \(ProtectiveAct.columns), left_out, ticked from protective_act_named
+            where (state = 'failed' or ticked)
                 and school_id = any(array(select held.school_id from \(Directory.rolesHeld) held where held.person_id = \(viewer.personID)))
             order by at, id
-            """, as: ProtectiveAct.self)
-        guard !failed.isEmpty else { return [] }
+            """
+        ) { row in (act: try ProtectiveAct(row: row), isLeftOut: try row["left_out"], isTicked: try row["ticked"]) }
         let readers: [String: Permission] = readers
-        var shown: [ProtectiveAct] = []
+        var shown: [Listed] = []
         var powers: [UUID: Powers] = [:]
-        for act in failed {
-            guard let school: UUID = act.schoolID, let reader: Permission = readers[act.kind] else { continue }
+        for one in stored {
+            guard let school: UUID = one.act.schoolID, let reader: Permission = readers[one.act.kind] else { continue }
             if powers[school] == nil {
                 let today: Day = try Directory.zone(of: school, in: tx).day(of: now)
                 powers[school] = try Directory.powers(of: viewer, about: [], at: now, on: today, in: tx)
             }
-            if powers[school]?.may(reader, at: school) == true { shown.append(act) }
+            if powers[school]?.may(reader, at: school) == true { shown.append(one) }
         }
         return shown
     }

@@ -196,7 +196,7 @@ import Testing
         try await expectEqual(count(acts), 0)
     }
 
-    @Test("a restriction on a parent whom the backup does not know is listed for the office alone, which ticks it off")
+    @Test("a restriction on a parent whom the backup does not know is listed for the office alone, which can undo its tick")
     func listed() async throws {
         try await school.open()
         try await school.give("S1", login: "i.savina")
@@ -218,11 +218,14 @@ import Testing
                 try await expectEqual(browser.get("/identity/people").body.contains("/identity/protections"), isReader)
                 let page: String = try await browser.get("/identity/protections").body
                 expectEqual(page.contains("Новикова") && page.contains("Ветрова Анна"), isReader)
+                expectEqual(page.contains("№ 2-18"), isReader)
                 _ = try await browser.post("/identity/protections", ["act": act.text])
                 try await expectEqual(count("protective_act where state = 'failed'"), isReader ? 0 : 1)
+                try await expectEqual(browser.get("/identity/protections").body.contains("Новикова"), isReader)
+                _ = try await browser.post("/identity/protections", ["act": act.text, "reopen": "yes"])
+                try await expectEqual(count("protective_act where state = 'failed' and names is not null"), 1)
             }
         }
-        try await expectEqual(count("protective_act where names is not null"), 0)
     }
 
     @Test("a copy of rights keeps only what both states allow, against an older event too, until it is republished")

@@ -2,7 +2,6 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Postgres
-import Service
 import Support
 import Testing
 
@@ -12,6 +11,7 @@ import Testing
 @testable import Journal
 @testable import Ledger
 @testable import Notifier
+@testable import Service
 
 @Suite("A restore takes no protection away", .serialized) struct RestoredProtectionTests {
     private static let books: [String: ProtectionBook] = [
@@ -98,6 +98,33 @@ import Testing
             for stranger in ["TEACHER", "FAR"] {
                 try await expect(!school.page(as: stranger, "/canteen/protections").contains("Новиков"), "\(stranger)")
             }
+        }
+    }
+
+    @Test("A newer pupil's allergy is in force once Canteen knows him again, unless the operator left it out", arguments: [false, true])
+    func caughtUp(isLeftOut: Bool) async throws {
+        try await RightsSchool.with { school in
+            let child: UUID = school.id("BOY")
+            let canteen: SixServices.Member = school.portal.six.member("canteen")
+            let backup: [String: Snapshot] = try await Self.snapshots(of: school)
+            try await school.send(as: "HEAD", "/canteen/children/\(child.text)/diet", ["kind": "allergy", "what": "арахис; киви"])
+            let isMeant: SQL = "kind = 'allergy-or-diet-recorded' and details ->> 'what' like '%киви%'"
+            try await canteen.database.execute("update protective_act set left_out = \(isLeftOut) where \(isMeant)")
+            let state: SQL = "select state from protective_act where \(isMeant)"
+            let stored: SQL = "select count(*) from diet where person_id = \(child) and what like '%киви%'"
+            // The pupil has another identifier while Canteen has yet to hear of him.
+            let unknown: UUID = UUID.v7()
+            try await canteen.database.execute("update protective_act set person_id = \(unknown) where \(isMeant)")
+            try await Self.restore("canteen", from: backup, at: school)
+            try await expectEqual(CanteenService.protections.retryListed(in: canteen.database, outbox: canteen.outbox), 0)
+            try await expectEqual(school.rows(at: "canteen", state, as: String.self), ["failed"])
+
+            try await canteen.database.execute("update protective_act set person_id = \(child) where \(isMeant)")
+            _ = try await CanteenService.protections.retryListed(in: canteen.database, outbox: canteen.outbox)
+            try await expectEqual(school.rows(at: "canteen", stored, as: Int.self), [isLeftOut ? 0 : 1])
+            let page: String = try await school.page(as: "HEAD", "/canteen/protections")
+            expectEqual(page.contains("киви"), isLeftOut)
+            expectEqual(page.contains("исключил эту запись"), isLeftOut)
         }
     }
 
