@@ -156,6 +156,9 @@ let sharedModules: [Target] = [
         "Directory", ["Kernel", "Events", "Postgres", "Messaging", .logging],
         resources: [
             .copy("Migrations"), .copy("keep_roles.sql"), .copy("keep_stays.sql"), .copy("rebuild_stays.sql"), .copy("stay_with_grade.sql"),
+            .copy("protective_act_named.sql"), .copy("is_reapplying_protection.sql"),
+            .copy("record_protection.sql"), .copy("cancel_protection.sql"),
+            .copy("amend_protection.sql"), .copy("record_copied_protection.sql"),
         ]),
     .shared(
         "Web",
@@ -205,7 +208,7 @@ let journalModules: [Target] = [
             "HourlyRound.swift", "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
             "schema.sql",
             "JournalService+Export.swift", "JournalService+Givers.swift", "JournalStates.swift", "WhatIsKept.swift",
-            "JournalService+Protections.swift",
+            "JournalService+Protections.swift", "record_protections.sql",
             "Family/Statistics/stamp_marks.sql",
             "Timetable/stamp_timetable.sql", "Teaching/Lessons/stamp_rolls.sql",
         ] + readmes(below: "Services/Journal"),
@@ -222,7 +225,7 @@ let journalParts = journalModules.map { Target.Dependency(stringLiteral: $0.name
 let executables: [Target] = [
     .service(
         "Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto],
-        functions: ["Paperwork/AlphabeticalBook/enter_in_book", "Records/Audit/note_audit_people"]),
+        functions: ["Paperwork/AlphabeticalBook/enter_in_book", "Records/Audit/note_audit_people", "Restoring/record_protections"]),
     .service(
         "Ledger", ["Curl", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
         functions: [
@@ -239,19 +242,23 @@ let executables: [Target] = [
             "Purchases/Charging/meal_line", "Purchases/Charging/note_meal_transfer", "Purchases/Charging/open_month",
             "CashOffice/Desk/keep_desk_day_closed", "CashOffice/Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
             "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended", "PupilAccounts/Moves/note_crossing",
+            "PupilAccounts/Limits/record_limit_protection", "Payments/Partners/record_partner_protection",
         ]),
-    .service("Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled"]),
     .service(
-        "Access", ["Curl", "Lists", "Spreadsheet", "Tables", .crypto], functions: ["Turnstiles/Gates/Lists/note_list_change"]),
+        "Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled", "record_protections"]),
+    .service(
+        "Access", ["Curl", "Lists", "Spreadsheet", "Tables", .crypto],
+        functions: ["Turnstiles/Gates/Lists/note_list_change", "record_protections"]),
     .service(
         "Journal", journalParts + ["Files", "Lists", "Tables"],
         functions: [
             "Family/Statistics/stamp_marks", "Extracurricular/Supplementary/Contracts/take_place_in_group",
             "Extracurricular/Supplementary/Organisations/keep_school_words", "Timetable/stamp_timetable", "Teaching/Lessons/stamp_rolls",
+            "record_protections",
         ],
         apart: journalCoreFolders + foldersOverJournalCore),
     .service(
-        "Notifier", ["CGMime", "Curl", "Files", "Mail", "Paper", "Spreadsheet", .crypto]),
+        "Notifier", ["CGMime", "Curl", "Files", "Mail", "Paper", "Spreadsheet", .crypto], functions: ["record_protections"]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",
         swiftSettings: .strict),

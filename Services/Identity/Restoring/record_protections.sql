@@ -1,7 +1,8 @@
+-- revision 1
 -- Triggers record Identity's protective acts, so that imports, jobs and a replica of the previous release record them too.
 -- IdentityService+Protections.swift declares how a restore applies each kind.
 
-create function record_protection_of_rights() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_protection_of_rights() returns trigger language plpgsql set search_path from current as $$
 declare
     about text;
     latest consent;
@@ -129,31 +130,31 @@ begin
     return null;
 end $$;
 
-create trigger protects after insert or update of cancelled_at on rights_ending for each row execute function record_protection_of_rights();
-create trigger protects after insert or update of cancelled_at, lifted_by on pickup_restriction
+create or replace trigger protects after insert or update of cancelled_at on rights_ending for each row execute function record_protection_of_rights();
+create or replace trigger protects after insert or update of cancelled_at, lifted_by on pickup_restriction
     for each row execute function record_protection_of_rights();
-create trigger protects after insert or delete on guardianship for each row execute function record_protection_of_rights();
-create trigger protects_on_change after update on guardianship for each row
+create or replace trigger protects after insert or delete on guardianship for each row execute function record_protection_of_rights();
+create or replace trigger protects_on_change after update on guardianship for each row
     when ((old.ended, old.topics, old.until_on) is distinct from (new.ended, new.topics, new.until_on))
     execute function record_protection_of_rights();
-create trigger protects after insert on role_held for each row execute function record_protection_of_rights();
-create trigger protects_on_change after update on role_held for each row when (old.ended <> new.ended)
+create or replace trigger protects after insert on role_held for each row execute function record_protection_of_rights();
+create or replace trigger protects_on_change after update on role_held for each row when (old.ended <> new.ended)
     execute function record_protection_of_rights();
-create trigger protects after delete on role_offer for each row when (old.expires_at > now())
+create or replace trigger protects after delete on role_offer for each row when (old.expires_at > now())
     execute function record_protection_of_rights();
-create trigger protects after update on invitation for each row when (old.revoked_at is null and new.revoked_at is not null)
+create or replace trigger protects after update on invitation for each row when (old.revoked_at is null and new.revoked_at is not null)
     execute function record_protection_of_rights();
-create trigger protects after delete or update of first_day, last_day on caterer_admission
+create or replace trigger protects after delete or update of first_day, last_day on caterer_admission
     for each row execute function record_protection_of_rights();
-create trigger protects after insert or update of cancelled_at on consent for each row execute function record_protection_of_rights();
-create trigger protects after insert or update of cancelled_at, done_at, refused on deletion_request
+create or replace trigger protects after insert or update of cancelled_at on consent for each row execute function record_protection_of_rights();
+create or replace trigger protects after insert or update of cancelled_at, done_at, refused on deletion_request
     for each row execute function record_protection_of_rights();
-create trigger protects after update of surname on person for each row when (old.surname <> '—' and new.surname = '—')
+create or replace trigger protects after update of surname on person for each row when (old.surname <> '—' and new.surname = '—')
     execute function record_protection_of_rights();
-create trigger protects after update of closed_on, second_factor, second_factor_narrow, municipality_id on school
+create or replace trigger protects after update of closed_on, second_factor, second_factor_narrow, municipality_id on school
     for each row execute function record_protection_of_rights();
 
-create function record_protection_of_sign_in() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_protection_of_sign_in() returns trigger language plpgsql set search_path from current as $$
 begin
     case tg_table_name
     when 'login' then
@@ -195,19 +196,19 @@ begin
 end $$;
 
 -- A hash that is only renewed with stronger parameters keeps `changed_at`.
-create trigger protects after update on login for each row
+create or replace trigger protects after update on login for each row
     when (old.password_hash <> new.password_hash and (old.changed_at, old.must_change) <> (new.changed_at, new.must_change))
     execute function record_protection_of_sign_in();
-create trigger protects after update of ended_at, own_phone_until on session for each row
+create or replace trigger protects after update of ended_at, own_phone_until on session for each row
     when (old.ended_at is null and (new.ended_at is not null or old.own_phone_until is not null and new.own_phone_until is null))
     execute function record_protection_of_sign_in();
-create trigger protects after insert or delete or update of secret, confirmed_at on second_factor
+create or replace trigger protects after insert or delete or update of secret, confirmed_at on second_factor
     for each row execute function record_protection_of_sign_in();
-create trigger protects after delete or update of used_at on recovery_code for each row execute function record_protection_of_sign_in();
-create trigger protects after update of email on contact for each row when (old.email is distinct from new.email)
+create or replace trigger protects after delete or update of used_at on recovery_code for each row execute function record_protection_of_sign_in();
+create or replace trigger protects after update of email on contact for each row when (old.email is distinct from new.email)
     execute function record_protection_of_sign_in();
-create trigger protects after insert or delete or update of keyed_hash on snils
+create or replace trigger protects after insert or delete or update of keyed_hash on snils
     for each row execute function record_protection_of_sign_in();
-create trigger protects after update of hash on pin for each row execute function record_protection_of_sign_in();
-create trigger protects after update of ended_at on terminal for each row when (old.ended_at is null and new.ended_at is not null)
+create or replace trigger protects after update of hash on pin for each row execute function record_protection_of_sign_in();
+create or replace trigger protects after update of ended_at on terminal for each row when (old.ended_at is null and new.ended_at is not null)
     execute function record_protection_of_sign_in();

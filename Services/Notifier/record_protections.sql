@@ -1,7 +1,8 @@
+-- revision 1
 -- These triggers record the acts that NotifierService.protections applies again after a restore.
 
 -- The act is the last word of one voice, a parent or the papers: a refusal, or a paper consent that was removed.
-create function record_trip_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_trip_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     about text := concat_ws(' ', new.trip_id, new.child_id, case when not new.is_on_paper then new.answered_by end);
     last_word trip_answer;
@@ -18,35 +19,35 @@ begin
     return null;
 end
 $$;
-create trigger protects_new after insert on trip_answer for each row execute function record_trip_protection();
-create trigger protects after update of state on trip_answer for each row
+create or replace trigger protects_new after insert on trip_answer for each row execute function record_trip_protection();
+create or replace trigger protects after update of state on trip_answer for each row
     when (new.is_on_paper and new.state = 'void' and old.state <> 'void') execute function record_trip_protection();
 
-create function record_question_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_question_protection() returns trigger language plpgsql set search_path from current as $$
 begin
     perform record_protection('trip-cancelled', a.id::text, null, null, a.school_id, jsonb_build_object('title', a.title))
     from trip t join announcement a on a.id = t.announcement_id where t.announcement_id = new.announcement_id;
     return null;
 end
 $$;
-create trigger protects after update of is_cancelled on question for each row
+create or replace trigger protects after update of is_cancelled on question for each row
     when (new.is_cancelled > old.is_cancelled) execute function record_question_protection();
 
 -- The argument is the kind of act.
-create function record_withdrawal_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_withdrawal_protection() returns trigger language plpgsql set search_path from current as $$
 begin
     perform record_protection(tg_argv[0], new.id::text, null, null, new.school_id, jsonb_build_object('title', new.title));
     return null;
 end
 $$;
-create trigger protects after update of withdrawn_at on announcement for each row
+create or replace trigger protects after update of withdrawn_at on announcement for each row
     when (old.withdrawn_at is null and new.withdrawn_at is not null)
     execute function record_withdrawal_protection('announcement-withdrawn');
-create trigger protects after update of withdrawn_at on news_story for each row
+create or replace trigger protects after update of withdrawn_at on news_story for each row
     when (old.withdrawn_at is null and new.withdrawn_at is not null) execute function record_withdrawal_protection('news-withdrawn');
 
 -- A push address is a secret, so the subject holds its digest. Subscribing again in the same browser cancels the act.
-create function record_push_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_push_protection() returns trigger language plpgsql set search_path from current as $$
 begin
     if new.id is not null and new.gone_at is null then
         perform cancel_protection('push-subscription-ended', new.person_id || ' ' || md5(new.address));
@@ -57,10 +58,10 @@ begin
     return null;
 end
 $$;
-create trigger protects after insert or delete or update of gone_at on push_device for each row execute function record_push_protection();
+create or replace trigger protects after insert or delete or update of gone_at on push_device for each row execute function record_push_protection();
 
 -- A new address is two acts: a restore ends the application with the old one, and lists the new one, which it does not bring back.
-create function record_application_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_application_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     who uuid := coalesce(new.person_id, old.person_id);
     school uuid := coalesce(new.school_id, old.school_id);
@@ -80,12 +81,12 @@ begin
     return null;
 end
 $$;
-create trigger protects after insert or delete on information_application for each row execute function record_application_protection();
-create trigger protects_address after update on information_application for each row
+create or replace trigger protects after insert or delete on information_application for each row execute function record_application_protection();
+create or replace trigger protects_address after update on information_application for each row
     when ((old.phone, old.email) is distinct from (new.phone, new.email)) execute function record_application_protection();
 
 -- The low 40 bits of the version count the decisions, so a consent without any is open, and not withdrawn.
-create function record_consent_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_consent_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     about text := new.person_id || ' ' || new.kind;
     is_withdrawn boolean := not new.holds and new.version % (1::bigint << 40) <> 0;
@@ -99,4 +100,4 @@ begin
     return null;
 end
 $$;
-create trigger protects after insert or update on consent for each row execute function record_consent_protection();
+create or replace trigger protects after insert or update on consent for each row execute function record_consent_protection();

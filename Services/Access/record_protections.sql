@@ -1,7 +1,8 @@
+-- revision 1
 -- These triggers record the acts that AccessService.protections applies again after a restore.
 
 -- A card is named by its holder and number, because it gets a new identifier whenever it is given anew.
-create function record_card_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_card_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     about text := new.person_id || ' ' || new.low16;
     facts jsonb := jsonb_build_object('value', new.value, 'mask', new.mask, 'isByFamily', new.is_lost,
@@ -22,15 +23,15 @@ begin
     return null;
 end
 $$;
-create trigger protects_new after insert on card for each row when (new.status = 'active') execute function record_card_protection();
-create trigger protects after update on card for each row
+create or replace trigger protects_new after insert on card for each row when (new.status = 'active') execute function record_card_protection();
+create or replace trigger protects after update on card for each row
     when (old.status <> new.status and (old.status = 'blocked' or new.status in ('blocked', 'ended'))
         or old.status = 'blocked'
             and (old.is_lost > new.is_lost or old.blocked_by_holder_in is not null and new.blocked_by_holder_in is null))
     execute function record_card_protection();
 
 -- A new password is two acts: a restore revokes the old one again, and lists the new one, which it does not bring back.
-create function record_device_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_device_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     facts jsonb := jsonb_build_object('title', coalesce(new.own_name, new.name));
 begin
@@ -44,11 +45,11 @@ begin
     return null;
 end
 $$;
-create trigger protects after update of ended, password_hash on device for each row
+create or replace trigger protects after update of ended, password_hash on device for each row
     when (not old.ended and (new.ended or old.password_hash <> new.password_hash)) execute function record_device_protection();
 
 -- The act names every withdrawn permission of the day that no standing one covers, because a backup may hold any of them.
-create function record_leave_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_leave_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     about text := concat_ws(' ', new.person_id, new.day, new.is_by_teacher);
     facts jsonb;
@@ -66,9 +67,9 @@ begin
     return null;
 end
 $$;
-create trigger protects after insert or update of withdrawn_at on leave_permission for each row execute function record_leave_protection();
+create or replace trigger protects after insert or update of withdrawn_at on leave_permission for each row execute function record_leave_protection();
 
-create function record_leave_rule_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_leave_rule_protection() returns trigger language plpgsql set search_path from current as $$
 declare
     facts jsonb := jsonb_build_object('lastGrade', new.last_grade);
 begin
@@ -82,19 +83,19 @@ begin
     return null;
 end
 $$;
-create trigger protects after insert or update or delete on early_leave_rule for each row execute function record_leave_rule_protection();
+create or replace trigger protects after insert or update or delete on early_leave_rule for each row execute function record_leave_rule_protection();
 
-create function record_visitor_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_visitor_protection() returns trigger language plpgsql set search_path from current as $$
 begin
     perform record_protection('visitor-cancelled', new.id::text, null, null, new.school_id, null);
     return null;
 end
 $$;
-create trigger protects after update of cancelled_at on visitor for each row
+create or replace trigger protects after update of cancelled_at on visitor for each row
     when (old.cancelled_at is null and new.cancelled_at is not null) execute function record_visitor_protection();
 
 -- The copies of what lets a pupil out: Journal's permissions and notes, and Notifier's places on trips.
-create function record_release_protection() returns trigger language plpgsql set search_path from current as $$
+create or replace function record_release_protection() returns trigger language plpgsql set search_path from current as $$
 begin
     perform cancel_protection('copy-of-ended-release', new.id::text);
     if new.ended or not old.ended then
@@ -103,10 +104,10 @@ begin
     return null;
 end
 $$;
-create trigger protects after update on alone_permission for each row
+create or replace trigger protects after update on alone_permission for each row
     when (old.ended <> new.ended) execute function record_release_protection();
-create trigger protects after update on trip_place for each row when (old.ended <> new.ended) execute function record_release_protection();
-create trigger protects after update on noted_absence for each row
+create or replace trigger protects after update on trip_place for each row when (old.ended <> new.ended) execute function record_release_protection();
+create or replace trigger protects after update on noted_absence for each row
     when (old.ended <> new.ended or not new.ended and (new.from_on > old.from_on or new.until_on < old.until_on
         or coalesce(new.first_lesson, 0) > coalesce(old.first_lesson, 0) or coalesce(new.last_lesson, 99) < coalesce(old.last_lesson, 99)
         or new.leaves_at > old.leaves_at))
