@@ -69,7 +69,7 @@ import Testing
     }
 
     /// Every row that names the school, or one of its people and no school. Versions are left out, for a role at the second school
-    /// raises them; so is the colour, which follows brothers and sisters.
+    /// raises them; so is the colour, which follows brothers and sisters, and so are the acts that record changes of Directory's copies.
     private func rows(of place: UUID, _ people: [OtherOffice.Person]) async throws -> Set<String> {
         let ids = people.map(\.id)
         return try await school.database.read(keepingPlans: true) { transaction in
@@ -88,7 +88,8 @@ import Testing
             return Set(
                 try transaction.rows(
                     "with own as (select \(ids + [place])::uuid[] as ids) \(unescaped: parts.joined(separator: " union all "))",
-                    as: String.self))
+                    as: String.self
+                ).filter { !$0.contains(#""kind": "copy-of-"#) })
         }
     }
 }

@@ -88,7 +88,8 @@ import Testing
             let diets: String = try await school.page(as: "HEAD", "/canteen/protections")
             expect(diets.contains("Новиков Лев") && diets.contains("арахис"))
             let limits: String = try await school.page(as: "HEAD", "/ledger/protections")
-            expect(limits.contains("Новиков Лев") && limits.contains("дневной лимит"))
+            // Ledger keeps no names; the restore command adds them from Identity.
+            expect(limits.contains("Потерян дневной лимит"))
             let readers: SQL = "select role from open_list where service = 'ledger' order by role"
             try await expectEqual(school.rows(at: "ledger", readers, as: String.self), ["curator", "secretary"])
             for act in try await school.rows(at: "ledger", "select id from protective_act where state = 'failed'", as: UUID.self) {

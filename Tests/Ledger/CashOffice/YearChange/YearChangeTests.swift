@@ -40,6 +40,9 @@ private struct ChangingSchool: Sendable {
             try Directory.apply(
                 classes.map { Told(ClassChanged(classID: $0.value, schoolID: school.school, version: 1, grade: $0.key, letter: "А")) },
                 in: tx)
+            // The school feeds its pupils at the end of August, so that subsidies accrue before the change of year.
+            let camp: [String] = [20, 23, 24, 25, 26, 27, 30, 31].map { "2027-08-\($0),mon,Лагерь" }
+            _ = try tx.remember(calendar: NamedRows(text: (["date,works_as,name"] + camp).joined(separator: "\n")), of: school.school)
         }
         for pupil in try places(version: 2, isApplied: false) { try await place(pupil, at: august) }
         for child in school.children { try await school.topUp(child, 5_000, at: august) }

@@ -124,7 +124,7 @@ extension SchoolOfTests {
     @Test("AC-08: a public holiday brings no money unless a calendar says so, and keeps what it has")
     func publicHoliday() async throws {
         try await open()
-        let holiday: Day = try #require(Day("2027-01-04"))
+        let holiday: Day = try #require(Day("2027-01-06"))
         let days: Int = school.today.days(until: holiday)
         try await expectEqual(balances(after: 0), [100, 100])
         try await school.database.execute("update subsidy set valid_until = \(holiday + 9), accrued_through = \(holiday - 1)")
@@ -134,8 +134,8 @@ extension SchoolOfTests {
         try await publish(2)
         try await expectEqual(balances(after: days + 1), [200, 200])
         _ = try await school.database.transaction { [school] in
-            try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2027-01-06,wed,Лагерь"), of: school.school)
+            try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2027-01-08,fri,Лагерь"), of: school.school)
         }
-        try await expectEqual(balances(after: days + 3), [300, 300])
+        try await expectEqual(balances(after: days + 2), [300, 300])
     }
 }

@@ -59,7 +59,7 @@ extension SchoolOfTests {
 
     /// Loads a statement under a partner, or under the bank of the school that brings it.
     fileprivate func load(_ file: Data, under partner: Partner? = nil, at other: UUID? = nil) async throws {
-        let register: BankStatement = try BankStatement.read(file)
+        let register: any PaymentFile = try PaymentFiles.read(file, name: "")
         let bringer = RegisterBringer(school: other ?? school, desks: [other ?? school])
         try await database.transaction { tx in
             guard let bank = try partner ?? SchoolBank.open(other ?? school, in: tx, at: now) else { return }

@@ -129,7 +129,7 @@ import Testing
         try await expectEqual(school.said().suffix(2), ["ledger.bank-details.changed.v1", "ledger.bank-details.changed.v1"])
         let told = try await Republication.run(
             LedgerService.republications, to: "canteen.ledger", outbox: school.outbox, database: school.database)
-        #expect(told.map(\.count) == [3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0])
+        expectEqual(told.map(\.count), [3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0])
     }
 
     @Test("Every queue of Ledger is its own, and commands compete")
